@@ -41,8 +41,8 @@ class OpenIdClient:
     """The client settings for the party's OpenID Connect provider.
 
     `issuer` is the provider that issues ID tokens. `member_claim` names the claim that holds the
-    member's `Config.single_sign_on_field`. The token's `amr` or `acr` must have one of the
-    `second_factors`, if there are any.
+    member's `Config.single_sign_on_field`. If `second_factors` is set, an ID token's `amr` or `acr` claim
+    must contain one of its values.
     """
 
     issuer: str
@@ -75,13 +75,16 @@ class Config:
     webhook_networks: tuple[str, ...]
     public_address: str | None
     public_broker: str | None
-    """The address at which Compose publishes the broker."""
+    """The network address at which Compose exposes the broker to other systems."""
     broker_bind: str
     gateway_address: str | None
     acme_directory: str | None
     openid_client: OpenIdClient | None
     single_sign_on_field: str
-    """What a party account is matched on. Only membership reads it, and so guards that field."""
+    """The member field that single sign-on matches on.
+
+    Only the membership service reads this setting, and restricts who may change that field.
+    """
     map_tiles: MapTiles | None
     mail: MailSettings
 
@@ -97,7 +100,7 @@ class Config:
 
     @property
     def site(self) -> str:
-        """The address at which people open the pages. Passkeys need it to have a host name."""
+        """The public URL of the web pages. Passkeys work only if it has a host name."""
         return self.public_address or self.url("access").replace("//127.0.0.1:", "//localhost:")
 
     def database(self, service: str) -> str:

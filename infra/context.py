@@ -14,10 +14,10 @@ TRACEPARENT = re.compile(r"[0-9a-f]{2}-(?P<trace>[0-9a-f]{32})-[0-9a-f]{16}-[0-9
 REQUEST_ID = re.compile(r"[!-~]{1,64}\Z")
 
 
-# Tracers record the `repr` of a worker's context data, and an address is personal data.
+# No `repr`, because tracers record it, and an IP address is personal data.
 @dataclass(frozen=True, slots=True, repr=False)
 class Client:
-    """The network address from which a request without a token came."""
+    """The IP address of a client that sent a request without an access token."""
 
     address: str
 
@@ -38,7 +38,10 @@ class Context:
 
     @property
     def logged_as(self) -> str | None:
-        """The caller's name in logs. A member id is personal data, so a person is their session."""
+        """The caller's name in logs: for a person, the session id.
+
+        A member id is personal data, and must not be logged.
+        """
         return str(self.person.session_id) if self.person else self.caller
 
     @property

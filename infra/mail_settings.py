@@ -42,7 +42,7 @@ class MailServer:
 
 @dataclass(frozen=True)
 class MailSettings:
-    """Without `smtp`, messages go to a local Maildir.
+    """The settings for sending mail. Without `smtp`, messages go to a local Maildir.
 
     `rate` is in messages a second for each process, or 0. `quota` is for all replicas together.
     """
@@ -54,7 +54,7 @@ class MailSettings:
     bounce_address: Address | None
     bounce_mailbox: MailServer | None
     operator: Address | None = None
-    """Gets the mail of `samtal watch`."""
+    """The e-mail address that gets the alerts of `samtal watch`."""
 
     @property
     def party(self) -> str:

@@ -1,4 +1,4 @@
-"""The settings of the server that has the pictures of maps."""
+"""The settings of the map tile server."""
 
 import re
 from dataclasses import dataclass

@@ -145,7 +145,7 @@ def stored_token_key(home: Path) -> str | None:
 
 
 def store_token_key(home: Path, key: str) -> None:
-    """Replace the token key in the secrets file. Without the file, another key is configured."""
+    """Replace the token key in the secrets file. Does nothing if there is no such file."""
     if (home / FILE).exists():
         _overwrite(home / FILE, replace(_load(home / FILE), token_key=key))
 

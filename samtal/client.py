@@ -169,7 +169,7 @@ class Client:
         return self._send_once(service, "/health/live").headers.get("Date")
 
     def is_up(self, service: str) -> bool:
-        """Return whether any server responds at the service's address."""
+        """Return whether any server responds at the service's URL."""
         try:
             self._send_once(service, "/health/live")
         except Unreachable:

@@ -1,1 +1,1 @@
-"""What HTTP and RPC share: the declaration of a route, admission, and results."""
+"""What HTTP and RPC share: route declarations, admission control and the results of methods."""

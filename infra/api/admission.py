@@ -17,7 +17,7 @@ MAX_BODY_MEMORY = 100_000_000
 """The limit in bytes for all large request bodies in memory at the same time."""
 
 HEAVY_BODY = 4000
-"""A batch or a long list of more bytes than this is a heavy request."""
+"""A batch or a long list is a heavy request if its body has more bytes than this."""
 
 MAX_HEAVY = 2
 """With two heavy requests at a time, one can compute while the other waits for the database."""
@@ -29,7 +29,7 @@ AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
 
 
 class Budget:
-    """An amount that requests share. A request that needs more than is left gets Unavailable."""
+    """A limited amount that requests share. Taking more than is left raises Unavailable."""
 
     def __init__(self, total: int) -> None:
         self._left = total
@@ -49,7 +49,7 @@ class Admission(SharedExtension):
     """Decides whether a request or call runs now, waits for its turn, or gets Unavailable."""
 
     is_stopping = False
-    """If true, no more heavy requests start. The process would end before the queue is empty."""
+    """If true, queued heavy requests are refused, because the process is about to exit."""
 
     def __init__(self) -> None:
         self._requests = Budget(MAX_REQUESTS)

@@ -1,4 +1,4 @@
-"""Gives a route's method its transaction and the rows in its path, after checking the caller.
+"""Authorises a request, and gives the route's method a session and the rows in its path.
 
 docs/contributing/add-a-route.md shows how a method asks for them.
 """
@@ -25,13 +25,13 @@ def check_reachable(caller: Caller, tree: Tree, row: Any) -> None:
 
 
 def check_related(caller: Caller, tree: Tree, row: Any) -> None:
-    """Also allow a row of a unit above the caller's."""
+    """Raise Forbidden unless the row belongs to the caller's unit, or a unit above or below it."""
     if not tree.within(caller.unit, row.unit):
         caller.must_reach(tree, row.unit)
 
 
 UNLOCKED = object()
-"""Marks a row that a writing route only reads, or locks itself after other rows."""
+"""Annotates a row that a writing route must not lock, as the method reads or locks it itself."""
 
 
 @dataclass(frozen=True)
@@ -51,7 +51,7 @@ class PathRow:
 
 
 class Arguments:
-    """How a request becomes the arguments of one method.
+    """Builds the arguments of one route's method from a request.
 
     Raises TypeError if the method would get an id from its path that nothing has authorised.
     """
@@ -65,7 +65,7 @@ class Arguments:
         if self.rows and route.writes and "session" not in self.names:
             raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
         self.checks_unit = route.scope is not None and "unit" not in route.checks_itself
-        # The scope `ops` needs a party-wide token.
+        # The scope `ops` needs a party-wide token, which may access every row.
         if route.scope not in (None, "ops"):
             self._check_ids(variables)
 
@@ -94,7 +94,7 @@ class Arguments:
 
     def _call(self, service: Any, request: dict[str, Any]) -> Any:
         if "vault" in self.names:
-            # The first opening may start a transaction of its own.
+            # Open the vault before the session, because the first call may start a transaction.
             request["vault"] = service.open_vault()
         if "session" in self.names:
             with service.open_session(self.route, request) as session:
@@ -114,7 +114,7 @@ class Arguments:
             tree = values["tree"] = service.unit_tree(session, lock=lock and "tree" in self.names)
             for unit in units:
                 service.caller.must_reach(tree, unit)
-                # The method answers for an unknown `code`, usually with 404.
+                # An unknown `code` is left to the method, which usually responds with 404.
                 if unit != request.get("code"):
                     tree.check_known(unit)
             for name, row in self.rows.items():

@@ -60,7 +60,7 @@ class Route:
     polled: bool = False
     """If true, a successful request is logged only at debug level, and is not traced."""
     takes_link_token: bool = False
-    """If true, a `token` query parameter can replace the token. The method must verify the key."""
+    """If true, a link token in the query can replace the access token. The method verifies it."""
     has_parameters: bool = False
     """Whether the method gets `parameters` unvalidated, as OAuth 2 sends them.
 
@@ -71,10 +71,10 @@ class Route:
     writes: bool = False
     """Whether the method's `session` commits, and the rows in its path are locked."""
     checks_itself: tuple[str, ...] = ()
-    """What the method authorises in place of `Arguments`: ids in the path, or `unit`."""
+    """The path ids, or `unit`, that the method authorises itself, so `Arguments` skips them."""
 
     def authorise(self, caller: Caller) -> None:
-        """Name the caller in the logs. Raise Forbidden unless the token has the scope."""
+        """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""
         context.begin(context.current().of(caller.name, caller.unit, caller.person, caller.scopes))
         caller.require(self.scope or "")
         if PUBLIC_ONLY in caller.scopes and not self.public:

@@ -23,7 +23,10 @@ from infra.validation.schema import dump
 log = structlog.get_logger(__name__)
 
 _STREAMS = FairSemaphore(2)
-"""Streams take turns, so that many exports delay a small request no more than two do."""
+"""Lets only two streaming responses read a chunk at a time.
+
+Many concurrent exports then delay a small request no more than two exports do.
+"""
 
 Body = TypeVar("Body")
 

@@ -54,9 +54,10 @@ SESSION_SETTINGS = {
     "tcp_keepalives_count": 3,
     "jit": "off",
 }
-"""The timeouts make PostgreSQL release the locks of a killed or frozen client.
+"""The PostgreSQL settings of every connection.
 
-Compiling a count over the whole register takes seconds, and running it a fraction of one.
+The timeouts make PostgreSQL release the locks of a killed or frozen client. JIT is off, because
+compiling a count over the whole register takes seconds, far longer than running it.
 """
 
 
@@ -204,7 +205,7 @@ def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
 
 
 def _skip_sync(connection: sqlite3.Connection, _record: object) -> None:
-    """Don't wait for the disk. A power failure may then lose the last commits of invented data."""
+    """Turn off fsync for the demo, whose invented data may be lost in a power failure."""
     connection.execute("PRAGMA synchronous=NORMAL")
 
 

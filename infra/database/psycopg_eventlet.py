@@ -41,7 +41,7 @@ def install() -> None:
 
 
 def resolve_hosts(_dialect: object, _record: object, _args: object, params: dict[str, Any]) -> None:
-    """Give libpq the addresses of the hosts. It still checks certificates against their names."""
+    """Resolve the host names for libpq, which still checks certificates against those names."""
     if not params.get("host") or "hostaddr" in params:
         return
     ports = cycle(str(params.get("port", "")).split(","))

@@ -18,21 +18,27 @@ from infra.errors import Invalid, invalid
 from infra.validation.text_fields import PatternText
 
 POSSIBLE_CODES = 10**12
-"""With 50 guesses an hour on each of 100,000 addresses, one succeeds in 20 years."""
+"""The number of different codes.
+
+With 50 guesses an hour at each of 100,000 e-mail addresses, one guess succeeds in 20 years.
+"""
 
 MAX_ATTEMPTS = 5
 
 LIFETIME = timedelta(minutes=30)
 
 WRONG_GUESSES = Counter("samtal_wrong_codes_total", "Wrong guesses at mailed codes")
-"""It raises an alert. A total limit would let one attacker lock everybody out."""
+"""Counts wrong guesses, so that an attack raises an alert.
+
+There is no limit on the total, because one attacker could then lock everybody out.
+"""
 
 KeyedHash = Callable[[str, str], bytes]
 """Hashes a kind and a value with a secret key of the service."""
 
 
 class MailedCode(Base):
-    """The base of a table whose rows each wait for a code. Each table is one purpose."""
+    """Base class for requests that await a mailed code. Each purpose has its own table."""
 
     __abstract__ = True
 
@@ -63,10 +69,11 @@ def try_code(
     where: ColumnElement[bool],
     is_own: ColumnElement[bool],
 ) -> Row | None:
-    """Return the locked row with this code, among the open ones of an address (`where`).
+    """Lock and return the row that has this code, among the valid rows that match `where`.
 
-    A wrong guess costs each of them an attempt, so commit before raising `wrong_code`. Only the
-    client that asked (`is_own`) gets the last attempt, so that a stranger cannot spoil a code.
+    A wrong guess uses up an attempt of every such row, so commit before raising `wrong_code`. Only
+    the client that requested the code (`is_own`) gets the last attempt, so that a stranger cannot
+    invalidate it.
     """
     may_try = is_own | (table.attempts < MAX_ATTEMPTS - 1)
     query = select(table).where(where, table.is_open(), may_try).order_by(table.id)
@@ -81,13 +88,16 @@ def try_code(
 
 
 def wrong_code() -> Invalid:
-    """One error for every cause. Another would tell a stranger that the address has a code."""
+    """Return the error for a rejected code. It hides the cause, and so whether a code exists."""
     problem = "The code is wrong, used, too old or tried too often."
     return invalid("code", f"{problem} Check it and the address, or ask for a new one.")
 
 
 def clean_address(pasted: str) -> str:
-    """Remove what pasting and keyboards add. A space between words stays: one may be a name."""
+    """Remove invisible characters and stray spaces from a pasted e-mail address.
+
+    A space between two words is kept, because the first word may be a name.
+    """
     kept = (each for each in pasted if unicodedata.category(each) != "Cf")
     hyphenated = "".join("-" if unicodedata.category(each) == "Pd" else each for each in kept)
     return re.sub(r"\s*([@.])\s*", r"\1", hyphenated).strip()

@@ -159,7 +159,7 @@ def make_due(session: Session, subscription: str, selection: Selection) -> list[
 def discard(session: Session, subscription: str, selection: Selection) -> int:
     """Delete the selected dead letters, and return the number deleted.
 
-    Their events are marked as handled, so they are not redelivered or counted as lag.
+    Their events are marked as processed, so they are not redelivered or counted as lag.
     """
     query = select(DeadLetter.id).where(*_conditions(subscription, selection))
     ids = session.scalars(query.order_by(DeadLetter.id).with_for_update()).all()
@@ -168,7 +168,7 @@ def discard(session: Session, subscription: str, selection: Selection) -> int:
         batch = DeadLetter.id.in_(ids[start : start + BATCH_SIZE])
         columns = (DeadLetter.type, DeadLetter.body)
         rows = session.execute(delete(DeadLetter).where(batch).returning(*columns))
-        # Drop the payloads to save memory. Marking events handled does not need them.
+        # Drop the payloads to save memory. Marking events as processed does not need them.
         events += [
             event._replace(data={}, body=b"")
             for row in rows

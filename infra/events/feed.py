@@ -68,7 +68,7 @@ class RemoteFeed:
             response = self._http.get(
                 self._url, params=query, headers=headers, timeout=TIMEOUT_SECONDS
             )
-            # With this status, the service runs, and logs by itself what it lacks.
+            # A 503 is not an outage of the feed: the service runs, and logs the cause itself.
             if response.status_code != requests.codes.service_unavailable:
                 response.raise_for_status()
         except OSError as error:
@@ -110,9 +110,10 @@ def render(page: Page) -> bytes:
 
 
 def lines(database: Database, after: int, end: int) -> tuple[bytes, tuple[int, int] | None]:
-    """Return a batch of events as JSON lines, and the next `after` and `end`, or None at the end.
+    """Return a batch of events as JSON lines, and the next `(after, end)`, or None if none remain.
 
-    The first batch fixes the end, so that a slow reader gets no new events after a revocation.
+    The first batch fixes `end`, so that a slow reader gets no events that were published after its
+    token was revoked.
     """
     with database.read_only() as session:
         page = feed_table.read(session, after, min(STREAM_BATCH_SIZE, end - after), counting=False)

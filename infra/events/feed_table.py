@@ -42,7 +42,7 @@ class FeedHead(Base):
 
     The `room` column is the highest position that the existing partitions can store. It is None if
     the feed table is not partitioned. `samtal backup` sets `backed_up_at` in membership's database.
-    `created_at` and `restored_at` are the database's own.
+    `created_at` and `restored_at` say when this database was created and last restored.
     """
 
     __tablename__ = "feed_head"

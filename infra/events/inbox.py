@@ -1,7 +1,7 @@
-"""Records which events a subscription has handled, so that duplicates are ignored.
+"""Records which events a subscription has processed, so that duplicates are ignored.
 
-Each feed position has one bit, called a mark. A row holds 1,024 marks, so sixteen million events
-need 16,000 rows. Marks are never deleted, so duplicates of any age are detected.
+Each feed position has one bit, its processed-event marker. A row holds 1,024 markers, so sixteen
+million events need 16,000 rows. Markers are never deleted, so duplicates of any age are detected.
 """
 
 from collections import defaultdict
@@ -25,7 +25,7 @@ Key = tuple[str, str, int]
 
 
 class ProcessedEvents(Base):
-    """A bitmap that records which of 1,024 consecutive feed positions have been handled."""
+    """A bitmap that records which of 1,024 consecutive feed positions have been processed."""
 
     __tablename__ = "processed_events"
 
@@ -59,9 +59,9 @@ LOCK_BLOCKS = (
 def mark_processed(
     session: Session, subscription: str, events: Iterable[Event[Any]]
 ) -> list[Event[Any]]:
-    """Mark `events` handled and return the new ones, in order and without duplicates.
+    """Mark `events` as processed and return the new ones, in order and without duplicates.
 
-    The marks stay locked until the commit, so only one replica sees an event as new.
+    The markers stay locked until the commit, so only one replica sees an event as new.
     """
     places = [(event, *_place(event.source, event.epoch, event.position)) for event in events]
     blocks = _lock_blocks(session, subscription, {key for _, key, _, _ in places})

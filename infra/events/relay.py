@@ -30,7 +30,7 @@ MAX_PAUSE_SECONDS = 0.12
 """Every round also wakes each subscriber, so a longer pause saves their work too."""
 
 DEMO_PAUSE_SECONDS = 0.5
-"""Each round wakes all subscribers, in the one process that is also being filled with the demo."""
+"""The pause in the demo. It is longer, because each round takes time from loading the data."""
 
 SEQUENCE_LIMIT_SECONDS = 0.5
 """The longest time that a round spends assigning feed positions before it publishes."""

@@ -97,7 +97,7 @@ class Subscription:
         try:
             event = decode(body, self._load)
         except DecodeError as error:
-            # A spoofed message is stored without a type, so it is never handled or marked handled.
+            # A spoofed message is stored without a type, so it never counts as processed.
             is_foreign = sent_as is not None and error.event_type not in (None, sent_as)
             return UndecodableMessage(body, DecodeError(FOREIGN) if is_foreign else error)
         if event.has_type_of_source and (sent_as is None or event.type == sent_as):

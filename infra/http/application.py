@@ -39,7 +39,7 @@ class UnmatchedRoute:
 
 
 class WebPage:
-    """Answers a request for the address of a web page."""
+    """Answers a request for the URL of a web page."""
 
     url = "page"
     anonymous = polled = False
@@ -103,7 +103,7 @@ class Application:
         return response(environ, start_response)
 
     def _refuse(self, request: Request, problem: Problem) -> Response:
-        """Return the problem document, or a page with a way home if a person followed a link."""
+        """Return the problem document, or an HTML error page if a browser followed a link."""
         is_browser = request.method == "GET" and "text/html" in request.headers.get("Accept", "")
         if not is_browser or problem.status >= 500:
             return problem_response(problem)

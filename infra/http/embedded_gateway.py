@@ -1,4 +1,4 @@
-"""Serves all services at one address in embedded mode, like the container gateway."""
+"""Serves all services on one port in embedded mode, like the container gateway."""
 
 from typing import Any
 from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment

@@ -1,4 +1,4 @@
-"""The page that a browser gets for an address that a service does not have."""
+"""The page that a browser gets for an unknown URL."""
 
 from infra.api.results import Raw
 from infra.domain.programme.current import PROGRAMME

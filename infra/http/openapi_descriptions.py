@@ -18,7 +18,7 @@ COMMON = {
     "voided_at": "When it was voided, or null if it counts.",
     "void_reason": "Why it was voided.",
 }
-"""Names that mean the same in most places. A field's own docstring takes precedence."""
+"""Default descriptions of common field names. A field's own docstring takes precedence."""
 
 
 def describe_name(name: str) -> str:
@@ -38,7 +38,7 @@ def field_docstring(cls: type[Any], name: str) -> str:
 
 @cache
 def _read_docstrings(module: str) -> dict[tuple[str, str], str]:
-    """Python discards the docstrings of attributes, so they are read from the source."""
+    """Parse a module's source for the docstrings of its fields, which Python discards."""
     docstrings = {}
     statements = ast.parse(getsource(sys.modules[module])).body
     for cls in (each for each in statements if isinstance(each, ast.ClassDef)):

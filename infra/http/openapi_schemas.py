@@ -25,7 +25,7 @@ class Schemas(OpenAPIConverter):
     in_responses = False
     """Whether the classes that are still to be added occur only in responses."""
     describes = False
-    """Whether fields get their descriptions, which takes reading the source."""
+    """Whether to add the fields' descriptions, which requires parsing the source code."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

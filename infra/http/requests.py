@@ -61,9 +61,10 @@ def decoded_headers(request: Request) -> dict[str, str]:
 
 
 def client_address(request: Request) -> str:
-    """Return who sent the request: an IPv4 address, or an IPv6 network, which one home can have.
+    """Return the client's IPv4 address, or its IPv6 /56 network, since one home can have all of it.
 
-    A peer with a private address is a proxy, and the last forwarded address is the one that it saw.
+    A peer with a private IP address is taken for a proxy, and its last X-Forwarded-For entry is
+    used.
     """
     try:
         address = ip_address(request.remote_addr or "")

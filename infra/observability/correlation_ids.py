@@ -1,4 +1,4 @@
-"""Lists the requests behind a batch of events, in log lines of a limited length."""
+"""Splits the correlation ids of a batch of events over log lines of a limited length."""
 
 from collections.abc import Iterable, Iterator
 

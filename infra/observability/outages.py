@@ -25,10 +25,10 @@ UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which shows why that service does n
 
 
 class Dependency:
-    """One thing that a service needs. All parts of the service report to the same object.
+    """Tracks the outages of something that a service needs, such as its database.
 
-    Its failures are not logged while one of the `causes` is down, which would explain them. If it
-    has `causes`, it is another service, and `remedy` is given only if that service is stopped.
+    A dependency on another service has `causes`, such as the broker. Its failures are not logged
+    while a cause is down, and `remedy` is logged only if the other service is stopped.
     """
 
     def __init__(
@@ -145,7 +145,7 @@ def _remedy(name: str, container: str) -> str:
 
 
 def _describe(error: Exception) -> str:
-    """Return the first line of a connection error. Other errors can quote data, so only a name."""
+    """Return a connection error's first line. Other errors can quote data, so return their type."""
     cause = getattr(error, "orig", None) or error
     is_safe = isinstance(error, (OSError, AMQPError, *DATABASE_ERRORS))
     text = getattr(cause, "sqlite_errorname", None) or (str(cause) if is_safe else "")

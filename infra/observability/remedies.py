@@ -12,7 +12,7 @@ STOPPED = re.compile(
     "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|No route"
     "|shutting down|starting up"
 )
-"""In Compose, a stopped container has no host name."""
+"""Matches the errors that a stopped server causes. In Compose, its host name stops resolving."""
 
 HANGING = re.compile("timeout expired|timed out|Timeout")
 
@@ -35,7 +35,7 @@ def start_command(*names: str) -> str:
 
 
 def explain_outage(container: str, error: Exception) -> str | None:
-    """Return the cause and the remedy, if this server of Compose is stopped or hangs."""
+    """Return the cause and the remedy if a server's Compose container is stopped or hangs."""
     if not is_compose():
         return None
     if STOPPED.search(repr(error)):

@@ -113,8 +113,8 @@ class Consumer:
         """Declare and bind the queue. If it is new, schedule a catch-up from the feeds."""
         with time_limit(self._nodes.answer_timeout):
             is_new = not queue_exists(connection, self._queue)
-        # A busy cluster takes seconds to repeat the bindings. Another replica that has made the
-        # queue anew, and may not have bound it, has scheduled a catch-up first.
+        # Skip the bindings if possible, because a busy cluster takes seconds to repeat them. If
+        # another replica has recreated the queue, it has first scheduled a catch-up.
         if self._has_bound and not is_new and not self._reader.behind():
             return
         self._has_bound = False

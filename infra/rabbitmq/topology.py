@@ -18,7 +18,7 @@ RPC_EXCHANGE = "nameko-rpc"
 SUBSCRIBER_RPC_EXCHANGE = rf"{NAME.pattern}\.rpc"
 
 INTERNAL_PREFIX = "internal_"
-"""How the names of RPC methods begin that the broker lets only Samtal's own services call."""
+"""The prefix of the RPC methods that only Samtal's own services may call."""
 
 DELIVERY_LIMIT = 200
 """How many times a message is delivered before the broker dead-letters it."""

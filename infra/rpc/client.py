@@ -64,7 +64,7 @@ class RpcClient(DependencyProvider):
             (outages.broker(caller) if is_broker else outage).failed(error)
             raise unavailable from None
         refusal = reply["error"] and _error_of(reply["error"])
-        # A service that answers with any other error logs the cause itself.
+        # Only a rejected token counts as an outage. The other service logs other errors itself.
         if isinstance(refusal, Unauthorized):
             outage.failed(refusal)
         else:
@@ -95,7 +95,10 @@ class RpcClient(DependencyProvider):
         return bytes(own[0].body)
 
     def _reply_key(self, channel: amqp.Channel) -> str:
-        """Each connection keeps one queue for replies, since a cluster is slow to declare one."""
+        """Return the routing key of this connection's reply queue.
+
+        The queue is reused for all calls, because a cluster is slow to declare a queue.
+        """
         if channel.connection not in self._reply_keys:
             key = str(uuid4())
             channel.queue_declare(self._reply_queue(key), exclusive=True, auto_delete=False)

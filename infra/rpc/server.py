@@ -174,11 +174,11 @@ class RpcServer(SharedExtension):
 
 
 def _method_of(message: amqp.Message, service: str) -> str:
-    """Return the method that the broker has let the sender call, or "" if there is none.
+    """Return the name of the called method, or "" if the call may have bypassed the broker's check.
 
-    The broker checks only the routing key that is published. A `CC` header can bring a message with
-    any key here, and dead-lettering replaces the key unchecked. An external system controls its own
-    exchange, so the broker's check there cannot protect the internal methods.
+    The broker checks only the routing key that a message is published with, but a `CC` header or
+    dead-lettering can deliver it under another key. An external system controls its own exchange,
+    so calls to internal methods are accepted only from Samtal's exchange.
     """
     addressee, _, method = str(message.delivery_info["routing_key"]).partition(".")
     if method.startswith(INTERNAL_PREFIX) and message.delivery_info["exchange"] != RPC_EXCHANGE:

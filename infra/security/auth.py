@@ -140,7 +140,7 @@ class Tokens:
             audience=AUDIENCE,
             options=options,  # type: ignore[arg-type]
         )
-        # A service's key proves only which service signed. Its other claims are not believed.
+        # A service's key proves only which service signed, so the token's other claims are ignored.
         is_service = key_id.startswith(SERVICE_PREFIX)
         return _service_claims(key_id, claims["exp"]) if is_service else claims
 

@@ -11,14 +11,14 @@ from infra.errors import Forbidden
 from infra.domain.tree import ROOT, Tree
 
 NO_UNIT = ""
-"""The unit of a token for a member's own pages. It reaches no unit."""
+"""The unit in a token for a member's own pages. Such a token gives access to no unit."""
 
 CONFIRMATION_PERIOD = timedelta(minutes=5)
 
 
 @dataclass(frozen=True, slots=True)
 class LinkSession:
-    """The sign-in session of a phone that opened an evening's link.
+    """The sign-in session of a phone that opened a canvass link.
 
     `until` is the time when the link expires.
     """
@@ -40,9 +40,9 @@ class LinkSession:
 class Person:
     """A member who has signed in.
 
-    `roles` are those that the token stands for, in the token's unit. `reach` is the highest unit
-    whose posts the sign-in can open, and None after a mailed code. `verified_at` is when the person
-    last used a passkey or a party account.
+    `roles` are the member's roles in the token's unit. `reach` is the highest unit in which this
+    sign-in lets them act as an officer, and None after a mailed code. `verified_at` is when they
+    last used a passkey or single sign-on.
     """
 
     member_id: UUID
@@ -52,7 +52,7 @@ class Person:
     verified_at: datetime | None = None
 
     def require_confirmation(self) -> None:
-        """Raise Forbidden unless the person has just used a passkey or a party account."""
+        """Raise Forbidden unless the person has just used a passkey or single sign-on."""
         if self.verified_at is None or self.verified_at + CONFIRMATION_PERIOD < clock.now():
             text = "Confirm who you are with your passkey, and try again."
             raise Forbidden(text, code="confirmation_needed")
@@ -80,7 +80,7 @@ class Caller:
     """An authenticated caller, with access to one unit and that unit's descendants.
 
     If `sources` is set, the token is valid only for the listed services. If `resource` is set, the
-    token is valid only for that record. `session` is set for a phone with an evening's link, and
+    token is valid only for that record. `session` is set for a phone with a canvass link, and
     `person` for a member who has signed in.
     """
 
@@ -105,7 +105,10 @@ class Caller:
 
     @property
     def logged_as(self) -> str:
-        """The caller's name in logs. A member id is personal data, so a person is their session."""
+        """The caller's name in logs: for a person, the session id.
+
+        A member id is personal data, and must not be logged.
+        """
         return str(self.person.session_id) if self.person else self.name
 
     def require(self, scope: str) -> None:
@@ -122,7 +125,7 @@ class Caller:
         return self.person
 
     def require_confirmation(self) -> None:
-        """As `Person.require_confirmation`. Tokens of other systems pass."""
+        """Raise Forbidden if the caller is a person who has not just confirmed who they are."""
         if self.person is not None:
             self.person.require_confirmation()
 

@@ -1,6 +1,6 @@
-"""Secret keys in URLs, for clients that cannot send a token.
+"""Link tokens: secrets in URLs, for clients that cannot send an access token.
 
-A key is shown once, and only its hash is stored.
+A link token is shown once, and only its hash is stored.
 """
 
 import hashlib
@@ -14,5 +14,5 @@ def new_token() -> str:
 
 
 def digest(token: str) -> bytes:
-    """Return the hash under which `token` is stored."""
+    """Return the hash under which a link token is stored."""
     return hashlib.sha256(token.encode()).digest()

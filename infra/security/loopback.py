@@ -1,4 +1,4 @@
-"""Whether a request comes from this computer, where the demo opens its doors to everybody."""
+"""Checks that a request comes from this computer, because the demo lets anybody sign in."""
 
 import os
 from dataclasses import dataclass, fields

@@ -91,11 +91,11 @@ CONNECTION_SCOPES = {
 """The scopes that another system can get, and what each lets it do."""
 
 OPERATOR_SCOPES = ("membership:appoint", "membership:erase", "events:read")
-"""A chair cannot grant these.
+"""The scopes that only the operator, and not a chair, can grant to a connection.
 
-A connection needs no passkey to take over an officer's account, or to erase. The feeds show who has
-harassment reports to read, and why members left.
+A connection has no passkey check, yet could use them to take over an officer's account or to erase
+people. The feeds show who has harassment reports to read, and why members left.
 """
 
 PUBLIC_ONLY = "connection"
-"""Marks a connection's token, which opens only public operations."""
+"""The scope that identifies a connection's token, which may call only public operations."""

@@ -103,7 +103,7 @@ class Service(DeadLetters, UnitAccess):
 
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        """Refuse the request if the stored data says that the token no longer counts."""
+        """Raise a Problem if the stored data shows that the caller's token has been revoked."""
 
     @classmethod
     def find_page(cls, path: str, settings: Config) -> Raw:

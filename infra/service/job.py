@@ -24,7 +24,7 @@ class Job(Timer):
         self.gt = self.container.spawn_managed_thread(self.run_ticks)
 
     def run_ticks(self) -> None:
-        # nameko's loop follows the wall clock, so it pauses for as long as that is set back.
+        # nameko's loop uses the wall clock, so it would pause if that clock were set back.
         due_at = time.monotonic() + (0 if self.eager else self.interval)
         while not self.should_stop.wait(max(due_at - time.monotonic(), 0)):
             due_at = time.monotonic() + self.interval

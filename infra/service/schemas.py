@@ -61,10 +61,10 @@ class FeedPage:
     items: list[FeedEvent]
     """The events, in order of position."""
     next: int
-    """Send it as `after` to read on."""
+    """Send this as `after` to get the next page."""
     head: int
     """The last position of the feed."""
     epoch: str
-    """Send it as `epoch` to read on."""
+    """Send this as `epoch` to get the next page."""
     pending: int
     """The number of stored events that have no position yet."""

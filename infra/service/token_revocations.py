@@ -1,4 +1,4 @@
-"""Ends a person's last tokens, and the keys that they made, when access revokes them."""
+"""Applies a revocation by the access service to a person's access tokens and link tokens."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -19,11 +19,11 @@ from infra.service.subscribe import subscribe
 from infra.validation.fields import UnitCode
 
 LAST_TOKEN_PERIOD = timedelta(minutes=2)
-"""Longer than a person's token lasts, with the request that it began."""
+"""Longer than the lifetime of a person's access token plus the duration of one request."""
 
 
 class TokenRevocation(Base):
-    """Refuses a person's older tokens. `digest` is the hash of their subject."""
+    """Invalidates a person's older access tokens. `digest` is the hash of the tokens' subject."""
 
     __tablename__ = "token_revocation"
 
@@ -40,7 +40,10 @@ class RevokedTokens:
 
     @property
     def made_before(self) -> datetime:
-        """A last token can make a key while the event is on its way."""
+        """The time up to which link tokens are revoked.
+
+        It is after `revoked_at`, because an old access token works until the event arrives.
+        """
         return self.revoked_at + LAST_TOKEN_PERIOD
 
 
@@ -63,11 +66,11 @@ class TokenRevocations(Service):
         self.revoke_link_tokens(session, revocations)
 
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
-        """End the keys that this service has given out."""
+        """Revoke the link tokens that this service has issued. Services override this."""
 
 
 def check_may_create_link_token(session: Session, caller: Caller) -> None:
-    """Check the token again under a lock, so that a concurrent revocation cannot miss the key."""
+    """Recheck the access token under a lock, so that a revocation cannot miss a new link token."""
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS, shared=True)
     if caller.person is not None:
         _check_token(session, caller)

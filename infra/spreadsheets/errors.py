@@ -16,7 +16,7 @@ ProblemKind = Literal[
 
 
 class TableError(Exception):
-    """The message says what is wrong and what to do. `kind` lets a page say so in its language."""
+    """A file cannot be read as a table. `kind` lets a page show the message in its own language."""
 
     def __init__(self, kind: ProblemKind, message: str) -> None:
         super().__init__(message)

@@ -8,7 +8,7 @@ from typing import IO, Literal
 
 @dataclass(frozen=True)
 class MemoryFile:
-    """An upload. A temporary file could leave personal data on the disk."""
+    """An upload, kept in memory because a temporary file could leave personal data on disk."""
 
     name: str
     content: bytes

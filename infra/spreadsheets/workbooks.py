@@ -99,7 +99,7 @@ def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> 
 
 
 def _read_rows(source: CalamineSheet) -> list[str]:
-    """Return each row as one text. A text for each cell would take six times the memory."""
+    """Return each row as one string, because a string per cell would take six times the memory."""
     if source.start is None:
         return []
     # calamine leaves out the empty columns at the left.

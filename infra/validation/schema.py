@@ -112,7 +112,7 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
 
 
 def _has_own_default(cls: type[Any], name: str) -> bool:
-    """False for a field redeclared without a default, although Python keeps the inherited one."""
+    """Whether the field has a default in the class that last declared it, not only in a base."""
     return next(name in vars(base) for base in cls.__mro__ if name in get_annotations(base))
 
 

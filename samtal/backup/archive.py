@@ -77,7 +77,7 @@ def create(path: Path, cipher: Cipher, key_location: str) -> Iterator[ZipFile]:
 
 @contextmanager
 def decrypted(path: Path, cipher: Cipher, folder: Path) -> Iterator[ZipFile]:
-    """Authenticate the whole backup, and open it. Its copy in `folder` has no name."""
+    """Authenticate and decrypt the whole backup into an unnamed file in `folder`, and open it."""
     folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryFile(dir=folder) as copy:
         encryption.decrypt(path, cipher, copy)
@@ -96,7 +96,7 @@ def draft_in(folder: Path) -> Iterator[Path]:
 
 
 def _remove_old_drafts(folder: Path) -> None:
-    """Remove what killed backups left, which would keep erased members forever."""
+    """Delete the drafts of killed backups, which would otherwise keep erased members forever."""
     for draft in folder.glob(f"{DRAFT_PREFIX}*"):
         with suppress(OSError):
             if draft.stat().st_mtime < time.time() - MAX_DRAFT_AGE_SECONDS:
@@ -133,7 +133,7 @@ def read_manifest(path: Path, archive: ZipFile) -> Manifest:
         list_unknown_migrations(manifest.revisions)
     except (LookupError, TypeError, ValueError) as error:
         raise encryption.Damaged(path) from error
-    # A restore builds paths and database addresses from these names.
+    # Reject unknown names, because a restore builds paths and database URLs from them.
     if set(manifest.files) - set(SERVICES):
         raise encryption.Damaged(path)
     return manifest

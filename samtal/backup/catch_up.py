@@ -17,10 +17,10 @@ STALL_TIMEOUT_SECONDS = 300.0
 
 
 def catch_up(settings: Config) -> None:
-    """The services listen on ports of their own, so that no user reaches them yet."""
+    """Run the services on private ports, out of users' reach, until none of them lags."""
     private = replace(settings, addresses=_free_addresses(), listen=None)
     client = Client(private, ["metrics:read", "events:read", "ops"])
-    # Mail waits for the real services: this process may lack the mail server's settings.
+    # Hold all mail for now, because this process may lack the mail server's settings.
     with serving(private, SAMTAL_MAIL_RATE="0") as process:
         wait_until_ready(process, client, settings.home / LOG_FILE)
         _wait_until_current(private, client)

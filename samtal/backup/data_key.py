@@ -44,7 +44,7 @@ def check(settings: Config, header: Header, samples: list[str]) -> None:
 
 
 def check_exists(header: Header) -> None:
-    """Refuse before loading the settings would generate a key, which could not be the right one."""
+    """Raise ClickException if there is no data key, before loading the settings generates one."""
     home = Path(os.environ.get("SAMTAL_HOME", DEFAULT_HOME))
     if not is_configured() and not os.path.exists(home / secrets.FILE):  # noqa: PTH110
         raise click.ClickException(f"A restore needs the data key: {_remedy(header)}.")

@@ -83,7 +83,7 @@ def read_header(path: Path) -> Header:
 
 
 def decrypt(path: Path, cipher: Cipher, target: IO[bytes]) -> None:
-    """Raises InvalidToken for a wrong key, and Damaged if any byte is changed or missing."""
+    """Decrypt a backup. Raises InvalidToken for a wrong key, and Damaged for a corrupt file."""
     header = read_header(path)
     key = bytes.fromhex(cipher.decrypt_as(KeyData, header.encrypted_key.encode())["key"])
     decryptor = Cobblestone128Decryptor(key, context=bytes(header))

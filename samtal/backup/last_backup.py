@@ -13,7 +13,7 @@ from samtal.doctor.finding import Finding
 from samtal.installation.migrate import open_database
 
 MAX_AGE = timedelta(hours=36)
-"""A nightly backup may be late, but not missing."""
+"""The age at which a backup is overdue. A nightly backup may be late, but not skipped."""
 
 ARCHIVED_AT = text("""
 SELECT last_archived_time FROM pg_stat_archiver

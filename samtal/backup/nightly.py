@@ -16,10 +16,13 @@ log = structlog.get_logger(__name__)
 
 BACKUP_TIME = time(3)
 RETENTION = timedelta(days=30)
-"""Erased members stay in old backups."""
+"""How long backups are kept. The time is limited because old backups contain erased members."""
 
 MIN_BACKUPS = 3
-"""So many stay at any age: after a long stop or a lost disk, the old ones may be all there is."""
+"""The number of backups that are kept whatever their age.
+
+After a long stop or a lost disk, old backups may be the only ones.
+"""
 
 RESERVE_MB = 100
 
@@ -53,7 +56,7 @@ def _list_backups(folder: Path) -> list[tuple[datetime, Path]]:
     for path in folder.iterdir():
         with suppress(ValueError):
             backups.append((datetime.strptime(path.name, FILE_NAME).replace(tzinfo=UTC), path))
-    # A file from a wrong clock must not pass for tonight's.
+    # Ignore files dated in the future, which would otherwise count as tonight's backup.
     return sorted(backup for backup in backups if backup[0] <= clock.now())
 
 
@@ -63,7 +66,7 @@ def _last_night() -> datetime:
 
 
 def _check_room(folder: Path, last_bytes: int) -> None:
-    """Refuse before the disk is full, since the database may be on it too."""
+    """Raise ClickException if a backup could fill the disk, which the database may also use."""
     free_mb, needed_mb = shutil.disk_usage(folder).free // 10**6, last_bytes * 2 // 10**6
     if free_mb < needed_mb + RESERVE_MB:
         raise click.ClickException(

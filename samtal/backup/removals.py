@@ -1,6 +1,6 @@
-"""Carries erasures and resets over from the data that a restore replaces.
+"""Repeats, after a restore, the erasures and revocations that were made since the backup.
 
-They wait in an encrypted file in the data folder, so they survive a restore that fails.
+They are saved to an encrypted file in the data folder, so that they survive a failed restore.
 """
 
 import os
@@ -43,12 +43,12 @@ FILE = "removals"
 
 
 class Removals(TypedDict):
-    """What the replaced data knew. `created_at` identifies its installation.
+    """The erasures and revocations in the replaced data. `created_at` identifies its installation.
 
-    `members` has the day and reason of each erased member's leave. Somebody who was taken out has
-    no reason. A removed passkey leaves no row, so `valid_keys` lists the passkeys and links that
-    still worked, and `signatures` those that remained. `indexes` also keep out the erased people
-    whom the backup does not have.
+    `members` has the day and reason of each erased member's departure. A pseudonymised member has
+    no reason. Deletions leave no row, so `valid_keys` lists the passkeys and canvass links that
+    were still valid, and `signatures` the signatures that remained. `indexes` has the blind indexes
+    of erased people, including those who are not in the backup.
     """
 
     created_at: str
@@ -179,7 +179,7 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
 
 
 def _keep_out(session: Session, removals: Removals) -> None:
-    """Let neither a file nor their application bring back those who joined after the backup."""
+    """Stop an import or application from bringing back erased people whom the backup lacks."""
     indexes = [
         ErasedIndex(
             id=UUID(index_id),
@@ -206,7 +206,7 @@ def _erase_prospects(session: Session, removals: Removals) -> int:
 
 
 def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
-    """End the other passkeys and links, except those too new for the replaced data to know."""
+    """Revoke the passkeys and canvass links from before `known_until` that are not in `valid`."""
     passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
     removed = set(session.scalars(passkeys)) - valid
     owners = set(session.scalars(select(Passkey.member_id)))
@@ -215,14 +215,14 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
     ended = [link for link in session.scalars(links) if link.id not in valid]
     for link in ended:
         link.revoked_at = clock.now()
-    # A reset removes all passkeys, and also ends calendar addresses and the links in mail.
+    # A member who lost all passkeys was reset, which also revokes their calendar and mail links.
     for member_id in owners - set(session.scalars(select(Passkey.member_id))):
         revoke_tokens(session, load_tree(session), member_id, "account")
     return len(removed) + len(ended)
 
 
 def _update_connections(session: Session, removals: Removals, known_until: datetime) -> None:
-    """Bring back neither a revoked connection nor a replaced secret."""
+    """Delete the connections that were revoked since the backup, and update the others."""
     for each in session.scalars(select(Connection).where(Connection.created_at <= known_until)):
         if newer := removals["connections"].get(each.name):
             each.scopes, each.unit, each.secret_digest = *newer[:2], bytes.fromhex(newer[2])

@@ -101,7 +101,7 @@ def _check_engine(settings: Config, manifest: Manifest) -> None:
             )
         postgres.check_installed("pg_restore")
     elif not settings.embedded and (unknown := archive.list_unknown_migrations(manifest.revisions)):
-        # A move creates the tables by running the migrations, so it needs all of them.
+        # Moving from SQLite to PostgreSQL runs the migrations, so this version must have them all.
         raise click.ClickException(
             f"This backup was taken after a rollback. To move it to PostgreSQL, install the "
             f"version that has the migration {', '.join(unknown)}, and restore again."

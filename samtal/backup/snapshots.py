@@ -14,7 +14,7 @@ from infra.database import Database, migrate
 TIMEOUT_SECONDS = 60.0
 
 SQLITE_LOCK_TIMEOUT_MS = 100
-"""Short, because a service that waits for one of our locks cannot release its other ones."""
+"""Short, because a service that waits for one of our locks keeps holding its own locks."""
 
 
 @contextmanager

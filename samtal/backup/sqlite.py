@@ -17,7 +17,7 @@ from samtal.backup.archive import draft_in, move
 def dump(settings: Config, snapshot: Connection, name: str, archive: ZipFile) -> str:
     """Add the snapshot to the archive, and return its file name there."""
     source = cast("sqlite3.Connection", snapshot.connection.driver_connection)
-    # The copy is not encrypted, so it stays off the disk for backups.
+    # The copy is not encrypted, so it is made in the data folder, not beside the backups.
     with draft_in(settings.home) as copy:
         with closing(sqlite3.connect(copy)) as target:
             source.backup(target)

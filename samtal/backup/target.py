@@ -12,7 +12,7 @@ from samtal.broker.management_api import ManagementApi
 from samtal.installation.migrate import open_database
 
 DATA_TABLES = {"feed", "outbox", "unit"}
-"""All other data belongs to a unit or begins with an event."""
+"""The tables that show whether a database is in use. Other data needs a unit or an event."""
 
 
 def check(settings: Config, *, replace: bool) -> bool:

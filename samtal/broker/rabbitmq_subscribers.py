@@ -26,7 +26,7 @@ STANDALONE_POLICY = {
     "priority": 0,
     "definition": {"max-length": 10_000, "overflow": "drop-head", "expires": 300_000},
 }
-"""Any user can declare these queues, and no removal can tell whose they are. So they expire."""
+"""Makes standalone RPC clients' reply queues expire, because their owners cannot be identified."""
 
 
 @dataclass(frozen=True)

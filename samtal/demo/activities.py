@@ -1,4 +1,4 @@
-"""The branches' meetings, from planning to report, and the party's yearly conference."""
+"""The branches' activities, from planning to attendance, and the party's yearly conference."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
@@ -17,7 +17,7 @@ from samtal.demo.profiles import FEATURED
 
 
 class Subject(NamedTuple):
-    """What a meeting is about, with the numbers of members and guests in the demo branch."""
+    """What an activity is about, with the numbers of members and guests in the demo branch."""
 
     kind: str
     title: str
@@ -51,7 +51,7 @@ EVENINGS = (
 TUESDAY, THURSDAY, SATURDAY = 1, 3, 5
 PLANNED_AHEAD = timedelta(days=56)
 TO_REPORT = 2
-"""The demo branch reports a meeting once this many later ones are held, so some always wait."""
+"""The demo branch leaves this many of its latest activities unreported, for visitors to report."""
 
 EVALUATION = {"worked": "Många nya ansikten kom till tals.", "improve": "Bjud in tidigare."}
 WISHES = ("come", "come", "join", "come")
@@ -59,19 +59,19 @@ WISHES = ("come", "come", "join", "come")
 
 
 def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
-    """Return the number of meetings that each branch reports. Most begin in the second year."""
+    """Return how many activities each branch reports. Most begin reporting in the second year."""
     reporting = [each for each in plan.branches if year > plan.years[0] or each.code in FEATURED]
     return {branch: usual_count(plan, branch, year) for branch in reporting}
 
 
 def usual_count(plan: Plan, branch: Branch, year: int) -> int:
-    """Return how many meetings a branch holds. The number settles after three years."""
+    """Return how many activities a branch holds. The number is constant from the third year."""
     growth = branch.profile.growth * min(2, year - plan.years[0])
     return max(0, round(branch.profile.activities * sqrt(branch.size / 50)) + growth)
 
 
 def generate(plan: Plan) -> list[Activity]:
-    """Return the meetings until the end of next year, in order of their days."""
+    """Return the activities until the end of next year, sorted by day."""
     activities = []
     for year in (*plan.years, plan.today.year + 1):
         for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
@@ -96,7 +96,7 @@ def generate(plan: Plan) -> list[Activity]:
 
 
 def _activity_weight(day: date) -> float:
-    """Branches rest in July and over Christmas."""
+    """Return a day's relative number of activities, which is low in July and over Christmas."""
     return float(day.month != 7 and (1, 7) <= (day.month, day.day) <= (12, 12))
 
 
@@ -105,7 +105,7 @@ def _next(weekday: int, day: date) -> date:
 
 
 def planning(plan: Plan, activity: Activity, members: list[Member]) -> Fact:
-    """Plan a meeting. In the demo branch, members sign up unless it is over already."""
+    """Plan an activity. In the demo branch, members sign up unless it is over already."""
     planned_on = activity.day - PLANNED_AHEAD
     steps = [Request("campaign", "/activities", _body(plan, activity))]
     if activity.branch.is_demo and activity.day > plan.today:
@@ -130,7 +130,7 @@ def _body(plan: Plan, activity: Activity) -> dict[str, object]:
 
 
 def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) -> list[Request]:
-    """Return the members' sign-ups. A meeting that is further away has fewer."""
+    """Return the members' sign-ups. An activity that is further in the future has fewer."""
     usual = activity.subject.members * (1 - 0.8 * (activity.day - on) / PLANNED_AHEAD)
     staying = [member for member in members if not member.left_on]
     path = f"/activities/{activity.id}/signups"
@@ -158,14 +158,14 @@ def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
-    """Return the demo branch's meetings for guests that are planned at the first run."""
+    """Return the demo branch's activities for guests that are upcoming at the first run."""
     last_day = plan.started_on + PLANNED_AHEAD
     coming = [m for m in activities if m.branch.is_demo and plan.started_on < m.day <= last_day]
     return [activity for activity in coming if activity.subject.guests > DOORS.guests]
 
 
 def guests(plan: Plan, activities: list[Activity]) -> Iterator[Fact]:
-    """Yield those who sign up on the demo branch's public page."""
+    """Yield the sign-ups of guests on the demo branch's public page."""
     chosen = cycle(next_open(plan, activities)[:2])
     for phone, wish, activity in zip(people.MOBILE_NUMBERS, WISHES, chosen, strict=False):
         body = {

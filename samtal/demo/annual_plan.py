@@ -1,4 +1,4 @@
-"""The party's templates and yearly wheels, and what branches make of them."""
+"""The party's activity templates and annual plans, and how branches use them."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -16,13 +16,13 @@ SEASONS = {
     "study_circle": (((1, 10), (4, 30)),),
     "language_evening": (((9, 1), (12, 15)),),
 }
-"""The first and last days of the wheel's entries, by kind of activity."""
+"""The first and last days of the annual plan's entries, by kind of activity."""
 
 TEMPLATES = {each.kind: each for each in PROGRAMME.templates if each.kind in SEASONS}
 
 
 def links(plan: Plan, kind: str, day: date) -> dict[str, str | None]:
-    """Return the template and the wheel's entry that an activity follows."""
+    """Return the ids of the template and the annual plan's entry that an activity follows."""
     seasons = SEASONS.get(kind, ()) if day.year >= plan.started_on.year else ()
     starts = [first for first, last in seasons if first <= (day.month, day.day) <= last]
     return {
@@ -45,7 +45,7 @@ def templates(plan: Plan) -> Iterator[Fact]:
 
 
 def annual_plans(plan: Plan) -> Iterator[Fact]:
-    """Yield the wheels from the year of the first run. Each is published a year ahead."""
+    """Yield the annual plans from the year of the first run. Each is published a year ahead."""
     for year in range(plan.started_on.year, plan.today.year + 2):
         annual_plan = {"id": plan.id("annual_plan", year), "unit": ROOT, "title": "Partiets årshjul"}
         term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}

@@ -1,4 +1,4 @@
-"""Compares the goal board with what was played."""
+"""Compares the goal board with the data that the demo has sent."""
 
 import time
 from collections import Counter, defaultdict
@@ -44,7 +44,7 @@ LEVELS = ("party", "district", "branch", "association")
 """A unit's kind, by the number of units above it."""
 
 SETTLED_SECONDS = 4.0
-"""How long wrong totals may stand. A service can report no lag before it notices a new event."""
+"""How long to wait for wrong totals to change, as a service may not yet see a new event."""
 
 POLL_SECONDS = 0.2
 
@@ -61,7 +61,7 @@ class Difference(NamedTuple):
 
 
 class Expected:
-    """Totals by name, unit and year. A count with a commitment's key fulfils that commitment."""
+    """The expected totals by name, unit and year. A count named after a commitment fulfils it."""
 
     def __init__(self, counts: Iterable[Count]) -> None:
         self._totals: dict[tuple[str, str], Counter[int]] = defaultdict(Counter)
@@ -84,7 +84,7 @@ class Expected:
             self._totals[name, unit][year] += change
 
     def value(self, name: str, unit: str, year: int) -> float | None:
-        """Return the value of a goal or a figure. A share of nothing is None."""
+        """Return the value of a goal or a figure, or None for a share whose denominator is zero."""
         if name not in SHARES:
             return self._total(name, unit, year)
         on_time, due, waiting = (
@@ -99,7 +99,7 @@ class Expected:
 
 
 def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Difference]:
-    """Wait until the party's numbers are right. Returns those that stay wrong."""
+    """Wait for the party's numbers to match, and return the differences that remain."""
     last_wrong, changed_at = None, time.monotonic()
     while True:
         for service in ("training", "membership", "metrics"):

@@ -74,7 +74,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
 
 def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
-    """Return whether all was played, and the board shows it."""
+    """Play the demo. Returns whether every request succeeded and the goal board matches."""
     settings, today, is_right = client.settings, clock.today(), True
     empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
     begun = state.begin(settings.home, scale, seed, today, empty=empty)
@@ -101,7 +101,7 @@ def _services(
         return
     preflight.check(settings, SERVICES)
     if not any(settings.home.glob("*.db")):
-        # A new folder has no real data. Services that start as a demo don't wait for the disk.
+        # A new folder has no real data. Mark it as a demo now, so that the services skip fsync.
         state.begin(settings.home, scale, seed, clock.today(), empty=True)
     with serving(settings, SAMTAL_MAIL_FROM=f"{PARTY_NAME} <hej@party.example>") as process:
         try:

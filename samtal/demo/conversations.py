@@ -77,7 +77,7 @@ def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:
 
 
 def _talking_weight(day: date) -> float:
-    """Conversations peak in the weeks before an election, and pause in July."""
+    """Return a day's relative number of conversations: high before an election, low in July."""
     weight = (1.5 if day.weekday() == 5 else 1.0) * (0.3 if day.month == 7 else 1.0)
     if not is_election_year(day.year):
         return weight
@@ -159,7 +159,7 @@ def areas(plan: Plan) -> Iterator[Fact]:
 
 
 def _districts(plan: Plan) -> Fact:
-    """The districts lie just south of the demo branch's areas, in SWEREF 99 TM."""
+    """Create election districts just south of the demo branch's areas, in SWEREF 99 TM."""
     unit, districts, results = plan.demo.code, [], []
     for number, (name, eligible, voted, party) in enumerate(DISTRICTS):
         district = {"code": f"{unit}010{number}", "name": name}
@@ -238,6 +238,6 @@ def _visit(plan: Plan, area_id: str, visits: list[dict[str, object]], client: Cl
         "assignee": plan.id("volunteer", area_id),
         "until": f"{plan.day(60)}T20:00:00Z",
     }
-    # A replay must send the same time, so the visits get that of the assignment.
+    # A replay must send the same time, so the visits use the time of the area assignment.
     at = client.post("campaign", f"/areas/{area_id}/assignments", assignment)["assigned_at"]
     client.post("campaign", "/visits/batch", {"items": [v | {"visited_at": at} for v in visits]})

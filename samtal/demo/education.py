@@ -1,4 +1,4 @@
-"""Courses, their sessions, and what members are owed, are offered and complete."""
+"""The demo's courses and course sessions, and members' training offers and completions."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
@@ -42,7 +42,7 @@ def catalogue(plan: Plan) -> Iterator[Fact]:
 
 
 def _course_id(plan: Plan, kind: str) -> str:
-    """The programme has the member education from the start."""
+    """Return the id of a course, which either the demo or the programme has created."""
     return plan.id("course", kind) if kind in COURSES else str(first_course_id(kind))
 
 
@@ -121,9 +121,9 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield the demo branch's sessions. The first has a waiting list, and the last is held.
+    """Yield the demo branch's sessions. The first has a waiting list, and the last has been held.
 
-    Only members who have had their offer enrol, so that the seats change no goal.
+    Only long-standing members enrol, because a seat counts as an offer and would change a goal.
     """
     offered = [each.id for each in members if not each.is_recruit and not each.left_on]
     for kind, offset, capacity, enrolled in OWN_SESSIONS:

@@ -14,7 +14,7 @@ Step = Callable[[Client], object]
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """With `token`, the request is sent as a member instead of as the operator."""
+    """One HTTP request. With `token`, it is sent as a member instead of as the operator."""
 
     service: str
     path: str

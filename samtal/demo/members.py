@@ -20,7 +20,7 @@ ASSOCIATIONS = {
 """The demo branch's associations, with their shares of its members."""
 
 ACTIVE, ACTIVE_IN_DEMO = 7, 22
-"""How many of a branch's first members hold its posts, come to its meetings and never leave."""
+"""How many of a branch's first members hold its roles, attend its activities and never leave."""
 
 SOURCES = {"digital": 36, "recruiter": 20, "conversation": 28, "activity": 10, "union": 6}
 SOURCES_WITHOUT_DOORS = {"digital": 85, "recruiter": 15}
@@ -30,11 +30,11 @@ UNWELCOMED_LEAVING = 0.7
 """New members whom nobody calls leave at this yearly rate."""
 
 LATEST_JOINING_DAYS = (-1, -3, -6)
-"""These days before the first run, somebody joins the demo branch and waits for a call."""
+"""The days, relative to the first run, on which an uncalled member joins the demo branch."""
 
 WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
-"""Counts the members without a call. The check leaves out those whose week is over."""
+"""The counter of members without a welcome call. The check skips those past the deadline."""
 
 FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
 WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "later"))
@@ -43,7 +43,7 @@ WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "
 
 @dataclass(slots=True)
 class Member:
-    """`left_on` can be in the future."""
+    """An invented member. `left_on` can be in the future."""
 
     id: str
     person: Person
@@ -92,7 +92,7 @@ def yearly_new_members(plan: Plan) -> dict[Branch, int]:
 
 
 def _joining_weight(day: date) -> float:
-    """More people join at New Year and around an election."""
+    """Return a day's relative number of new members: high at New Year and around an election."""
     is_campaign = is_election_year(day.year) and -14 <= (election_day(day.year) - day).days <= 60
     return 1.6 if is_campaign or (day.month, day.day) < (1, 15) else 1.0
 
@@ -127,7 +127,7 @@ def _paid(plan: Plan, rng: Random, joined_on: date) -> date:
 
 
 def _give_contacts(plan: Plan, members: list[Member]) -> None:
-    """Give most members an address, and those whom a visitor calls one of the few numbers."""
+    """Give most members an e-mail address, and a phone number to those whom visitors may call."""
     for number, member in enumerate(members):
         # A visitor who signs in as a member becomes one of the demo branch's earlier members.
         is_needed = member.is_active or (

@@ -1,4 +1,4 @@
-"""The party's units, its targets, what its units have committed to, and its yearly reports."""
+"""The party's units, its targets, its units' commitments, and its annual reports."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -36,7 +36,7 @@ ENDED_AFTER_DAYS = 30
 
 
 def units(plan: Plan) -> Iterator[Fact]:
-    """Close the programme's branches where the party has none, and add its own."""
+    """Close the branches that the demo does not use, and add the demo branch's associations."""
     codes = {branch.code for branch in plan.branches}
     closing = {"on": plan.started_on, "open": False}
     steps: list[Step] = [
@@ -89,7 +89,7 @@ def targets(plan: Plan) -> Iterator[Fact]:
         steps = [_target(key, year, ROOT, n) for key, n in party_targets(plan, year).items()]
         steps += [_target("members_welcomed", year, u, WELCOMED_TARGET) for u in plan.demo.path]
         yield Fact(date(year - 1, 1, 1), steps)
-    # Later years must exceed the year before, but these two have no complete year before them.
+    # A year's target is normally the year before, but the first two years have no complete one.
     for year in plan.years[:2]:
         counts: Counter[str] = Counter()
         for branch in activities.yearly_counts(plan, year):
@@ -159,7 +159,7 @@ def agreements(plan: Plan) -> Iterator[Fact]:
 
 
 def reports(plan: Plan) -> Iterator[Fact]:
-    """Freeze the follow-up reports of past years, for the demo branch and the units above it."""
+    """Freeze the annual reports of past years, for the demo branch and the units above it."""
     for year in plan.years:
         for unit in plan.demo.path:
             body = {"id": plan.id("report", unit, year), "unit": unit, "year": year}

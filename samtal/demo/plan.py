@@ -82,7 +82,7 @@ class Plan:
         return str(uuid5(NAMESPACE, ":".join(map(str, (self.scale, self.seed, *about)))))
 
     def random(self, *about: object) -> Random:
-        """Return a generator of its own for one subject, so that subjects don't affect others."""
+        """Return a separate random generator for one subject, so that subjects are independent."""
         return Random(":".join(map(str, (self.seed, *about))))
 
     @cached_property
@@ -141,10 +141,10 @@ class Plan:
     def schedule(
         self, counts: Mapping[Branch, int], year: int, weight: Callable[[date], float]
     ) -> Iterator[tuple[date, Branch, int]]:
-        """Yield the day, the branch and the number within the branch of each counted thing.
+        """Spread the branches' counts over a year, and yield (day, branch, number) for each item.
 
-        The party's things follow the days' weights closely, and each branch's are spread over the
-        year. The demo branch comes first, so that it has something to show on 2 January.
+        The party's total follows the days' weights closely, and each branch's items are spread over
+        the year. The demo branch comes first, so that it has something to show on 2 January.
         """
         rng, first = self.random("schedule", year, weight.__name__), date(year, 1, 1)
         turns = []

@@ -44,8 +44,8 @@ class Task(NamedTuple):
 class Player:
     """Plays the facts after a given day.
 
-    A visitor can change what the demo builds on, such as by cancelling a meeting. So a refused
-    request is skipped, and its reason is added to `refusals`.
+    A visitor can change what the demo builds on, for example by cancelling an activity. So a
+    refused request is skipped, and its reason is added to `refusals`.
     """
 
     def __init__(self, client: Client, progress: Progress, played_until: date | None) -> None:

@@ -11,9 +11,9 @@ CHAIR = "chair"
 class Profile:
     """How a branch works.
 
-    `recruiting` and `talking` are percentages of an average branch's joins and conversations per
-    member. `leaving` is the share of members who leave in a year. `activities` is the number that a
-    branch of 50 members holds in the first year, and `growth` is its change per year.
+    `recruiting` and `talking` are percentages of an average branch's recruits and conversations per
+    member. `leaving` is the share of members who leave in a year. `activities` is the number of
+    activities that a branch of 50 members holds in the first year, and `growth` its yearly change.
     """
 
     roles: tuple[str, ...] = (CHAIR, "welcome_officer", "programme_officer", "union_leader")

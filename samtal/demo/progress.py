@@ -10,7 +10,7 @@ import click
 INTERVAL_SECONDS = 0.5
 MAX_SILENCE_SECONDS = 4.0
 PLAYING_SHARE = 0.95
-"""The rest of the time goes to counting."""
+"""The share of the progress bar for sending data. The rest is for the services' counting."""
 
 
 class Progress:

@@ -1,4 +1,4 @@
-"""Who holds which post or task, and who mentors whom."""
+"""Who holds which role or task, and who mentors whom."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -60,7 +60,7 @@ def generate(plan: Plan, members: dict[Branch, list[Member]]) -> list[HeldRole]:
 
 
 def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[HeldRole]:
-    """Yield the branch's posts. A district's first branch also fills the posts of the district."""
+    """Yield the branch's roles. A district's first branch also fills the roles of the district."""
     annual_meeting = date(plan.years[0] - 1, 3, 15)
     roles: list[tuple[str, Path]] = [(role, branch.path) for role in branch.profile.roles]
     if branch is plan.districts[branch.district][0]:
@@ -78,7 +78,7 @@ def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[Hel
     if branch.is_demo:
         for title in ELECTED_IN_DEMO:
             yield HeldRole(active.pop(), ELECTED, branch.path, annual_meeting, title)
-        # One post is so new that its invitation is still open.
+        # One role is so new that its invitation is still valid.
         yield HeldRole(active.pop(), "study_organiser", branch.path, plan.day(-2))
         # The other association has no welcome officer, and so needs support.
         local = [member for member in active if member.path[0] == next(iter(ASSOCIATIONS))]

@@ -1,4 +1,4 @@
-"""Plays what is new, and checks the goal board."""
+"""Plays the days that have passed since the last run, and checks the goal board."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -17,7 +17,7 @@ MAX_PRINTED = 20
 
 
 def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool:
-    """Return whether all was played and the board shows it, for the party or for every unit."""
+    """Play the new facts. Returns whether every request succeeded and the goal board matches."""
     home, plan = client.settings.home, Plan(state.scale, state.seed, state.started_on, today)
 
     def save(share: float) -> None:

@@ -13,7 +13,7 @@ DEFAULT_SCALE = 0.02
 DEFAULT_SEED = 1
 PARTY_NAME = "Exempelpartiet"
 RESUME_DAYS = 7
-"""How long an interrupted first run can be resumed. The services refuse its older deadlines."""
+"""How long an interrupted first run can be resumed. After that, its deadlines have passed."""
 
 VERSION = 10
 """Increment this when a code change makes the same seed generate different data."""

@@ -1,4 +1,4 @@
-"""One trial that has ended with an invented effect, and one that draws the demo's new members."""
+"""One finished trial with an invented effect, and one that enrols the demo's new members."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -51,7 +51,7 @@ INVENTED = {
 
 @dataclass(frozen=True, slots=True)
 class FinishedTrial(Request):
-    """No route can backdate a draw or write a result, so this step writes to the database."""
+    """Writes a finished trial straight to the database, because no route can backdate a trial."""
 
     ends_on: date = date.min
 

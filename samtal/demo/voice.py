@@ -39,10 +39,10 @@ POLICY_INPUTS = (
     (DISTRICT, "kollektivtrafik", "consultation", "De flesta vill ha senare bussar på helgen."),
     (PARTY, "äldre", "meeting", "Öppna en mötesplats för äldre även på kvällarna."),
 )
-"""Who gets the input, its topic, its origin and its text. The first one is answered."""
+"""Each proposal's receiving unit, topic, origin and text. The first proposal is answered."""
 
 PUBLISHED_INPUTS = {0: 12, 2: 7}
-"""The positions of the inputs that the demo branch shows, and how many support each."""
+"""The indexes of the proposals that the demo branch publishes, with their numbers of supporters."""
 
 ANSWER = "Tack! Förslaget är med i förslaget till kommunalt handlingsprogram."
 NOMINATIONS = (
@@ -107,7 +107,7 @@ def _answer(member_id: str, consultation_id: str, option: int, client: Client) -
 
 
 def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """`members` are those of the demo branch."""
+    """Yield the proposals. `members` are the members of the demo branch."""
     staying = [member for member in members if not member.is_recruit and not member.left_on]
     for number, (level, topic, origin, text) in enumerate(POLICY_INPUTS):
         branch = plan.branches[number // 4]
@@ -161,7 +161,7 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
 
 
 def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) -> Iterator[Fact]:
-    """Let the councillor offer to lead meetings. They and an activity leader lead the next two."""
+    """Let the councillor offer to lead activities, and give two open activities a leader."""
     begun = [each for each in roles if each.path == plan.demo.path and not each.member.is_recruit]
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
@@ -185,7 +185,7 @@ def _own_token(member_id: str, tokens: Tokens) -> str:
 
 
 def mailings(plan: Plan, open_activities: list[Activity]) -> Iterator[Fact]:
-    """Yield what the demo branch sends. The news goes first, or it would bury the mailbox."""
+    """Yield the demo branch's mail. The newsletter goes first, or it would hide the other mail."""
     news = {"id": plan.id("news"), "subject": NEWS_SUBJECT, "text": NEWS_TEXT}
     everybody = {"unit": plan.demo.code, "member_list": "all"}
     yield Fact(plan.started_on, [Request("mail", "/mailings", news | everybody)])

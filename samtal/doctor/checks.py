@@ -1,4 +1,4 @@
-"""Runs the checks in the order of cause and effect, and stops where a failure would spread."""
+"""Runs the checks, causes before effects, and skips those that an earlier failure explains."""
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -110,7 +110,7 @@ class Examination:
             yield check("gateway", check_gateway, self.settings, self.running)
             yield check("public address", check_address, self.client)
             yield check("sign-in provider", check_provider, self.client)
-        # These two only inform, and the second reads the whole register.
+        # These two checks only give information, and the second reads the whole register.
         if self.everything and "access" in self.running:
             yield check("leadership", check_chair, self.client)
         if self.everything and "membership" in self.running:

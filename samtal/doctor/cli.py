@@ -70,7 +70,7 @@ def _is_healthy(settings: Config) -> bool:
 
 
 def _watcher_findings(client: Client) -> Iterator[Finding]:
-    """Check that `samtal watch` runs, and repeat the failures that only it can know."""
+    """Check that `samtal watch` runs, and yield the failures of its own work, such as backups."""
     try:
         status = client.get_once("access", "/status")
     except click.ClickException as error:

@@ -12,10 +12,10 @@ from services.access.pages.status import Part, State
 NAME_WIDTH = 28
 
 CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
-"""The findings about the watcher's own work."""
+"""The names of the findings about the work that `samtal watch` does itself."""
 
 UPDATES = "security updates"
-"""The finding about old container images."""
+"""The name of the finding about old container images."""
 
 CAUSES = {
     "publishing": {"disk", "broker disk", "broker memory", "broker queues"},
@@ -44,7 +44,7 @@ class Finding(NamedTuple):
 
     @property
     def kind(self) -> str:
-        """The name without its service."""
+        """The finding's name without the leading service name."""
         first, _, rest = self.name.partition(" ")
         return rest if first in SERVICES else self.name
 
@@ -67,12 +67,12 @@ def check(name: str, function: Callable[..., str], *arguments: object) -> Findin
 
 
 def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
-    """Put the findings that still have the default `part` on this line of the status page."""
+    """Assign the findings to a `part` of the status page, unless they already have one."""
     return [each._replace(part=part) if each.part == "services" else each for each in findings]
 
 
 def list_causes(findings: Iterable[Finding]) -> list[Finding]:
-    """Return the failures without their consequences, and once for all services."""
+    """Return the failures that no other failure explains, merging those that services share."""
     by_kind: dict[str, list[Finding]] = {}
     for finding in findings:
         if not finding.ok:

@@ -23,7 +23,7 @@ DEFAULT_ADDRESS = "127.0.0.1:8080"
 REMEDY = "The pages need a gateway: see docs/operating/install.md"
 EXPIRY_MARGIN = timedelta(days=14)
 HOST_NAME_MISMATCH = (62, 64)
-"""OpenSSL's codes for a certificate of another name or address."""
+"""OpenSSL's error codes for a certificate that names another host or IP address."""
 
 
 def check_gateway(settings: Config, services: Sequence[str]) -> str:
@@ -72,8 +72,8 @@ def _reaches(url: str, service: str, *, verify: bool) -> bool:
 def _get(url: str, *, verify: bool) -> requests.Response:
     """Send a request without credentials.
 
-    A certificate names only the public address, so `verify` is false for a local one. Only
-    requests to the public address use this machine's proxy and REQUESTS_CA_BUNDLE.
+    A certificate names only the public host, so `verify` is false for a local URL. Only requests to
+    the public URL use this machine's proxy and REQUESTS_CA_BUNDLE.
     """
     with requests.Session() as session, warnings.catch_warnings():
         warnings.simplefilter("ignore", InsecureRequestWarning)
@@ -109,7 +109,7 @@ def _check_certificate(name: str, address: tuple[str, int]) -> Finding:
     problem = None
     if expiry - clock.now() < margin:
         problem = f"{'expired' if expiry < clock.now() else 'expires'} on {expiry:%Y-%m-%d}"
-    # Trusting the certificate itself leaves OpenSSL only the name to compare.
+    # With the certificate itself trusted, OpenSSL checks only the host name.
     context.load_verify_locations(cadata=served)
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     context.check_hostname = True

@@ -1,4 +1,4 @@
-"""Checks that a real register does not have its data key beside it."""
+"""Checks that the data key of a real register is not stored in the data folder."""
 
 import sqlite3
 from collections.abc import Iterator

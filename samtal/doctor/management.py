@@ -52,14 +52,14 @@ def check_overflow(management: ManagementApi) -> str:
 
 
 def check_users(management: ManagementApi, client: Client) -> str:
-    """Find subscribers whose connection was revoked, which does not reach the broker."""
+    """Find subscribers that still have a broker user although their connection was revoked."""
     if not (subscribers := rabbitmq_subscribers.load_limits(management)):
         return "no subscribers"
     try:
         connections = client.get_once("access", "/connections")["items"]
     except click.ClickException:
         return "not checked: access does not answer"
-    # A chair can use a revoked name again, but cannot grant this scope.
+    # Check the scope too, because a chair can reuse a revoked name but cannot grant this scope.
     readers = {each["name"] for each in connections if "events:read" in each["scopes"]}
     if revoked := sorted(subscribers.keys() - readers):
         commands = "; ".join(f"samtal subscriber remove {name}" for name in revoked)

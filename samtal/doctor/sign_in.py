@@ -1,4 +1,4 @@
-"""Checks that people can sign in: the address, the first chair and party accounts."""
+"""Checks that people can sign in: the site's URL, the first chair and single sign-on."""
 
 import re
 
@@ -7,7 +7,7 @@ import click
 from samtal.client import Client
 
 PASSKEY_ORIGIN = re.compile(r"(https://([\w-]+\.)*[^\W\d][\w-]*|http://localhost)(:\d+)?")
-"""Browsers offer passkeys only at these origins. A host whose last part is a number is no name."""
+"""The origins at which browsers offer passkeys: HTTPS with a host name, or localhost."""
 
 ADVICE = {
     "SSLError": (
@@ -31,7 +31,7 @@ OTHER_ADVICE = (
 
 
 def check_address(client: Client) -> str:
-    """Return the address of the pages as access knows it, if passkeys work there."""
+    """Return the site's URL. Raises ClickException if passkeys do not work there."""
     address: str = client.get("access", "/sign-in")["address"]
     if not PASSKEY_ORIGIN.fullmatch(address):
         raise click.ClickException(
@@ -48,7 +48,7 @@ def check_chair(client: Client) -> str:
 
 
 def check_provider(client: Client) -> str:
-    """Let access call the provider, since its network, settings and certificates decide."""
+    """Check that the access service can reach the single sign-on provider."""
     status = client.get("access", "/sign-in/provider")
     if status["issuer"] is None:
         return "none: people sign in with passkeys and mailed codes"
@@ -58,7 +58,7 @@ def check_provider(client: Client) -> str:
 
 
 def check_matching(client: Client) -> str:
-    """Members without a usable number still sign in with a code or a passkey, so nothing fails."""
+    """Describe how many members single sign-on cannot match. This check never fails."""
     matching = client.get("membership", "/single-sign-on-matching")
     result = f"single sign-on matches on {matching['field']}"
     if matching["missing"]:

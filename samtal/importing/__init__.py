@@ -1,1 +1,1 @@
-"""Imports units, the yearly activity plan, members and conversations from files."""
+"""Imports members, conversations and course completions from files."""

@@ -1,4 +1,4 @@
-"""Prints an import's questions and warnings, and withholds what nobody has agreed to."""
+"""Prints an import's questions and warnings, and checks the operator's answers."""
 
 from collections.abc import Mapping, Sequence
 
@@ -42,7 +42,7 @@ def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:
 
 
 def has_single_sign_on(client: Client) -> bool:
-    """With party accounts, a post opens at once, without an invitation."""
+    """Whether single sign-on is set up, with which an imported role needs no invitation."""
     try:
         return bool(client.get("access", "/sign-in")["has_single_sign_on"])
     except Unreachable:

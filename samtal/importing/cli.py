@@ -84,8 +84,8 @@ def command() -> None:
 def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **values: Any) -> None:
     """Upload a file of members, print the preview and apply it, as the page does.
 
-    The command takes the proposed answers, and prints them. On a terminal, it asks first.
-    Elsewhere it gives no right without --answer, and ends no membership without --ended.
+    The command uses the proposed answers, and prints them. On a terminal, it asks first. Without a
+    terminal, it grants no permissions without --answer, and ends no membership without --ended.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     fees_only, complete, any_year = map(values.pop, ("fees_only", "complete", "any_year"))
@@ -170,13 +170,13 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
 def _withhold(
     client: Client, upload: Upload, preview: Json, answers: dict[str, str], ended: int | None
 ) -> dict[str, str]:
-    """Return the questions that need consent which nobody can give, each with its remedy."""
+    """Return the questions to skip because there is no terminal to confirm them, with remedies."""
     findings = upload.findings()
     check_answers(findings, answers)
     if _is_terminal():
         return {}
     withheld = {}
-    # A file that ends many is refused as a whole.
+    # A file that ends many memberships is refused as a whole.
     if (count := preview["counts"]["ended"]) not in (0, ended) and not preview["ends_many"]:
         withheld["departures"] = (
             f"No membership is ended. To end {count}, confirm with --ended {count}."
@@ -190,7 +190,7 @@ def _withhold(
 
 
 def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> bool:
-    """Stop at a file for another year. Returns whether the file counts as complete."""
+    """Ask before importing a file for another year. Returns whether it counts as complete."""
     if preview["is_wrong_year"] and not any_year:
         text = "The file seems to be for another year."
         if not _is_terminal():

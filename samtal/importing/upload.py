@@ -54,7 +54,7 @@ class Upload:
         return list(self._client.get("membership", path, language=LANGUAGE)["findings"])
 
     def apply(self, ended: int, *, is_complete: bool) -> Json:
-        """The command has already asked about the year."""
+        """Apply the import and wait for the result. The caller must have checked the year."""
         body = {"ended": ended, "is_complete": is_complete, "is_year_checked": True}
         self._client.post("membership", f"/imports/{self._id}/apply", body)
         return self._wait_while("applying")

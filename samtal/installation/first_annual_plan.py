@@ -1,4 +1,4 @@
-"""Gives a new installation its first yearly wheel, with templates."""
+"""Gives a new installation its first annual plan, with activity templates."""
 
 from datetime import date, timedelta
 from uuid import UUID, uuid5
@@ -13,7 +13,7 @@ NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")
 
 
 def material_of(template: Template) -> str:
-    """Return the material in the default language, and each other one after a line such as `[en]`.
+    """Return a template's material in all languages, each translation after a line such as `[en]`.
 
     The pages show only the reader's language.
     """
@@ -23,9 +23,9 @@ def material_of(template: Template) -> str:
 
 
 def create_first_annual_plan(client: Client, year: int) -> bool:
-    """Publish the party's wheel for a year, unless it has begun on a wheel of its own.
+    """Publish the party's annual plan for a year, unless the party has started one itself.
 
-    Returns whether it did. A call that was interrupted is completed by the next one.
+    Returns whether a plan was published. A call that was interrupted is completed by the next one.
     """
     plan_id = uuid5(NAMESPACE, f"annual plan {year}")
     own = [each for each in client.pages("campaign", "/annual-plans") if each["unit"] == ROOT]
@@ -33,7 +33,7 @@ def create_first_annual_plan(client: Client, year: int) -> bool:
         return False
     count = sum(len(template.months) for template in PROGRAMME.templates)
     if own and len(client.get("campaign", f"/annual-plans/{plan_id}")["entries"]) >= count:
-        # Head office has made the complete wheel a draft again.
+        # Head office has turned the complete annual plan back into a draft.
         return False
     template_ids = [_create_template(client, template) for template in PROGRAMME.templates]
     if PROGRAMME.annual_plan is None or not any(template.months for template in PROGRAMME.templates):

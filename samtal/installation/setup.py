@@ -1,4 +1,4 @@
-"""`samtal setup`: appoints the first leader, at the first start and as the last resort."""
+"""`samtal setup`: appoints the party's leader, in a new installation or after a lockout."""
 
 import time
 
@@ -60,9 +60,9 @@ def command(
 ) -> None:
     """Make a person the organisation's leader, and print the link with which they create a passkey.
 
-    The command asks for what the options leave out. It finds the member, or registers them. If the
-    member has passkeys and sessions, they end. Other leaders keep their posts. A party without a
-    yearly wheel gets its first one.
+    The command asks for what the options leave out. It finds the member, or registers them. Any
+    passkeys and sessions of the member are revoked. Other leaders keep their roles. A party without
+    an annual plan gets its first one.
     """
     settings = config.load()
     client = Client(settings, SCOPES)
@@ -80,7 +80,7 @@ def command(
     name = _name(name) if name else click.prompt("Name", value_proc=_name, err=True)
     email = _email(email) if email else click.prompt("E-mail address", value_proc=_email, err=True)
     member_id = _choose_member(client, name, email, branch, yes=yes)
-    # Access mails no invitation of its own for a post that this one opens.
+    # Create the invitation before the role, so that the access service does not mail another.
     invitation = client.post("access", "/invitations/setup", {"member_id": member_id})
     _appoint(client, member_id)
     _publish_first_annual_plan(client)
@@ -110,7 +110,7 @@ def _choose_member(client: Client, name: str, email: str, branch: str | None, *,
 
 
 def _find_owner(client: Client, name: str, email: str) -> Json | None:
-    """Return the current member with this address. Raises if it may be somebody else's."""
+    """Return the current member with this e-mail address. Raises if it may be somebody else's."""
     matches = _search(client, email=email)
     owners = [each for each in matches if each["status"] == "member"]
     if len(owners) > 1:
@@ -132,7 +132,7 @@ def _find_owner(client: Client, name: str, email: str) -> Json | None:
 
 
 def _is_meant(client: Client, namesake: Json, name: str) -> bool:
-    """Ask about a member who has another address. `--yes` never answers this."""
+    """Ask whether a member with the same name is the leader. `--yes` does not skip the question."""
     if not is_same_name(name, namesake["contact"]["name"]):
         return False
     address = namesake["contact"]["email"] or "no address"
@@ -163,7 +163,7 @@ def _choose_branch(client: Client, text: str | None) -> str:
 
 
 def _named(text: str) -> str:
-    """Commands speak English, so they use the programme's English names if it has them."""
+    """Fill in the programme's names for levels and roles, in English if the programme has it."""
     return fill_names(text, PROGRAMME, "en" if "en" in PROGRAMME.languages else PROGRAMME.language)
 
 
@@ -177,7 +177,7 @@ def _register(client: Client, name: str, email: str, unit: str) -> str:
 
 
 def _appoint(client: Client, member_id: str) -> None:
-    """Make the member chair unless they are, and wait until access knows the post."""
+    """Make the member chair if they are not, and wait until the access service knows the role."""
     role = {"member_id": member_id, "unit": ROOT, "role": FIRST_LEADER}
     if not client.get("membership", "/roles", own="true", open="true", **role)["items"]:
         body = {"id": new_id(), "started_on": clock.today(), **role}
@@ -193,7 +193,7 @@ def _appoint(client: Client, member_id: str) -> None:
 
 
 def _publish_first_annual_plan(client: Client) -> None:
-    """Only warns if it fails, since the chair must get in also while campaign is down."""
+    """Publish the first annual plan. A failure only warns, so the chair can still sign in."""
     try:
         if create_first_annual_plan(client, clock.today().year):
             _say("This year's annual plan is published, with its templates. Change it at /plan.")

@@ -46,7 +46,7 @@ def add(name: str, scopes: list[str], unit: str) -> None:
 @click.option("--unit", help="Grant this unit and all below it.")
 @click.option("--new-secret", is_flag=True, help="Replace the secret, and print the new one.")
 def change(name: str, scopes: list[str], unit: str | None, new_secret: bool) -> None:
-    """Replace a system's scopes, unit or secret. What you leave out stays."""
+    """Replace a system's scopes, unit or secret. Omitted options are unchanged."""
     if not (scopes or unit or new_secret):
         raise click.UsageError("Use --scope, --unit or --new-secret.")
     settings = config.load()
@@ -73,7 +73,7 @@ def list_connections() -> None:
 @command.command("revoke")
 @click.argument("name")
 def revoke_command(name: str) -> None:
-    """End a system's calls within a minute, and its webhook."""
+    """Revoke a system's access within a minute, and stop its webhook."""
     settings = config.load()
     if not revoke(settings, name):
         raise _unknown(name)
@@ -96,7 +96,7 @@ def find(settings: Config, name: str) -> Json | None:
 
 
 def has_secret(settings: Config, stored: Json, secret: str) -> bool:
-    """Whether the secret is the connection's. Only then is creating it again a replay."""
+    """Whether `secret` is the connection's secret, tested by replaying the create request."""
     body = {field: stored[field] for field in ("name", "scopes", "unit")}
     try:
         _client(settings).post("access", "/connections", body | {"secret": secret})
@@ -108,7 +108,7 @@ def has_secret(settings: Config, stored: Json, secret: str) -> bool:
 
 
 def revoke(settings: Config, name: str) -> bool:
-    """Returns False if there is no such connection."""
+    """Revoke a connection. Returns False if there is no such connection."""
     if name not in _load_all(settings):
         return False
     _client(settings).call("access", "DELETE", f"/connections/{name}")

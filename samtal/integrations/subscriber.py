@@ -105,7 +105,7 @@ def add(
     """Give a system a broker user and a connection, and print its settings.
 
     The user may read all events, and have queues, events and RPC methods with its name. Run the
-    command again to print the same settings, or to change some. What you leave out stays.
+    command again to print the same settings, or to change some. Omitted options are unchanged.
     """
     settings, management = _connect()
     user = rabbitmq_subscribers.find_user(management, name)
@@ -186,7 +186,7 @@ def _derive_credentials(settings: Config, name: str, salt: bytes) -> tuple[str, 
 def _find_salt(
     settings: Config, user: dict[str, Any] | None, stored: dict[str, Any] | None
 ) -> bytes | None:
-    """Return the salt of the current credentials. A revoked or replaced secret never comes back."""
+    """Return the salt of the current credentials, or None if they were revoked or replaced."""
     if user is None or stored is None:
         return None
     salt = b64decode(user["password_hash"])[: users.SALT_BYTES]

@@ -128,6 +128,6 @@ def _check(pem: bytes, host: str) -> None:
 def _install(pem: bytes) -> None:
     with NamedTemporaryFile(dir=FOLDER, delete=False) as draft:
         draft.write(pem)
-    # The gateway and the broker have other users. No service mounts the folder.
+    # The gateway and the broker run as other users. No service mounts this folder.
     Path(draft.name).chmod(0o644)
     Path(draft.name).replace(FOLDER / "site.pem")

@@ -52,7 +52,7 @@ def is_configured() -> bool:
 
 
 def exposure(settings: Config) -> str | None:
-    """Return a warning if a data key lies in the data folder, unless that holds the demo."""
+    """Return a warning if the data key is stored in the data folder, except for the demo."""
     if not settings.embedded or settings.plays_demo:
         return None
     home = settings.home

@@ -95,7 +95,7 @@ def command(file: Path, folder: Path, database: str, broker: tuple[str, ...]) ->
 
 
 def _load_or_create(file: Path, installed_copy: Path) -> KeyFile:
-    """Return the keys. Raises ConfigError if they would replace those that the data needs."""
+    """Read or create the key file. Raises ConfigError if its keys do not fit the installed data."""
     installed = KeyFile.read(installed_copy) if installed_copy.exists() else None
     if not file.exists():
         keys = installed or KeyFile(token_urlsafe(32), (Fernet.generate_key().decode(),))

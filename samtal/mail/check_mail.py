@@ -1,4 +1,4 @@
-"""`samtal check-mail`: shows whether the mail server takes Samtal's mail."""
+"""`samtal check-mail`: shows whether the mail server accepts Samtal's mail."""
 
 from email import policy, utils
 from email.message import EmailMessage

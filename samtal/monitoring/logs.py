@@ -62,7 +62,7 @@ def _read_files(files: Iterable[str], request_id: str) -> list[Line]:
 
 
 def _read_input(request_id: str) -> Iterator[Line]:
-    """Yield the matches at the end of the input, and whenever it pauses, as with `--follow`."""
+    """Yield the matching lines of standard input, sorted by time, whenever it pauses or ends."""
     matches: list[Line] = []
     rest = b""
     while chunk := os.read(sys.stdin.fileno(), CHUNK_BYTES):

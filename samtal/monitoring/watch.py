@@ -1,6 +1,6 @@
-"""`samtal watch`: the operator's one long-running process.
+"""`samtal watch`: the long-running process that monitors an installation and takes its backups.
 
-It is no service, and needs neither the database nor the broker to send its mail.
+It is not a nameko service, and needs neither the database nor the broker to send its mail.
 """
 
 import signal
@@ -41,7 +41,7 @@ log = structlog.get_logger(__name__)
 
 INTERVAL_SECONDS = 15
 DETAILS_INTERVAL_SECONDS = 120
-"""Longer, since mail servers limit logins."""
+"""The interval of the detailed checks. It is long because mail servers limit logins."""
 
 START_SECONDS = 300
 """How long Samtal may take to start before the operator is told."""
@@ -77,7 +77,7 @@ class Chore:
         self._thread: Thread | None = None
         self._due_at = self._retry_seconds = 0.0
         self.failures: list[Finding] = []
-        """Has one finding if the last attempt failed."""
+        """Holds one finding if the last attempt failed, and is otherwise empty."""
 
     def start_if_due(self) -> None:
         if time.monotonic() >= self._due_at and not (self._thread and self._thread.is_alive()):
@@ -123,7 +123,7 @@ class Watcher:
         logging.DEDUPLICATOR.log_repeats()
         if any(cause.name == "database" for cause in causes):
             return
-        # If access gets no report, it soon says so itself.
+        # Ignore errors, because the status page itself shows when reports stop arriving.
         with suppress(click.ClickException):
             parts = [_describe_part(part, findings, causes) for part in PARTS]
             self._client.put("access", "/status", {"parts": parts})
@@ -147,7 +147,7 @@ class Watcher:
 
 
 class Notifier:
-    """Mails the operator when the failing checks have changed in two rounds in a row."""
+    """Mails the operator when the set of failing checks changes, and the next round confirms it."""
 
     def __init__(self, settings: Config) -> None:
         self._settings = settings
@@ -161,7 +161,7 @@ class Notifier:
         return self._observed != self._reported
 
     def observe(self, causes: Sequence[Finding]) -> None:
-        # Mail about mail that cannot be sent would only add to it.
+        # Do not queue a mail about the failure to send mail to the operator.
         causes = [cause for cause in causes if cause.name != OPERATOR_MAIL]
         previous, self._observed = self._observed, {cause.kind for cause in causes}
         if self.is_in_doubt and self._observed == previous:
@@ -176,7 +176,7 @@ class Notifier:
             self._unsent.append(self._compose(causes))
 
     def send_unsent(self) -> None:
-        """Raises ClickException, and keeps the rest, if a message cannot be sent."""
+        """Send the queued alerts. If one fails, raise ClickException and keep it and the rest."""
         mail = self._settings.mail
         if mailbox_path(self._settings):
             return

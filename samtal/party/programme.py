@@ -16,7 +16,7 @@ from infra.domain.programme.model import Programme
 
 @click.group("programme")
 def command() -> None:
-    """Check a programme: the folder with the organisation's units, posts and goals."""
+    """Check a programme: the folder with the organisation's units, roles and goals."""
 
 
 @command.command("check")

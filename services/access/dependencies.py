@@ -53,7 +53,7 @@ class AccessBase(Service):
         return self._call("membership", "identify_joiner", request, Joiner)
 
     def shares_address(self, member_id: UUID) -> bool:
-        """Whether another member whom the caller can see has this member's address."""
+        """Whether another member whom the caller can see has this member's e-mail address."""
         request = IdentitiesRequest(member_ids=[member_id], shared_in=self.caller.unit or None)
         members = self._call("membership", "get_identities", request, Identities).members
         return any(member.shares_address for member in members)

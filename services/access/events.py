@@ -10,9 +10,9 @@ class AccessFact(Fact, source="access"):
 
 @dataclass(frozen=True, kw_only=True)
 class AddressConfirmed(AccessFact, subject="member/{member_id}"):
-    """Somebody signed in with a code that was mailed to a member's address, which had bounced.
+    """Somebody signed in with a code sent to a member's e-mail address that had bounced before.
 
-    `address_id` tells membership which address it was, and means nothing to others.
+    `address_id` identifies the e-mail address, and is opaque except to the membership service.
     """
 
     member_id: UUID

@@ -1,6 +1,7 @@
 """This service's copy of the members: their units, and who left, was erased or was merged.
 
-Membership's events can arrive in any order, and phones send former ids long afterwards.
+The membership service's events can arrive in any order, and phones keep sending the id of a merged
+or erased member long afterwards.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -49,7 +50,7 @@ class MemberUnit(Base):
 
 
 class MemberConfirmation(Base):
-    """When a member was confirmed. Each rejoin adds a row, and the latest counts."""
+    """When a member was confirmed. A member who rejoins gets a new row, and the latest applies."""
 
     __tablename__ = "member_confirmation"
 
@@ -178,7 +179,10 @@ def with_merged_ids(
 
 
 def own_ids(session: Session, member_id: UUID) -> set[UUID]:
-    """Return the ids whose secrets a member may see. A recent merge may be an attack."""
+    """Return the ids whose private data a member may see: their own, and their duplicates'.
+
+    A merge that can still be undone is ignored, because it may be an attempt to read that data.
+    """
     is_final = FormerMember.merged_on < clock.today() - UNDO_PERIOD
     return with_merged_ids(session, [member_id], is_final)
 
@@ -253,7 +257,7 @@ def resolve_known_members(
 
 
 class SignedInMember(NamedTuple):
-    """`unit` is None in the seconds before campaign learns of a new member."""
+    """The calling member. `unit` is None until this service has consumed their joining event."""
 
     id: UUID
     unit: str | None
@@ -277,7 +281,7 @@ class SignedInMember(NamedTuple):
         return unit
 
     def confirmed_path(self, tree: Tree) -> tuple[str, ...]:
-        """Return the member's unit and those above it, or nothing until they are confirmed."""
+        """Return the member's unit and its ancestors, or nothing for an unconfirmed member."""
         return tree.path(self.unit) if self.unit and self.confirmed_at else ()
 
 

@@ -59,9 +59,9 @@ class Lookups:
         return self._call("membership", "list_audience", request, AudiencePage)
 
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
-        """Return those who are still in a stored audience's units, posts or list of prospects.
+        """Return the people who are still in a stored audience's units, roles or prospect list.
 
-        A person's value says whether they have a working address.
+        The result maps each person's id to whether they have a working e-mail address.
         """
         request = AudienceRequest(units=audience["units"], role=audience.get("role"))
         if audience.get("member_list") == "board":
@@ -76,7 +76,7 @@ class Lookups:
         return members
 
     def audience_counts(self, request: AudienceRequest) -> AudienceCounts:
-        """Raises Invalid for an interest or a competence that is not in the vocabulary."""
+        """Count an audience. Raises Invalid for an unknown interest or competence."""
         return self._call("membership", "count_audience", request, AudienceCounts, Invalid)
 
     def senders(self, member_id: UUID) -> list[str]:

@@ -94,7 +94,7 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def open_session(self, route: Route, request: Mapping[str, Any]) -> Iterator[Session]:
-        """Open a route's transaction. With a purpose it always commits, for the access log."""
+        """Open a route's transaction. A read with a purpose commits, to save its access log."""
         purpose = getattr(request.get("headers"), "purpose", None)
         if purpose is not None:
             # `member_view` needs the vault, whose first opening may start its own transaction.
@@ -107,7 +107,7 @@ class EntrypointsBase(Service):
     def member_view(
         self, session: Session, purpose: str | None, scope: str = PERSONAL_SCOPE
     ) -> MemberView:
-        """Return a view that shows personal data if there is a purpose. That needs the scope."""
+        """Return a view that decrypts members if a purpose is given, which requires `scope`."""
         who = self.caller.subject
         if purpose is None:
             return MemberView(session, who, None, None, whole=False)
@@ -117,7 +117,7 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def log_refusal(self, purpose: str | None) -> Iterator[None]:
-        """Log the members whom a refusal reveals, after the block has rolled back."""
+        """If the block's error reveals members, write their access log after the rollback."""
         try:
             yield
         except Duplicate as duplicate:

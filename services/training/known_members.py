@@ -37,7 +37,7 @@ class MemberDeparture(Departure, Base):
 
 
 class MembershipStart(Base):
-    """The start of a membership. A programme need not owe anything, so obligations cannot tell."""
+    """The start of a membership. It has its own table, as a programme may have no obligations."""
 
     __tablename__ = "membership_start"
 

@@ -1,1 +1,1 @@
-"""The requests and responses of the calls that mail makes to the other services."""
+"""The requests and responses of the RPC calls between the mail service and other services."""

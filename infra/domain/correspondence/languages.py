@@ -11,5 +11,5 @@ Language = Annotated[str, Word(*LANGUAGES)]
 
 
 def known_language(stored: str | None) -> Language:
-    """Return a member's language, or the default if it is missing or has left the programme."""
+    """Return the stored language, or the default if it is None or not in the programme."""
     return stored if stored is not None and stored in LANGUAGES else DEFAULT_LANGUAGE

@@ -1,4 +1,4 @@
-"""What mail asks about occasions: campaign's activities, and training's course sessions."""
+"""The mail service's RPC calls about occasions, which are activities and course sessions."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -15,7 +15,7 @@ HISTORY_PERIOD = timedelta(days=365)
 
 
 def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
-    """Return where a guest signs up for an open activity. Above the branches, they choose one."""
+    """Return the path of an open activity's sign-up page. It names the unit's branch, if any."""
     branches = (node for node in map(tree.get, tree.path(unit)) if node and node.kind == "branch")
     branch = next((f"/{node.code}" for node in branches), "")
     return f"{ADDRESSES['meet']}{branch}#a={activity_id}"
@@ -36,12 +36,12 @@ class SeriesDate:
 
 @dataclass(frozen=True, kw_only=True)
 class OccasionDetails:
-    """An activity or a course session as it is now. `uid` and `version` are for calendars.
+    """The current details of an activity or course session. `uid` and `version` are for calendars.
 
-    A session without times has only `starts_on`. A course that is always open has no day either.
-    `is_over` is also true for an activity that was held. `later_dates` is the rest of a series.
-    A meeting that decides `is_formal`, and gets a notice instead of an invitation.
-    `leader_id` is set only for a leader who has agreed to be named in public, on all these dates.
+    A session without times has only `starts_on`, and a course that is always open has no date at
+    all. `is_over` is also true for an activity that was held. `later_dates` is the rest of a
+    series. `is_formal` is true for a decision meeting, which gets a formal notice instead of an
+    invitation. `leader_id` is set only if the leader of all these dates may be named in public.
     """
 
     id: UUID
@@ -67,10 +67,10 @@ class OccasionDetails:
 
 @dataclass(frozen=True, kw_only=True)
 class Participants:
-    """The ids of the members and prospects who have a seat, and of those who wait for one.
+    """The ids of the members and prospects who have a seat, or are on the waiting list.
 
-    A cancelled occasion keeps its participants. `guest_paths` has, by a prospect's id, the path of
-    the page on which they withdraw.
+    A cancelled occasion keeps its participants. `guest_paths` maps a prospect's id to the path of
+    the page on which they can withdraw their sign-up.
     """
 
     seated: list[UUID]
@@ -80,7 +80,7 @@ class Participants:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnActivitiesRequest:
-    """The key in a calendar's address, or else the id of a member who has signed in."""
+    """Identifies a member by the token in their calendar's URL, or by id if they are signed in."""
 
     token: Annotated[str | None, Text(20, 100)] = None
     member_id: UUID | None = None
@@ -121,13 +121,13 @@ class OccasionIds:
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeRequest:
-    """`unit` is the unit of a new member."""
+    """Asks what to suggest in the welcome mail to a new member of `unit`."""
 
     unit: UnitCode
 
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeOccasion:
-    """From campaign, the next open meeting. From training, the digital introduction."""
+    """What a welcome mail suggests: the next open activity, or the digital introduction."""
 
     occasion: OccasionDetails | None

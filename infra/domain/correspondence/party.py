@@ -1,4 +1,4 @@
-"""What mail asks access about the party."""
+"""The RPC call with which the mail service gets the party's name from the access service."""
 
 from dataclasses import dataclass
 
@@ -10,6 +10,6 @@ class PartyRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Party:
-    """`name` is None until the party's chair has set it."""
+    """The party's name, which is None until the party's chair has set it."""
 
     name: str | None

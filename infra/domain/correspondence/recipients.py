@@ -1,4 +1,4 @@
-"""What mail asks about people: who is on a list, where they are reached, and their links."""
+"""The mail service's RPC calls about recipients: lists, e-mail addresses and personal links."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -17,9 +17,10 @@ MemberList = Literal["all", "new", "never_came", "unpaid", "wants_task", "has_ta
 """A named list of current members. Membership's `member_lists/selection.py` defines them."""
 
 MailList = Literal[MemberList, "board", "prospects"]
-"""`board` is the unit's own board: the holders of its board posts and of its elected titles.
+"""A list that mail can be sent to: a list of members, the unit's board, or its prospects.
 
-`prospects` are no members. They have an address, and agreed to invitations and mailings.
+`board` is the holders of the unit's board roles and elected offices. `prospects` includes only
+prospects who have an e-mail address, and have agreed to invitations and mailings.
 """
 
 Obstacle = Literal["no_address", "bounced_before", "not_member"]
@@ -30,9 +31,9 @@ Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
 
 @dataclass(frozen=True, kw_only=True)
 class Selection:
-    """The members on a named list who have the interest and the competence, if those are set.
+    """Selects the members of a named list, optionally filtered by interest and competence.
 
-    `role` selects the holders of that post in the units below.
+    If `role` is set, only members who hold that role in a lower unit are selected.
     """
 
     member_list: MailList = "all"
@@ -42,7 +43,7 @@ class Selection:
 
     @property
     def is_by_role(self) -> bool:
-        """Whether members are selected by where they hold a post, and not by where they belong."""
+        """Whether members are selected by the unit of their role, not of their membership."""
         return self.member_list == "board" or self.role is not None
 
 
@@ -88,18 +89,18 @@ class SendersRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Senders:
-    """The units whose mailings to all members are for a member. Only confirmed members have any."""
+    """The units whose mailings to all members a member may read. Empty for unconfirmed members."""
 
     units: list[UnitCode]
 
 
 @dataclass(frozen=True, kw_only=True)
 class RecipientsRequest:
-    """`person_ids` are members or prospects. Members see `purpose` in their access log.
+    """Asks for the e-mail addresses of members or prospects. `purpose` goes in their access logs.
 
-    With `despite_bounce`, an address that has bounced is returned too. With `despite_departure`, so
-    is that of a member who has left, but that of one who has died only with `despite_death`.
-    Replies go to `sending_unit`, or else to each person's unit.
+    `despite_bounce` includes e-mail addresses with a bounce flag. `despite_departure` includes former
+    members, but those who have died only if `despite_death` is also set. Replies go to
+    `sending_unit`, or else to each person's own unit.
     """
 
     person_ids: Ids
@@ -114,10 +115,9 @@ class RecipientsRequest:
 class Recipient:
     """A member or prospect who can get mail. A prospect has no `first_name`.
 
-    `address_id` changes with the address, and reveals nothing about it.
-    `housemate_ids` are the other current members who have the address.
-    `reply_to` is the contact address of the unit that writes, if there is one.
-    `welcome_text` is the paragraph that a trial adds to this member's welcome.
+    `address_id` changes with the e-mail address, and reveals nothing about it. `housemate_ids` are
+    the other current members with the same e-mail address. `reply_to` is the sending unit's contact
+    address, if any. `welcome_text` is the paragraph that a trial adds to this member's welcome.
     `invitation_token` lets a prospect sign up without typing their details.
     """
 
@@ -154,7 +154,7 @@ class PaperRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PaperCopy:
-    """The members without a working address that a message of `unit` was for, and its occasion."""
+    """What is needed to send a message as a letter to the members whom e-mail cannot reach."""
 
     unit: UnitCode
     board_only: bool
@@ -175,9 +175,9 @@ class ApplicantRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicantLetter:
-    """Somebody who has sent the form for joining. A member, or a declined person, has no code.
+    """The data for a mail to an applicant. `code` is None for a member or a declined applicant.
 
-    `is_shared` is true if the register has the address under another name.
+    `is_shared` is true if the register has the same e-mail address under another name.
     """
 
     recipient: Recipient
@@ -192,9 +192,9 @@ class SignersRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignerLetter:
-    """Somebody who has sent a petition's form. `code` is None once it is confirmed.
+    """The data for a mail to a petition's signer. `code` is None once the signature is confirmed.
 
-    `path` follows the site's address, and opens the page on which the signer withdraws.
+    `path`, appended to the site's URL, leads to the page on which the signer can withdraw.
     """
 
     recipient: Recipient
@@ -206,7 +206,7 @@ class SignerLetter:
 
 @dataclass(frozen=True, kw_only=True)
 class SignerLetters:
-    """A deleted signature, or a form whose code no longer works, has no letter."""
+    """The data for mail to signers, except for deleted signatures and invalidated codes."""
 
     letters: list[SignerLetter]
 
@@ -218,7 +218,7 @@ class QuestionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Question:
-    """A consultation or a panel wave. `unit` asks it, of the members in `units` and below.
+    """A consultation or panel wave that `unit` puts to the members in `units` and below.
 
     It can be answered from `opens_at` to `closes_at`, unless `is_over`.
     """
@@ -239,7 +239,7 @@ class AnswerLinksRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerLink:
-    """`path` follows the site's address, such as `/answer#r=…`. It answers for the member."""
+    """A link that lets its holder answer as the member. `path` is, for example, `/answer#r=…`."""
 
     member_id: UUID
     path: Annotated[str, Text(high=1000)]
@@ -247,7 +247,7 @@ class AnswerLink:
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerLinks:
-    """New links, which cannot be retrieved again. A member who may not answer has none."""
+    """New answer links, which cannot be retrieved again. Ineligible members are left out."""
 
     links: list[AnswerLink]
 
@@ -259,7 +259,7 @@ class AddressCodeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AddressCode:
-    """The address that a member wants to change to, and the code that confirms it."""
+    """The e-mail address that a member wants to change to, and the code that confirms it."""
 
     recipient: Recipient
     code: str
@@ -272,7 +272,7 @@ class FormerAddressRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class FormerAddress:
-    """The address that a change replaced. It is kept only as long as mail may wait."""
+    """A member's previous e-mail address, which is kept only while a notice to it may be queued."""
 
     recipient: Recipient
     changed_at: datetime

@@ -1,4 +1,4 @@
-"""What access asks membership about people who sign in, and the secrets that it hands to mail."""
+"""The access service's RPC calls to identify people who sign in, and to mail them secrets."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -24,9 +24,10 @@ class AddressOwner:
 
 @dataclass(frozen=True, kw_only=True)
 class AddressOwners:
-    """The current members with an address. `blind_index` is its blind index, also if nobody has it.
+    """The current members who have an e-mail address, and the blind index of that address.
 
-    `email` is the spelling that was compared. Another spelling could be somebody else's mailbox.
+    Send mail only to `email`, the spelling that was compared, because another spelling could be
+    somebody else's mailbox. The blind index is returned even if no member has the address.
     """
 
     email: Annotated[str | None, Text(high=320)]
@@ -39,14 +40,14 @@ MAX_CLAIM_LENGTH = 100
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMemberRequest:
-    """`claim` is what the provider of party accounts calls the member: an id or a number."""
+    """Asks which member a single sign-on belongs to. `claim` is the provider's id or number."""
 
     claim: Annotated[str, Text(high=MAX_CLAIM_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMember:
-    """The account's current member, if any. A `problem` is one that the operator can act on."""
+    """The current member who matches a single sign-on, or a `problem` for the operator to fix."""
 
     member_id: UUID | None
     problem: Literal["claim_format", "several_members"] | None
@@ -54,9 +55,9 @@ class SingleSignOnMember:
 
 @dataclass(frozen=True, kw_only=True)
 class IdentitiesRequest:
-    """Names are only for somebody who has shown a code, invitation or passkey of these members.
+    """Asks for members' identities. Set `with_names` only for a user who has authenticated as them.
 
-    With `shared_in`, the response says who shares an address with a member of that unit.
+    With `shared_in`, the response says who shares an e-mail address with a member of that unit.
     """
 
     member_ids: Ids
@@ -66,7 +67,7 @@ class IdentitiesRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Identity:
-    """`address_id` changes with the member's address, and is None without one."""
+    """A current member. `address_id` changes with their e-mail address, and is None without one."""
 
     member_id: UUID
     address_id: UUID | None
@@ -78,14 +79,14 @@ class Identity:
 
 @dataclass(frozen=True, kw_only=True)
 class Identities:
-    """Those of the requested ids that are current members."""
+    """The identities of the requested members. Anybody who is not a current member is left out."""
 
     members: list[Identity]
 
 
 @dataclass(frozen=True, kw_only=True)
 class JoinerRequest:
-    """The key of a form for joining, which has just been confirmed with its code."""
+    """The token of an application that has just been confirmed with its mailed code."""
 
     token: Annotated[str, Text(22, 100)]
 
@@ -97,11 +98,12 @@ class Joiner:
 
 @dataclass(frozen=True, kw_only=True)
 class SecretMessage:
-    """A sign-in code, or the link of an invitation to the `role` in `unit`.
+    """A request to mail a sign-in code, or an invitation link for a role in `unit`.
 
-    It is sent only before `expires_at`. An invitation goes to its `owner`, unless their address has
-    changed. A code goes to `email` in `language`, and leaves no trace with any member. A code
-    without `email` is queued but never sent, so that the call's time does not tell who is a member.
+    It is sent only before `expires_at`. An invitation goes to its `owner`, unless their e-mail
+    address has changed. A code goes to `email` in `language`, and is not linked to any member. A
+    code without `email` is queued but never sent, so that the call's duration does not reveal who
+    is a member.
     """
 
     id: UUID
@@ -117,7 +119,7 @@ class SecretMessage:
 
 @dataclass(frozen=True, kw_only=True)
 class Accepted:
-    """Mail has stored the message."""
+    """Confirms that the mail service has stored the message."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -127,6 +129,6 @@ class MailStatusRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class MailStatus:
-    """Whether an outage stops mailed codes now. It depends on no address."""
+    """Whether an outage currently stops mailed codes. It does not depend on the recipient."""
 
     is_stopped: bool

@@ -1,4 +1,4 @@
-"""What mail asks about a unit's week. The facts are counts and dates, and name no person."""
+"""The mail service's RPC calls for a unit's weekly advice. The facts are counts and dates only."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -24,7 +24,7 @@ class WeekRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Group:
-    """A number of people, and the earliest of their days."""
+    """The size of a group in `PeopleFacts`, and the earliest date of anybody in the group."""
 
     count: int
     first_on: date
@@ -32,13 +32,15 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class PeopleFacts:
-    """The people of a unit and the units below. A group without anybody in it is None.
+    """The people who need attention in a unit and the units below. An empty group is None.
 
-    `newcomers` and `prospects` have waited for a call since their day. `owed` must be offered
-    member education by theirs. `willing` agreed on theirs to take a task.
-    `vacancies` are the unit's own posts, and `vacated_on` is when one of them last ended.
-    `without_members` lists the units, from `unit` down, that have no members.
-    `just_started` lists those that got their first members in the last week.
+    `newcomers` and `prospects` wait for a call, dated by when the wait began. `owed` are members
+    who must be offered member education, dated by the deadline. `willing` are members who have
+    offered to take a task, dated by the offer.
+
+    `vacancies` are the unit's own vacant roles, and `vacated_on` is when the latest became vacant.
+    `without_members` lists the units, from `unit` down, that have no members, and `just_started`
+    the units that got their first members in the last week.
     """
 
     unit: UnitCode
@@ -75,9 +77,9 @@ class Calendars:
 
 @dataclass(frozen=True, kw_only=True)
 class Seats:
-    """A session of member education that has room. `free` is None if it has no limit.
+    """A session of member education with free seats. `free` is None if seats are unlimited.
 
-    `place` is None for a session online.
+    `place` is None for an online session.
     """
 
     place: Annotated[str | None, Text(high=500)]
@@ -102,12 +104,12 @@ WEEKLY_COUNTERS: Mapping[str, Remedy] = {
     "guests": "plan",
     "courses": "teach",
 }
-"""The counters in which a unit can catch up week by week, each with the way to do it."""
+"""The counters on which a unit can catch up week by week, each with the action to suggest."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPace:
-    """A main goal. `expected` is what should be reached by today."""
+    """A main goal's progress. `expected` is the value that it should have reached by today."""
 
     key: str
     counts: str
@@ -118,7 +120,7 @@ class GoalPace:
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPaces:
-    """The main goals that have a target this year, and one of the `WEEKLY_COUNTERS`."""
+    """The main goals that have a target this year and count one of the `WEEKLY_COUNTERS`."""
 
     items: list[GoalPace]
 
@@ -137,6 +139,6 @@ class Officer:
 
 @dataclass(frozen=True, kw_only=True)
 class Officers:
-    """The held posts of the open branches from `unit` down."""
+    """The officers of the open branches in `unit` and below, with one item for each role held."""
 
     items: list[Officer]

@@ -1,4 +1,4 @@
-"""Personal numbers, by the module of python-stdnum that the programme names."""
+"""Validates personal numbers with the python-stdnum module that the programme names."""
 
 import re
 from collections.abc import Callable
@@ -28,9 +28,9 @@ class PersonalNumbers:
     normalise: Callable[[str], str] = _refuse
     birth_date: Callable[[str], date | None] = lambda _: None
     is_in: Callable[[str], bool] = lambda _: False
-    """Whether a free text has a personal number."""
+    """Returns whether a free text contains a personal number."""
     restore_zeros: Callable[[str], str] = str
-    """Returns a spreadsheet's cell with the leading zeros that it has lost."""
+    """Restores the leading zeros that a spreadsheet has removed from a personal number."""
 
 
 def rules_of(module_name: str | None) -> PersonalNumbers:

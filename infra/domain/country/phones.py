@@ -18,7 +18,7 @@ MAX_NATIONAL_DIGITS = max(
     for kind in ((METADATA.mobile, METADATA.fixed_line) if METADATA else ())
     for length in (kind.possible_length if kind else ())
 )
-"""Without the leading zero."""
+"""The maximum number of digits in a national phone number, without its leading zero."""
 
 
 def normalise_phone(text: str) -> str:

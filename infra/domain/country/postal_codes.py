@@ -1,4 +1,4 @@
-"""Postcodes. None is refused, since a member may live abroad."""
+"""Formats postcodes. No postcode is rejected, because a member may live abroad."""
 
 from stdnum.util import get_cc_module
 

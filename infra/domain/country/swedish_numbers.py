@@ -1,7 +1,7 @@
 """Swedish personal numbers.
 
-python-stdnum refuses coordination numbers, and gives one number two spellings: with and without the
-century. A blind index needs one.
+python-stdnum is not used, because it rejects coordination numbers, and keeps a number with or
+without its century. A blind index needs a single spelling.
 """
 
 import re
@@ -58,7 +58,7 @@ def is_in(text: str) -> bool:
 
 
 def restore_zeros(cell: str) -> str:
-    """The numbers of people born from 2000 to 2009 lose up to three zeros in a spreadsheet."""
+    """Restore the leading zeros that a spreadsheet drops for people born from 2000 to 2009."""
     return cell.zfill(10) if re.fullmatch("[0-9]{7,9}", cell) else cell
 
 

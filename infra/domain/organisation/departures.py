@@ -17,7 +17,7 @@ from infra.validation.partial_dates import LONG_AGO, PartialDay, first_day
 
 @dataclass(frozen=True, kw_only=True)
 class MemberData:
-    """A higher `revision` supersedes the member's events with lower revisions."""
+    """The fields common to a member's events. A higher `revision` supersedes lower revisions."""
 
     member_id: UUID
     revision: int = 0
@@ -25,7 +25,7 @@ class MemberData:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinedData(MemberData):
-    """`joined_on` is the first day on which the membership may have begun. Never show it."""
+    """A new membership. `joined_on` is its earliest possible first day, so never display it."""
 
     unit: UnitCode
     joined_on: Annotated[date, PartialDay(post_load=first_day)] = LONG_AGO

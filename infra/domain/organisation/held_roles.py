@@ -1,4 +1,4 @@
-"""Maintains local copies of the membership service's role assignments.
+"""Maintains local copies of who holds which role, from the membership service's events.
 
 Events can arrive in any order.
 """
@@ -38,14 +38,18 @@ class EndedData(RoleData):
 
 
 def may_owe_training(data: RoleData) -> bool:
-    """True for an elected post, except for the start of one whose holder's training is unknown."""
+    """Whether the event can affect who is owed leader education.
+
+    That is true for any elected office, except for the start of an office whose holder's earlier
+    training is unknown (`veteran`).
+    """
     return data.role == ELECTED_OFFICE and not (isinstance(data, StartedData) and data.veteran)
 
 
 class RolePeriod:
-    """Mixin that adds the start and end dates of a role assignment.
+    """Mixin that adds the start and end dates of a held role.
 
-    `started_on` is None until the start event arrives. Voiding the assignment clears both dates and
+    `started_on` is None until the start event arrives. Voiding the role clears both dates and
     increases `revision`.
     """
 

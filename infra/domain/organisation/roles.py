@@ -1,4 +1,4 @@
-"""The programme's posts that give rights. Each applies to its unit and the units below."""
+"""The programme's roles that grant permissions, which apply in a unit and the units below it."""
 
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import LEADERSHIP
@@ -7,15 +7,15 @@ from infra.security.caller import Caller
 OFFICER_ROLES = tuple(key for key, role in PROGRAMME.roles.items() if role.responsibilities)
 
 LEADERS = PROGRAMME.roles_with(LEADERSHIP)
-"""The posts that appoint. Their holders are peers, whom the code calls chairs."""
+"""The roles that may appoint officers. They rank equally, and the code calls them chairs."""
 
 FIRST_LEADER = LEADERS[0]
-"""The post that `samtal setup` gives."""
+"""The role to which `samtal setup` appoints the first officer."""
 
 BOARD_ROLES = frozenset(key for key, role in PROGRAMME.roles.items() if role.board)
 
 
 def boards_of_caller(caller: Caller) -> set[str]:
-    """Return the token's unit if the token stands for a post on its board."""
+    """Return a set with the caller's unit if they sit on its board, and otherwise an empty set."""
     roles = caller.person.roles if caller.person else ()
     return {caller.unit} if BOARD_ROLES.intersection(roles) else set()

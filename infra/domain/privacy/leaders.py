@@ -1,4 +1,4 @@
-"""What the services ask each other, to name a meeting's leader or to show a leader names."""
+"""The RPC calls about who may see an activity leader's name, and which names a leader sees."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -9,7 +9,10 @@ from infra.validation.fields import Text
 
 @dataclass(frozen=True, kw_only=True)
 class LeadersRequest:
-    """`reader_id` is null for the public. `officer_unit` is set for a reader of its calendar."""
+    """Asks which leaders of these activities a reader may see. `reader_id` is null for the public.
+
+    `officer_unit` is the reader's unit if they have the scope `campaign:calendar`.
+    """
 
     activity_ids: list[UUID]
     reader_id: UUID | None = None
@@ -18,7 +21,10 @@ class LeadersRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Leader:
-    """`shows_details` is for the organisers and the unit's members, until the activity is over."""
+    """The leader of an activity, as one reader may see them.
+
+    `shows_details` is true for the organisers and the unit's members, until the activity is over.
+    """
 
     activity_id: UUID
     member_id: UUID
@@ -40,7 +46,7 @@ class BylineRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Byline:
-    """A leader's name and public offices. `text` is null for somebody who has left."""
+    """A leader's name and public offices, as one text. `text` is null for a former member."""
 
     text: Annotated[str | None, Text(high=20_000)]
 

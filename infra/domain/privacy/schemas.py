@@ -11,9 +11,9 @@ Rows = list[Mapping[str, object]]
 
 @dataclass(frozen=True, kw_only=True)
 class PersonRequest:
-    """All ids of one person: as a member, as merged duplicates and as a prospect.
+    """Asks for one person's data by all their ids: as a member, a merged duplicate and a prospect.
 
-    `is_own` is true if the person asks. Only they get what they did in secret.
+    `is_own` is true if the person asks for it themselves. Only then are secret sections included.
     """
 
     ids: list[UUID]
@@ -29,9 +29,9 @@ class PersonExport:
 class HistoryEntry:
     """Something that happened to a person. `kind` says what, and `word` is its role or variant.
 
-    `title` names the meeting, course, post or mailing, and `by` the officer who called. `about_id`
-    is the id of a meeting or a course session. Only callers who reach its `unit` get an entry.
-    Only the day of joining can be a month, a year or unknown.
+    `title` names the activity, course, role or mailing, and `by` the officer who called. `about_id`
+    is the id of an activity or a course session. A caller gets the entry only if their token covers
+    `unit`. `on` is an exact day, except that a joining date can be a month, a year or unknown.
     """
 
     on: PartialDate | None
@@ -56,9 +56,9 @@ class SeatsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Seats:
-    """Those of the members whose names the organisers of a course session may read.
+    """The requested members whose names the organisers of a course session may read.
 
-    `unit` holds the session. It is None if there is no such session.
+    `unit` is the unit that holds the session, or None if there is no such session.
     """
 
     unit: str | None

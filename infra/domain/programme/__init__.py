@@ -1,1 +1,1 @@
-"""What a congress decides: the organisation, its posts and its goals, read from a folder."""
+"""The programme: an organisation's units, roles and goals, which are read from a folder."""

@@ -1,4 +1,4 @@
-"""The rules between a programme's parts. The model's types check each value by itself."""
+"""Checks that a programme's parts are consistent. The model validates each single value."""
 
 import json
 from collections.abc import Iterator
@@ -51,7 +51,7 @@ def available_languages() -> list[str]:
 
 
 def missing_catalogues(language: str) -> list[str]:
-    """Return the files of texts that English has, and the language lacks."""
+    """Return the text files that exist for English but not for this language."""
     english = [path for folder in CATALOGUE_FOLDERS for path in (PROJECT / folder).rglob("en.*")]
     needed = sorted(path.with_stem(language) for path in english)
     return [str(path.relative_to(PROJECT)) for path in needed if not path.is_file()]
@@ -234,7 +234,7 @@ def _main_goals(programme: Programme) -> Iterator[Fault]:
     main = [goal for goal in programme.goals.values() if goal.main]
     if not main:
         yield Fault("goals", "No goal is a main goal. Add main = true to at least one.")
-    # The number of goals that apply rises only in a first year.
+    # The number of main goals can rise only in a goal's first year, so check only those years.
     years = {goal.first_year or 0 for goal in main}
     if any(sum(goal.applies_in(year) for goal in main) > MAX_MAIN_GOALS for year in years):
         message = f"A year can have at most {MAX_MAIN_GOALS} main goals. Remove main from some."

@@ -16,7 +16,7 @@ from infra.domain.programme.vocabulary import (
 MAX_TITLE_LENGTH = 200
 MAX_TEXT_LENGTH = 10_000
 MAX_MATERIAL_LENGTH = 19_000
-"""For all languages together, which a template stores as one text."""
+"""The limit for a template's material in all languages together, which is stored as one text."""
 
 
 def find_content_faults(programme: Programme) -> Iterator[Fault]:

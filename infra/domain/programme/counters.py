@@ -35,7 +35,7 @@ class Counter:
     """The names under which its numbers are stored. A dot at either end stands for a part that
     the event supplies: `conversations.` covers `conversations.door`."""
     chapter: Chapter
-    """The chapter of the follow-up report that shows its goals."""
+    """The chapter of the annual report that shows its goals."""
     _: KW_ONLY
     parts: Callable[[Programme], Iterable[str]] = lambda _: [TOTAL]
     """What a goal can count: the whole counter (`TOTAL`), and parts of it, such as `door`."""
@@ -43,7 +43,7 @@ class Counter:
     counts_units: bool = False
     """Whether every unit should have what is counted, so that the number of units is the target."""
     from_register: bool = False
-    """Whether zero is a fact. Otherwise, the report shows zero as "not reported"."""
+    """Whether zero is a real count. Otherwise, the annual report shows zero as "not reported"."""
 
 
 COUNTERS = {

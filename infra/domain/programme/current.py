@@ -1,6 +1,6 @@
 """The programme of this process.
 
-It is read on import, since schemas list its posts and kinds. A faulty one raises ConfigError.
+It is read on import, because schemas list its roles and kinds. An invalid one raises ConfigError.
 """
 
 import os

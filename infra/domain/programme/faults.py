@@ -1,4 +1,4 @@
-"""What is wrong with a programme, in words that say where and what to do."""
+"""Error messages for an invalid programme, which say where the fault is and how to fix it."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass

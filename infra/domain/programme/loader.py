@@ -48,7 +48,7 @@ def find_folder(name: str) -> Path:
 
 
 def load_programme(folder: Path) -> Programme:
-    """Raises ProgrammeError, which gives each fault's file, key and remedy."""
+    """Read and validate a programme. Raises ProgrammeError with each fault's file, key and fix."""
     contents = _read_toml(folder, DECISIONS_FILE)
     with Languages(_languages(folder, contents)):
         parts = dict(vars(_load(folder, DECISIONS_FILE, Decisions, contents)))
@@ -62,7 +62,7 @@ def load_programme(folder: Path) -> Programme:
 
 
 def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
-    """Check the languages first, since every text is checked against them."""
+    """Validate and return the languages first, because every text is checked against them."""
     languages, available = contents.get("languages"), available_languages()
     if not isinstance(languages, list) or not languages:
         message = 'Is missing. Begin the file with a list, such as languages = ["en"].'

@@ -65,22 +65,22 @@ LevelKey = Annotated[str, one_of(*LEVELS)]
 @dataclass(frozen=True, kw_only=True)
 class Country:
     code: str
-    """ISO 3166 alpha-2. Telephone numbers and postcodes follow from it."""
+    """The ISO 3166 alpha-2 code, which determines the formats of phone numbers and postcodes."""
     time_zone: str
     personal_number: str | None = None
     """A module of python-stdnum, such as `no.fodselsnummer`."""
     bounds: Annotated[list[float], validate.Length(equal=4)] | None = None
     """West, south, east and north, in degrees. Areas for door-knocking must lie inside."""
     projection: str | None = None
-    """The projection of the country's files of borders, such as `EPSG:2157`."""
+    """The map projection of the country's boundary files, such as `EPSG:2157`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Elections:
-    """The columns of the published results by election district, and who publishes them.
+    """The column names in the published results by election district, and their publisher.
 
-    `code` and `name` also list the properties of the file of borders. A district's code begins
-    with its branch's.
+    `code` and `name` also list the property names to look for in the boundary file. An election
+    district's code begins with the code of its branch.
     """
 
     source: str
@@ -110,7 +110,7 @@ class Term:
 
 @dataclass(frozen=True, kw_only=True)
 class Level:
-    """The forms of a level's name that sentences need."""
+    """The grammatical forms of a level's name, such as "branch", "branches" and "a branch"."""
 
     one: Translated
     other: Translated
@@ -125,15 +125,15 @@ class Level:
 class Role:
     name: Translated
     responsibilities: list[Annotated[str, one_of(*RESPONSIBILITIES)]] = field(default_factory=list)
-    """A post without areas is shown and counted, and gives no right."""
+    """The role's responsibilities. A role without any is shown and counted, but grants nothing."""
     board: bool = True
     """Whether its holders sit on the unit's board."""
     expected_in: list[LevelKey] = field(default_factory=list)
-    """A unit of these levels needs support while the post is vacant."""
+    """The levels at which a unit is listed as needing support while the role is vacant."""
     single: bool = False
     """Whether a unit below the party has at most one holder."""
     spellings: list[str] = field(default_factory=list)
-    """What an imported file may call the post, besides its key and names."""
+    """What an imported file may call the role, besides its key and names."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -152,20 +152,20 @@ class Goal:
     meaning: Translated | None = None
     main: bool = False
     target: Annotated[float, Number()] | None = None
-    """The party's target, until somebody sets one for the year. A share holds for every unit."""
+    """The party's default target for a year. If it is a share, it applies to every unit."""
     baseline: Annotated[float, Number()] | None = None
     must_exceed: bool = False
     must_grow: bool = False
     """Whether every unit's target is its own value in the year before."""
     levels: list[LevelKey] = field(default_factory=list)
-    """For a post: the levels whose units should have a holder."""
+    """For a goal that counts a role: the levels whose units should have a holder."""
     first_year: Year | None = None
     last_year: Year | None = None
     years_without_target: list[Year] = field(default_factory=list)
 
     @property
     def counter(self) -> str:
-        """`counts` without its part, such as `conversations`."""
+        """The name of the counter, such as `conversations` for `conversations.workplace`."""
         return self.counts.partition(".")[0]
 
     def applies_in(self, year: int) -> bool:
@@ -178,18 +178,18 @@ class Commitment:
     levels: list[Annotated[str, one_of(*LEVELS[:3])]]
     yearly: bool = False
     fact: str | None = None
-    """What fulfils it without anybody ticking it off, such as `course.academy`."""
+    """What fulfils the commitment automatically, such as `course.academy`."""
     fulfilled_by: Translated | None = None
-    """The fact, in words."""
+    """A description of `fact` for the screens."""
     about_targets: bool = False
-    """Whether it is carried out on the page of targets, to which it then links."""
+    """Whether the commitment is about setting targets, and so links to the page of targets."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityKind:
     name: Translated
     about: Translated | None = None
-    """What members and guests read about a meeting that has no description of its own."""
+    """The default description that members and guests see for an activity of this kind."""
     decides: bool = False
     """Whether it is a decision meeting, which does not count as a local activity."""
     board_only: bool = False
@@ -199,7 +199,7 @@ class ActivityKind:
     at_doors: bool = False
     """Whether it hands out areas for door-knocking."""
     at_workplace: bool = False
-    """Whether it is the kind that a workplace's page plans."""
+    """Whether activities that are planned from a workplace's page get this kind."""
     signatures: bool = False
     """Whether it collects signatures, as a petition does."""
     conference: bool = False
@@ -215,7 +215,7 @@ class Decisions:
     """The contents of `programme.toml`."""
 
     languages: list[str]
-    """The first is the default."""
+    """The programme's languages, of which the first is the default."""
     country: Country
     elections: Elections | None = None
     features: Features = field(default_factory=Features)
@@ -260,7 +260,7 @@ class Template:
     months: list[Annotated[list[Annotated[int, Count(1, 12)]], validate.Length(equal=2)]] = field(
         default_factory=list
     )
-    """The first and the last month of each of its entries in the first wheel."""
+    """The first and last month of each entry that the template gets in the first annual plan."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -268,7 +268,7 @@ class Templates:
     """The contents of `templates.toml`."""
 
     annual_plan: Translated | None = None
-    """The title of the first wheel, in which `{year}` becomes the year."""
+    """The title of the first annual plan, in which `{year}` becomes the year."""
     templates: list[Template] = field(default_factory=list)
 
 
@@ -283,7 +283,7 @@ class Guides:
     """The contents of `guides.toml`."""
 
     guides: dict[Key, Article] = field(default_factory=dict)
-    """By the key of a post, a task or a campaign method."""
+    """The guides, by the key of a role, a task or a campaign method."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -305,7 +305,7 @@ class Courses:
 class Programme(Decisions, Templates, Guides, Courses):
     folder: Path
     digest: str
-    """Differs between folders whose files differ."""
+    """A hash of the programme's files."""
     units: Sequence[Unit]
 
     @property
@@ -318,13 +318,13 @@ class Programme(Decisions, Templates, Guides, Courses):
         return next(unit for unit in self.units if unit.kind == "party")
 
     def responsibilities_of(self, role: str) -> frozenset[str]:
-        """Return the post's areas, and none for a role that is not a post."""
+        """Return a role's responsibilities, which are empty unless the programme defines it."""
         responsibilities = self.roles[role].responsibilities if role in self.roles else []
         if LEADERSHIP in responsibilities:
             return frozenset(a for a in RESPONSIBILITIES if a != "union" or self.features.trade_unions)
         return frozenset(responsibilities)
 
     def roles_with(self, responsibility: str) -> tuple[str, ...]:
-        """Return the posts that have the area, the one with the fewest areas first."""
+        """Return the roles that have a responsibility, those with the fewest others first."""
         roles = [role for role in self.roles if responsibility in self.responsibilities_of(role)]
         return tuple(sorted(roles, key=lambda role: len(self.responsibilities_of(role))))

@@ -1,4 +1,4 @@
-"""Puts the programme's names for levels and posts into a text, as `web/texts/language.js` does."""
+"""Puts the programme's names for levels and roles into a text, as `web/texts/language.js` does."""
 
 import re
 
@@ -8,7 +8,7 @@ PLACEHOLDER = re.compile(r"\{(\w+)\.(\w+)\}")
 
 
 def fill_names(text: str, programme: Programme, language: str) -> str:
-    """Replace `{branch.the}` with that form of a level's name, and `{role.fees}` with a post's.
+    """Replace placeholders such as `{branch.the}` and `{role.fees}` with level and role names.
 
     `{Branch.the}` begins with a capital.
     """

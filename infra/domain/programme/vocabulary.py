@@ -1,4 +1,4 @@
-"""What a programme chooses among. Each word has code behind it, so a programme adds none."""
+"""The fixed values that a programme can use. Adding a value requires a change in the code."""
 
 LEVELS = ("party", "district", "branch", "association", "club", "side_organisation")
 """The kinds of units. A programme names those that it has, and must have the first three."""
@@ -12,7 +12,7 @@ PARENT_LEVEL = {
 }
 
 LEADERSHIP = "leadership"
-"""The area that appoints and sets targets. It includes every other area."""
+"""The responsibility for appointing officers and setting targets. It includes all the others."""
 
 RESPONSIBILITIES = (
     LEADERSHIP,
@@ -26,11 +26,11 @@ RESPONSIBILITIES = (
     "register",
     "nominations",
 )
-"""The areas of responsibility. Access maps each to its scopes."""
+"""The responsibilities that a role can have. The access service maps each to its scopes."""
 
 INTRODUCTION = "digital_introduction"
 ELECTED_OFFICE = "elected_office"
-"""The role of anybody who is elected to a title that is not one of the programme's posts."""
+"""The role that records an elected office, such as auditor or councillor."""
 
 TASK_ROLES = (
     "mentor",
@@ -43,10 +43,10 @@ TASK_ROLES = (
 """The roles that count as volunteer tasks. All other roles are formal positions."""
 
 BUILT_IN_ROLES = (ELECTED_OFFICE, *TASK_ROLES, "harassment_recipient", "member", "volunteer")
-"""The roles that every programme has, and that no post can take its key from."""
+"""The roles that every programme has. A programme cannot use these keys for its own roles."""
 
 TRAINING_OBLIGATIONS = (INTRODUCTION, "member_education", "leader_education")
-"""The courses that members can be owed. Each is also a kind of course."""
+"""The kinds of training that the party can be obliged to offer. Each is also a kind of course."""
 
 WELCOME_CALL = "welcome_call"
 
@@ -75,7 +75,7 @@ PANEL_MEASURES = (
 )
 
 GUIDED_TASKS = (*TASK_ROLES, ELECTED_OFFICE)
-"""The roles besides the programme's posts that can have a guide."""
+"""The built-in roles that can have a guide, as the programme's own roles can."""
 
 CAMPAIGN_METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")
 
@@ -88,7 +88,7 @@ FACTS = (
     "district_target",
     "role_outside_board",
 )
-"""What can fulfil a commitment, besides a kind of meeting or course, a post and the conference."""
+"""What can fulfil a commitment, besides a kind of activity or course, a role and the conference."""
 
 COMMITMENT_KEY = "^[a-z_]+([.][a-z_]+)?$"
-"""The part before a point groups commitments."""
+"""The pattern of a commitment's key. The part before a dot names a group of commitments."""

@@ -13,7 +13,7 @@ CATALOGUES: Mapping[str, Mapping[str, Any]] = {
 }
 
 TEXTS = CATALOGUES[PROGRAMME.language]
-"""For texts that have no single reader, such as an address or an entry in the access log."""
+"""The texts in the default language, for uses without one reader, such as URLs and access logs."""
 
 ADDRESSES: Mapping[str, str] = TEXTS["addresses"]
 """The paths of the pages that people see in mail, on posters and in QR codes."""

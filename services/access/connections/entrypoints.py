@@ -28,7 +28,7 @@ class ConnectionEntrypoints(Service):
     def create_connection(
         self, session: Session, tree: Tree, body: schemas.ConnectionRequest
     ) -> Created[ConnectionResponse]:
-        """Let another system get tokens. Needs a confirmation."""
+        """Create a connection, which lets a system get tokens. Needs recent authentication."""
         check_open_unit(tree, body.unit, KINDS)
         connection, is_new = use_cases.create_connection(session, self.caller, body)
         return Created(_describe(tree, connection), is_new)
@@ -37,7 +37,10 @@ class ConnectionEntrypoints(Service):
     def change_connection(
         self, session: Session, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
-        """Change what a system may do, or its secret, within a minute. Needs a confirmation."""
+        """Change a connection's scopes, unit or secret. Needs recent authentication.
+
+        The change takes effect within a minute.
+        """
         if body.unit is not None:
             check_open_unit(tree, body.unit, KINDS)
         connection = use_cases.change_connection(session, self.caller, name, body)
@@ -47,7 +50,7 @@ class ConnectionEntrypoints(Service):
 
     @route("DELETE", "/connections/<name>", "access:settings")
     def revoke_connection(self, session: Session, name: str) -> EmptyRequest:
-        """End a system's calls within a minute. Needs a confirmation."""
+        """Revoke a system's access, within a minute. Needs recent authentication."""
         use_cases.revoke_connection(session, self.caller, name)
         return EmptyRequest()
 

@@ -14,7 +14,7 @@ Change = Literal["created", "changed", "secret_replaced", "revoked"]
 
 
 class Connection(Base):
-    """Another system's right to get tokens. `name` is its client id, and its tokens' subject."""
+    """Another system that may get access tokens. `name` is its client id and token subject."""
 
     __tablename__ = "connection"
 
@@ -28,7 +28,7 @@ class Connection(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionChanged(AccessFact, subject="connection/{name}"):
-    """Another system's access was given, changed or ended. `actor_id` is null for the operator."""
+    """A system's access was granted, changed or revoked. `actor_id` is null for the operator."""
 
     change_id: UUID
     name: Annotated[str, fields.Text(1, 64, metadata={"examples": ["fee_system"]})]

@@ -19,7 +19,7 @@ from services.access.connections.models import Connection
 log = structlog.get_logger(__name__)
 
 CONNECTION_TOKEN_SECONDS = 60
-"""No service is told of a revocation. The last token expires, also while the broker is down."""
+"""A short lifetime, as revocation relies on expiry. That works even while the broker is down."""
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from infra.validation.fields import Text, UnitCode, Word
 IS_NAME = Regexp(
     rf"^{NAME.pattern}\Z", error="Use small letters, digits and _. Begin with a letter."
 )
-# The logs of personal data call an erased reader "forgotten".
+# "forgotten" is reserved, because the logs of personal data use it for an erased reader.
 IS_FREE = NoneOf((*RESERVED_NAMES, "forgotten"), error="The name is reserved. Use another.")
 IS_SECRET = Regexp(r"^[A-Za-z0-9_-]+\Z", error="Use random letters and digits.")
 
@@ -21,7 +21,7 @@ Secret = Annotated[str, Text(32, 200), IS_SECRET]
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionRequest:
-    """The caller chooses the secret, so that the request can be retried."""
+    """A connection to create. The caller chooses the secret, so the request can be retried."""
 
     name: Annotated[str, Text(1, 63), IS_NAME, IS_FREE]
     scopes: Scopes

@@ -17,7 +17,7 @@ from services.access.sessions.use_cases import check_caller
 
 
 def check_manager(session: Session, caller: Caller) -> None:
-    """Raise Forbidden unless the caller acts for the whole party, and still holds their post."""
+    """Raise Forbidden unless the caller acts for the whole party, and still holds their role."""
     if caller.unit != ROOT:
         raise Forbidden("Connections need a token whose unit is the whole organisation.")
     check_caller(session, caller)
@@ -30,7 +30,7 @@ def is_operator(caller: Caller) -> bool:
 def create_connection(
     session: Session, caller: Caller, request: ConnectionRequest
 ) -> tuple[Connection, bool]:
-    """Return the connection, and whether it is new."""
+    """Create a connection idempotently. Return the connection, and whether it is new."""
     check_may_change(session, caller, request.scopes)
     values = {
         "scopes": _join(request.scopes),
@@ -53,7 +53,8 @@ def change_connection(
 ) -> Connection:
     check_may_change(session, caller, request.scopes or ())
     connection = get_connection(session, name)
-    # A new secret would hand the operator's connection to the chair.
+    # Check the existing scopes too. Otherwise a chair could take over a connection with
+    # operator-only scopes by replacing its secret.
     _check_may_grant(caller, connection.scopes.split())
     scopes = connection.scopes if request.scopes is None else _join(request.scopes)
     rights = scopes, request.unit or connection.unit
@@ -80,7 +81,7 @@ def get_connection(session: Session, name: str) -> Connection:
 
 
 def record_change(session: Session, caller: Caller, name: str, change: Change) -> None:
-    """Publish the change, which membership enters in the audit."""
+    """Publish ConnectionChanged, which the membership service records in the audit log."""
     actor_id = caller.person.member_id if caller.person else None
     event = ConnectionChanged(change_id=uuid4(), name=name, change=change, actor_id=actor_id)
     outbox.append(session, event)

@@ -1,1 +1,1 @@
-"""Invitations that let a post holder register a first passkey."""
+"""Invitations that let an officer register a first passkey."""

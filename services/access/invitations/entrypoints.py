@@ -34,16 +34,16 @@ class InvitationEntrypoints(AccessBase):
     def list_holders(
         self, session: Session, tree: Tree, query: schemas.HoldersQuery
     ) -> Page[schemas.Holder]:
-        """List the posts of a unit and the units below, and whether each holder can sign in."""
+        """List the roles in a unit and the units below, and whether each holder can sign in."""
         check_caller(session, self.caller)
         return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
 
     @route("POST", "/invitations", "membership:appoint")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
-        """Mail a new invitation, and end the member's passkeys, sessions and evening links.
+        """Mail a new invitation, and revoke the member's passkeys, sessions and canvass links.
 
-        The caller must be able to appoint all the member's posts. Needs a confirmation.
-        A member who shares their e-mail address gets no invitation.
+        The caller must be allowed to appoint all the member's roles, and needs recent
+        authentication. A member who shares their e-mail address gets no invitation.
         """
         is_shared = self.shares_address(body.member_id)
         with self.database.transaction() as session:
@@ -66,9 +66,9 @@ class InvitationEntrypoints(AccessBase):
 
     @route("POST", "/invitations/setup", "ops")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:
-        """Return an invitation for one hour, for any post. `samtal setup` prints its link.
+        """Create a one-hour invitation that covers all units. `samtal setup` prints its link.
 
-        It ends the member's passkeys, sessions and evening links. It appoints nobody.
+        It revokes the member's passkeys, sessions and canvass links, and grants no role itself.
         """
         self.caller.require("membership:appoint")
         if not self.get_identities([body.member_id]):
@@ -100,9 +100,9 @@ class InvitationEntrypoints(AccessBase):
 
     @route("POST", "/invitations/accept", None, response=SignedIn)
     def accept_invitation(self, headers: BrowserHeaders, body: schemas.AcceptRequest) -> Raw:
-        """Use an invitation: register a passkey, and sign in with it.
+        """Accept an invitation: register a passkey, and sign in with it.
 
-        The passkey replaces the member's passkeys for the same and lower units.
+        The new passkey replaces the member's passkeys for the same unit and the units below it.
         """
         headers.check_site()
         member_id = self._check_invitation(body.token, named=False)[0].member_id
@@ -119,7 +119,7 @@ class InvitationEntrypoints(AccessBase):
 
     @job(1)
     def send_invitations(self) -> bool:
-        """Queue the next invitation in mail. No key is stored, so each attempt gets a new one."""
+        """Mail the next invitation. Each attempt has a new token, as only a hash is stored."""
         with self.database.read_only() as session:
             if not session.scalar(select(exists().where(use_cases.is_due()))):
                 return False
@@ -130,7 +130,7 @@ class InvitationEntrypoints(AccessBase):
         return False
 
     def _check_invitation(self, token: str, *, named: bool) -> tuple[Invitation, str]:
-        """Return the invitation and the member's name, if it went to their current address."""
+        """Return the invitation and the member's name, unless their e-mail address has changed."""
         with self.database.read_only() as session:
             invitation = find_invitation(session, token)
         for member in self.get_identities([invitation.member_id], named=named):
@@ -158,7 +158,7 @@ class InvitationEntrypoints(AccessBase):
         return True
 
     def _update_invitation(self, invitation_id: UUID, **values: object) -> bool:
-        """Returns False if the invitation has been used or replaced."""
+        """Update an invitation. Returns False if it has already been used or replaced."""
         statement = update(Invitation).filter_by(id=invitation_id).values(**values)
         with self.database.transaction() as session:
             return session.scalar(statement.returning(Invitation.id)) is not None

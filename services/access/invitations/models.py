@@ -12,11 +12,12 @@ from services.access.events import AccessFact
 
 
 class Invitation(Base):
-    """A member's one open invitation to register a passkey for posts in `unit` and below.
+    """An invitation to register a passkey for roles in `unit` and below. One per member at most.
 
-    Its key is created when mail queues it, and only the hash is stored. Until then the `state`
-    is `waiting`, and `due_at` is the time of the next attempt. It then becomes `invited` or
-    `no_address`. A mailed invitation works only while `address_id` is the member's address.
+    Its token is created when the mail is queued, and only the hash is stored. Until then the
+    `state` is `waiting`, and `due_at` is the time of the next attempt. It then becomes `invited` or
+    `no_address`. A mailed invitation is valid only while `address_id` is the member's e-mail
+    address.
     """
 
     __tablename__ = "invitation"
@@ -36,10 +37,10 @@ class Invitation(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationIssued(AccessFact, subject="member/{member_id}"):
-    """A member was invited to register a passkey for their posts in `unit` and below.
+    """A member was invited to register a passkey for their roles in `unit` and below.
 
-    A `reset` and a `setup` also end the member's passkeys and sessions. `sender_id` is the member
-    who asked for a reset, unless another system did.
+    A `reset` and a `setup` also revoke the member's passkeys and sessions. `sender_id` is the
+    member who asked for a reset, unless another system did.
     """
 
     invitation_id: UUID

@@ -21,7 +21,7 @@ class InvitationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationResponse:
-    """An invitation for the member's posts in `unit` and below. Its key goes only by mail."""
+    """An invitation for the member's roles in `unit` and below. Its token is only sent by mail."""
 
     member_id: UUID
     unit: UnitCode
@@ -30,7 +30,7 @@ class InvitationResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class SetupInvitation(InvitationResponse):
-    """The link is the site's address, `/start#i=` and the key."""
+    """An invitation with its token. The link is the site's URL, `/start#i=` and the token."""
 
     token: str
 
@@ -42,7 +42,7 @@ class InvitationToken:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationPreview(PasskeyOptions):
-    """The invited member, their post, and the options for `navigator.credentials.create`."""
+    """The invited member, their role, and the options for `navigator.credentials.create`."""
 
     name: str
     role: Annotated[str, Word(*OFFICER_ROLES, RECIPIENT)]
@@ -57,9 +57,9 @@ class AcceptRequest(InvitationToken, PasskeySignInRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class HoldersQuery(UnitPageQuery):
-    """`own` selects the posts of the unit itself, and `children` those one level down.
+    """Filters for roles. `own` selects the unit's own, and `children` those one level down.
 
-    `leaders` selects the posts that appoint.
+    `leaders` selects the roles that may appoint officers.
     """
 
     own: QueryFlag | None = None
@@ -70,10 +70,10 @@ class HoldersQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class Holder:
-    """A post, and whether its holder can open it.
+    """A held role, and whether its holder can sign in to use it.
 
-    The `state` is `passkey`, `invited` (until `invited_until`), `waiting` (for mail to queue the
-    invitation), `no_address` or `uninvited`. A party account opens the post in every state.
+    The `state` is `passkey`, `invited` (until `invited_until`), `waiting` (until the invitation is
+    mailed), `no_address` or `uninvited`. Single sign-on gives access to the role in every state.
     """
 
     role_id: UUID

@@ -32,7 +32,7 @@ INVITATION_NOT_FOUND = (
 
 
 def is_open() -> ColumnElement[bool]:
-    """Select the valid invitations. Only one from `samtal setup` is valid without a post."""
+    """Return the SQL condition for valid invitations. All but `samtal setup`'s need a held role."""
     has_role = exists().where(
         KnownRole.member_id == Invitation.member_id, KnownRole.unit == Invitation.unit, KnownRole.is_held()
     )
@@ -41,7 +41,7 @@ def is_open() -> ColumnElement[bool]:
 
 
 def find_invitation(session: Session, token: str) -> Invitation:
-    """Return the open invitation with this key, or raise NotFound."""
+    """Return the valid invitation with this token, or raise NotFound."""
     invitation = session.scalar(select(Invitation).filter_by(digest=digest(token)).where(is_open()))
     if invitation is None:
         raise NotFound(INVITATION_NOT_FOUND)
@@ -51,7 +51,7 @@ def find_invitation(session: Session, token: str) -> Invitation:
 def list_holders(
     session: Session, tree: Tree, query: HoldersQuery, *, is_demo: bool = False
 ) -> Page[Holder]:
-    """In the demo, holders sign in without an invitation, and are shown as having a passkey."""
+    """Return a page of roles and their holders' sign-in state. Demo holders need no invitation."""
     statement = select(KnownRole).where(
         KnownRole.is_held(),
         KnownRole.role != RECIPIENT,
@@ -89,13 +89,13 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
 LIFETIME = timedelta(days=7)
 SETUP_LIFETIME = timedelta(hours=1)
 MAX_APPOINTMENT_AGE = timedelta(days=30)
-"""An older post counts as imported history, and its holder is not invited."""
+"""A role that started longer ago is treated as imported history, and causes no invitation."""
 
 LEASE = timedelta(seconds=30)
 
 
 def invite(session: Session, held_role: KnownRole, cause: str, sender_id: UUID | None = None) -> Invitation:
-    """Replace the holder's invitation. The caller must hold `lock_member`."""
+    """Create an invitation for the role's holder, replacing any other. Needs `lock_member`."""
     session.execute(delete(Invitation).filter_by(member_id=held_role.member_id))
     now = clock.now()
     invitation = Invitation(
@@ -116,9 +116,10 @@ def invite(session: Session, held_role: KnownRole, cause: str, sender_id: UUID |
 
 
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleData]]) -> None:
-    """Invite the holder of each new post, unless a passkey or invitation already covers it.
+    """Invite the holder of each new role, unless a passkey or invitation already covers it.
 
-    Corrections, imports, shared addresses and events before `event_cutoff` are skipped.
+    Corrections, imports, members who share an e-mail address, and events before `event_cutoff` are
+    skipped.
     """
     earliest = event_cutoff(session)
     for event in events:
@@ -144,20 +145,20 @@ def event_cutoff(session: Session) -> datetime:
 
 
 def invite_if_needed(session: Session, tree: Tree, role: KnownRole) -> None:
-    """Invite the holder, unless a passkey or invitation opens the post. Needs `lock_member`."""
+    """Invite the holder, unless a passkey or invitation covers the role. Needs `lock_member`."""
     if describe_holders(session, tree, [role])[0].state == "uninvited":
         invite(session, role, "appointment")
 
 
 def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:
-    """End the member's passkeys, sessions and keys, in case a passkey was lost or stolen."""
+    """Revoke the member's passkeys, sessions and tokens, in case a passkey was lost or stolen."""
     remove_passkeys(session, Passkey.member_id == member_id)
     end_sessions(session, PersonSession.member_id == member_id)
     revoke_tokens(session, tree, member_id, "account")
 
 
 def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None:
-    """Delete the invitation, and the passkeys that its own passkey replaces."""
+    """Delete an accepted invitation, and the older passkeys that the new passkey replaces."""
     session.delete(invitation)
     is_lower = is_within(Passkey.reach, tree, invitation.unit)
     remove_passkeys(session, Passkey.member_id == invitation.member_id, is_lower)

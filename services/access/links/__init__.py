@@ -1,1 +1,1 @@
-"""Links that grant access without sign-in: to an evening at the doors, or a consultation."""
+"""Links that grant access to a canvass or a consultation without signing in."""

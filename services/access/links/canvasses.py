@@ -1,4 +1,4 @@
-"""Links with which volunteers report an evening at the doors."""
+"""Canvass links, with which volunteers report doors and conversations without an account."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, field, replace
@@ -33,7 +33,7 @@ REFUSALS: dict[str, tuple[ConflictCode, str]] = {
 class CanvassLink(Replayable):
     """A link with which volunteers report conversations in a unit.
 
-    Only the hash of the link's key is stored. `devices` is the maximum number of devices, and
+    Only the hash of the link's token is stored. `devices` is the maximum number of devices, and
     `opened` counts those that have used the link. `activity_id` gives volunteers access to that
     activity's areas. `creator` is the subject of the token that created the link.
     """
@@ -94,12 +94,12 @@ class CanvassLinkRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CanvassLinkResponse(CanvassLinkRequest):
-    """An evening's link. `opened` is the number of devices that have used it.
+    """A canvass link. `opened` is the number of devices that have used it.
 
     `creator` is the id of the member who created it, or the subject of another system's token.
 
     The `token` is returned only when the link is created. The link is the site's URL plus `/start#k=`
-    and the key.
+    and that token.
     """
 
     opened: int
@@ -122,7 +122,7 @@ class CanvassLinksQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceRequest:
-    """A link's key and the random `id` that identifies the device."""
+    """A link's token and the random `id` that identifies the device."""
 
     token: Annotated[str, Text(high=100)]
     id: UUID
@@ -148,7 +148,7 @@ class RevokeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCanvass:
-    """An evening in the member's branch. If it `is_full`, no new phone can join."""
+    """A canvass in the member's branch. If it `is_full`, no new phone can join."""
 
     link_id: UUID
     unit_name: str
@@ -158,7 +158,7 @@ class OwnCanvass:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinCanvassRequest:
-    """`device_id` is the random id that identifies the phone."""
+    """A request to join a canvass. `device_id` is the random id that identifies the phone."""
 
     link_id: UUID
     device_id: UUID
@@ -170,9 +170,9 @@ MAX_DAYS = 90
 def create_link(
     session: Session, tree: Tree, request: CanvassLinkRequest, creator: str | None = None
 ) -> tuple[CanvassLink, str | None]:
-    """Create a link idempotently, and return it with its key.
+    """Create a link idempotently, and return it with its token.
 
-    The key is None if the link already existed.
+    The token is None if the link already existed.
     """
     token, now = new_token(), clock.now()
     # SQLite stores no time zone.
@@ -197,7 +197,7 @@ def end_links_of(session: Session, creator: str, *where: ColumnElement[bool]) ->
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:
-    """End the links, and clear their creator and their label, which can contain a name."""
+    """Expire the creators' links, and clear the creator and the label, which can contain a name."""
     statement = update(CanvassLink).where(CanvassLink.creator.in_(creators))
     session.execute(statement.where(gives_access()).values(until=clock.now()))
     session.execute(statement.values(creator=None, label=None))
@@ -217,7 +217,7 @@ def list_links(session: Session, tree: Tree, query: CanvassLinksQuery) -> Page[C
 
 
 def find_link(session: Session, token: str, *, lock: bool = False) -> CanvassLink:
-    """Return the link with this key, or raise NotFound."""
+    """Return the link with this token, or raise NotFound."""
     query = select(CanvassLink).where(CanvassLink.digest == digest(token))
     link = session.scalars(query.with_for_update() if lock else query).one_or_none()
     if link is None:
@@ -226,7 +226,7 @@ def find_link(session: Session, token: str, *, lock: bool = False) -> CanvassLin
 
 
 def select_canvasses(tree: Tree, unit: str) -> Select[CanvassLink]:
-    """Select the links of the unit's branch that are for several phones."""
+    """Select the valid links in the unit's branch that allow more than one phone."""
     is_in_branch = CanvassLink.unit.in_(tree.branch_units(unit))
     return select(CanvassLink).where(is_in_branch, gives_access(), CanvassLink.devices > 1)
 

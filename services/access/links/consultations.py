@@ -21,7 +21,7 @@ from infra.validation.fields import Text
 class ConsultationLink(Base):
     """A link that lets one member answer a consultation.
 
-    Only the hash of the link's key is stored. `member_id` is cleared when the link is revoked. If
+    Only the hash of the link's token is stored. `member_id` is cleared when the link is revoked. If
     the member leaves the party, the link remains, but the campaign service rejects the answer.
     """
 
@@ -69,7 +69,7 @@ def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
 
 
 def find_link(session: Session, token: str) -> tuple[ConsultationLink, UUID]:
-    """Return the link with this key and its member's id.
+    """Return the link with this token and its member's id.
 
     Raises NotFound if the link is unknown or expired, and Forbidden if it was revoked.
     """

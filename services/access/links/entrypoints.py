@@ -35,9 +35,9 @@ class LinkEntrypoints(AccessBase):
     def create_canvass_link(
         self, session: Session, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
-        """Create an evening's link. Its key is returned only in the first response.
+        """Create a canvass link. The link's token is returned only in the first response.
 
-        The token must also have the scope `campaign:report`, which the link passes on.
+        The access token must also have the scope `campaign:report`, which the link passes on.
         """
         self.caller.require(VOLUNTEER)
         if self.caller.sources is not None:
@@ -69,7 +69,7 @@ class LinkEntrypoints(AccessBase):
 
     @route("GET", "/me/canvasses", "me")
     def list_own_canvasses(self) -> Page[OwnCanvass]:
-        """List the ongoing evenings in the caller's branch, newest first."""
+        """List the ongoing canvasses in the caller's branch, newest first."""
         member = self._identify_caller()
         if not member.is_confirmed:
             return Page([], None)
@@ -85,9 +85,9 @@ class LinkEntrypoints(AccessBase):
 
     @route("POST", "/me/canvasses/join", "me", response=SessionResponse)
     def join_canvass(self, body: JoinCanvassRequest) -> Raw:
-        """Start an evening's session on this phone, as its link does, and set the session cookie.
+        """Join a canvass on this phone without its link, and set the session cookie.
 
-        The session does not name the member. A member can add three phones in twelve hours.
+        The session does not identify the member. A member can add three phones in twelve hours.
         """
         member = self._identify_caller()
         if not member.is_confirmed:
@@ -204,7 +204,7 @@ class LinkEntrypoints(AccessBase):
     def issue_answer_token(
         self, session: Session, body: consultations.LinkTokenRequest
     ) -> consultations.AnswerTokenResponse:
-        """Exchange a consultation link's key for a token that lets the member answer.
+        """Exchange a consultation link's token for an access token that lets the member answer.
 
         The link stays valid, and no cookie is set.
         """

@@ -1,4 +1,4 @@
-"""The sessions of phones that have opened an evening's link, and their pairing codes."""
+"""The sessions of phones that have opened a canvass link, and their pairing codes."""
 
 import secrets
 from dataclasses import dataclass
@@ -26,7 +26,7 @@ from services.access.sessions.limits import Limit
 
 
 class DeviceSession(Base):
-    """The session of a phone that opened an evening's link.
+    """The session of a phone that opened a canvass link.
 
     The unit and expiry come from the link. Only the hash of the session cookie is stored.
 
@@ -63,7 +63,7 @@ class Code(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class SessionRequest(DeviceRequest):
-    """A request to start a session. `token` is a link's key or a code from another device."""
+    """A request to start a session. `token` is a link's token or a code from another device."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -128,14 +128,14 @@ MAX_BROWSERS = 3
 """The maximum number of browsers that can share one session by using codes."""
 
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
-"""Stops one member from multiplying their report limit, or filling an evening with phones."""
+"""Stops one member from multiplying their report limit, or filling a canvass with phones."""
 
 SESSIONS = select(DeviceSession, CanvassLink).join(CanvassLink, CanvassLink.id == DeviceSession.link_id)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 
 
 def open_session(session: Session, token: str, device_id: UUID) -> tuple[DeviceSession, CanvassLink, str]:
-    """Start a session on a device, using a link's key or a code from another device.
+    """Start a session on a device, using a link's token or a code from another device.
 
     Returns the device session, the link and the secret for the session cookie. If the device
     already has a session for the link, that session is reused with a new secret.
@@ -193,7 +193,7 @@ def _check_browsers(session: Session, link: CanvassLink, subject: str) -> None:
 
 
 def _subject_of(session: Session, device_id: UUID) -> str:
-    """Return the token subject of a device, which keeps one random id for all its links."""
+    """Return a device's token subject: a random id that is the same for all links it opens."""
     query = select(DeviceSession.subject).filter_by(device_id=device_id)
     return session.scalar(query.limit(1)) or str(uuid4())
 
@@ -277,7 +277,7 @@ CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 """The alphabet omits I, O, 0 and 1, which are easy to confuse."""
 
 CODE_LENGTH = 8
-"""This gives 10^12 pairing codes."""
+"""The length of a pairing code, which gives 10^12 possible codes."""
 
 CODE_LIFETIME = timedelta(minutes=10)
 CODE_LIMIT = Limit("device codes of a client", 30, CODE_LIFETIME)

@@ -1,4 +1,4 @@
-"""Ends the keys that came from an address, a passkey or a post, here and in the other services."""
+"""Revokes a member's tokens in all services when an e-mail address, passkey or role is lost."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -24,10 +24,10 @@ from services.access.sessions.use_cases import lock_member
 
 @dataclass(frozen=True, kw_only=True)
 class TokensRevoked(AccessFact, subject="member/{member_id}"):
-    """A member's earlier tokens ended, because an address, a post or their passkeys did.
+    """A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
 
-    So did the links that they made as an officer, except in `kept_units` and below. With
-    `includes_own`, so did their own calendar addresses and the links in their mail.
+    The links that they created as an officer were revoked too, except in `kept_units` and below.
+    With `includes_own`, so were their own calendar URLs and the links in their mail.
     """
 
     member_id: UUID
@@ -39,8 +39,11 @@ class TokensRevoked(AccessFact, subject="member/{member_id}"):
 def revoke_tokens(
     session: Session, tree: Tree, member_id: UUID, ended: Literal["address", "role", "account"]
 ) -> None:
-    """Call this after ending the sessions or the post, so that no later token has their rights."""
-    # Wait for a token that is being signed, and for a link that is being made.
+    """Revoke a member's links, and publish the event that revokes their tokens everywhere.
+
+    End the sessions or the role first, so that no token with the old permissions is signed later.
+    """
+    # Take the locks to wait for requests that are signing a token or creating a link.
     sessions = select(PersonSession.id).filter_by(member_id=member_id)
     if session.scalar(sessions.limit(1)):
         lock_member(session, member_id)

@@ -49,7 +49,7 @@ Events = Sequence[Event[MemberData]]
 
 
 def end_sign_ins(session: Session, events: Events) -> None:
-    """End the sessions, passkeys and invitations of former members."""
+    """Revoke the sessions, passkeys and invitations of former members."""
     for member_id, at in _lock_affected_members(session, events):
         end_sessions(session, PersonSession.member_id == member_id, PersonSession.opened_at <= at)
         remove_passkeys(session, Passkey.member_id == member_id, Passkey.created_at <= at)
@@ -67,7 +67,7 @@ def erase_members(session: Session, events: Events) -> None:
 
 
 def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
-    """End the sessions, invitations and keys that came through a member's former address."""
+    """Revoke the sessions, invitations and tokens obtained through a former e-mail address."""
     for member_id, at in _lock_affected_members(session, events):
         by_code = (PersonSession.member_id == member_id) & (PersonSession.method == "code")
         end_sessions(session, by_code, PersonSession.opened_at <= at)
@@ -78,7 +78,7 @@ def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
 
 
 def end_single_sign_on_sessions(session: Session, tree: Tree, events: Events) -> None:
-    """End the sessions and keys that came through the party account of a former number."""
+    """Revoke the single sign-on sessions and the tokens of members whose member number changed."""
     for member_id, at in _lock_affected_members(session, events):
         by_single_sign_on = (PersonSession.member_id == member_id) & (PersonSession.method == "single_sign_on")
         end_sessions(session, by_single_sign_on, PersonSession.opened_at <= at)
@@ -101,9 +101,9 @@ def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID,
 
 
 def sync_recipients(session: Session, tree: Tree, events: Sequence[Event[RecipientData]]) -> None:
-    """Give each recipient of harassment reports a post, so that they get a passkey.
+    """Give each recipient of harassment reports an internal role, so that they get a passkey.
 
-    The post ends when they stop being a recipient. A late event changes nothing.
+    The role ends when they stop being a recipient. An outdated event changes nothing.
     """
     for event in events:
         member_id, at = event.data.member_id, datetime.fromisoformat(event.time)

@@ -41,7 +41,7 @@ class MemberEntrypoints(Service):
     def sync_roles(
         self, session: Session, events: list[Event[RoleData | MemberData]]
     ) -> None:
-        """Erase last, so that the end of a post in the same batch does not store the id again."""
+        """Apply role events, and erasures last, so that no role event stores an erased id again."""
         held_roles = [event for event in events if isinstance(event.data, RoleData)]
         if roles := cast("list[Event[RoleData]]", held_roles):
             for member_id in sorted(sync_roles(session, roles)):
@@ -55,7 +55,7 @@ class MemberEntrypoints(Service):
 
     @subscribe("membership.address_changed.v1")
     def sign_out_former_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
-        """A first number ends nothing, since no account signed in as the member before."""
+        """Sign out members whose e-mail address or existing member number has changed."""
         tree = self.units.tree(session)
         addresses = [event for event in events if not event.data.cause.startswith("number_")]
         numbers = [event for event in events if event.data.cause == "number_changed"]
@@ -68,7 +68,7 @@ class MemberEntrypoints(Service):
 
     @subscribe("membership.member_merged.v1")
     def merge_members(self, session: Session, events: list[Event[MemberData]]) -> None:
-        """Sign out merged members. Separate events move their posts, but not their passkeys."""
+        """Sign out merged members. Separate events move their roles, but not their passkeys."""
         end_sign_ins(session, events)
         for member_id in sorted({event.data.member_id for event in events}):
             revoke_tokens(session, self.units.tree(session), member_id, "account")

@@ -1,4 +1,4 @@
-"""Access's part of a person's export. Keys and their hashes are left out."""
+"""The access service's part of a person's data export, without secrets or their hashes."""
 
 from sqlalchemy import select
 

@@ -48,7 +48,7 @@ SIGNATURES = {
     "jpeg": re.compile(rb"\xff\xd8\xff"),
     "webp": re.compile(rb"RIFF....WEBPVP8", re.DOTALL),
 }
-"""How a file of each type begins. SVG is left out, because it can contain scripts."""
+"""The magic bytes of each allowed image type. SVG is left out, because it can contain scripts."""
 
 
 def check_colour(colour: str) -> None:
@@ -73,7 +73,7 @@ def check_logo(logo: str) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class OrganisationRequest:
-    """The name as it reads before "i Malmö", a colour as `#rrggbb`, and a logo.
+    """The party's name as used in "NAME i Malmö", its colour as `#rrggbb`, and its logo.
 
     The logo is a data URL of a PNG, JPEG or WebP image of at most 100 kB.
     """
@@ -85,7 +85,7 @@ class OrganisationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OrganisationResponse:
-    """The name defaults to the programme's, if it has one. The logo is a data URL, or null."""
+    """The party's name, colour and logo (a data URL). The name defaults to the programme's."""
 
     name: str | None
     colour: str

@@ -103,7 +103,7 @@ class PageEntrypoints(Service):
 
     @route("PUT", "/status", "ops", polled=True)
     def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
-        """Replace the report of `samtal watch`."""
+        """Store the latest status report from `samtal watch`, replacing the previous report."""
         self.authorise_unit(session, ROOT)
         status.save_report(session, body)
         return status.read_status(session, is_demo=self.settings.plays_demo)

@@ -1,4 +1,4 @@
-"""The files of the web application, and the page that each address gets."""
+"""The files of the web application, and the page that is served for each URL path."""
 
 import hashlib
 import re
@@ -49,7 +49,7 @@ PRELOADED = re.compile(
     r"((api|frame|parts|lib/lit-html|lib/lucide)/.*|routes|canvass/colours"
     r"|texts/(\w+|(common|stored)/index))\.js"
 )
-"""The modules that every screen needs. Browsers would otherwise find them level by level."""
+"""The modules that every screen needs, preloaded to avoid a round trip per level of imports."""
 
 
 @cache
@@ -91,9 +91,9 @@ def find_file(name: str, *, is_demo: bool = False) -> Raw:
 
 
 def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Raw:
-    """Return the page for an address that starts like a route in `web/routes.js`.
+    """Return the HTML page for a URL path whose first segment is a route in `web/routes.js`.
 
-    Any other address gets the frame with status 404. The frame then shows a way home.
+    Any other path gets the application's frame with status 404, which links to the start page.
     """
     if path in FRAMELESS_PAGES:
         return read_files(is_demo)[FRAMELESS_PAGES[path]]

@@ -21,7 +21,7 @@ DETAILS = (
     "partners",
     "competences",
 )
-"""What the volunteer's page does without, since it must stay small."""
+"""The parts of the programme that the volunteer's page omits, because it must stay small."""
 
 
 def programme_tag(*, with_details: bool) -> bytes:

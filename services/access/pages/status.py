@@ -27,7 +27,7 @@ MAX_PROBLEM_LENGTH = 1000
 
 
 class StatusReport(Base):
-    """The one row, by the code of the root unit. `report` is a `StatusRequest`."""
+    """The latest status report, as a `StatusRequest`. The only row has the root unit's code."""
 
     __tablename__ = "status_report"
 
@@ -46,7 +46,7 @@ class PartProblem:
 
 @dataclass(frozen=True, kw_only=True)
 class PartStatus:
-    """`time` is that of the last backup, or of the certificate's expiry."""
+    """The state of one part of the installation. `time` is the last backup or the TLS expiry."""
 
     name: Part
     state: State
@@ -61,7 +61,7 @@ class StatusRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InstallationStatus(StatusRequest):
-    """`watcher` is `silent` if the last report is too old. The demo needs none."""
+    """The installation's status. `watcher` is `silent` if `samtal watch` has stopped reporting."""
 
     watcher: Literal["running", "silent", "demo"]
     checked_at: datetime | None

@@ -1,1 +1,1 @@
-"""The holders of posts, and the scopes that each post grants."""
+"""The holders of roles, and the scopes that each role grants."""

@@ -1,4 +1,4 @@
-"""A copy of the register's posts and their holders."""
+"""A copy of the register's roles and their holders."""
 
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
@@ -16,11 +16,11 @@ from infra.domain.tree import Tree
 from infra.domain.programme.vocabulary import BUILT_IN_ROLES
 
 RECIPIENT = "harassment_recipient"
-"""Counts as a post in the party for invitations and passkeys. It has no scopes."""
+"""An internal role without scopes, which gets a harassment report recipient a passkey."""
 
 
 class KnownRole(RolePeriod, Base):
-    """A member's post, copied from the register. `changed_at` is when that copy last changed."""
+    """A member's role, copied from the register. `changed_at` is when that copy last changed."""
 
     __tablename__ = "known_role"
 
@@ -32,19 +32,19 @@ class KnownRole(RolePeriod, Base):
 
     @classmethod
     def is_held(cls) -> ColumnElement[bool]:
-        """A post that has no areas in today's programme opens nothing."""
+        """Return the SQL condition for current roles that grant access in today's programme."""
         is_current = cls.started_on.is_not(None) & cls.ended_on.is_(None)
         return is_current & cls.role.in_((*OFFICER_ROLES, RECIPIENT))
 
 
 def held_roles(session: Session, tree: Tree, member_id: UUID) -> list[KnownRole]:
-    """Return a member's posts, the highest unit first."""
+    """Return a member's roles, the highest unit first."""
     roles = session.scalars(select(KnownRole).where(KnownRole.member_id == member_id, KnownRole.is_held()))
     return sorted(roles, key=lambda held_role: (len(tree.path(held_role.unit)), held_role.unit, held_role.role))
 
 
 def opens(tree: Tree, reach: str | None, unit: str) -> bool:
-    """Whether a passkey, invitation or session with this reach opens a post in the unit."""
+    """Whether a passkey, invitation or session for the unit `reach` covers a role in `unit`."""
     return reach is not None and tree.within(unit, reach)
 
 
@@ -54,9 +54,9 @@ def holder_ids(session: Session, roles: Collection[str], unit: str) -> Sequence[
 
 
 def sync_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:
-    """Create or update posts from assignment events. Returns the members who lost one.
+    """Create or update held roles from events. Returns the members who lost a role.
 
-    Posts without areas are stored too, since a later programme can give them some.
+    Roles without responsibilities are stored too, because a later programme can give them some.
     """
     events = [event for event in events if event.data.role not in BUILT_IN_ROLES]
     ids = {event.data.role_id for event in events}

@@ -1,4 +1,4 @@
-"""The scopes that each area of responsibility grants, and so each post."""
+"""The scopes that each responsibility grants, and therefore the scopes of each role."""
 
 from collections.abc import Iterable
 
@@ -11,7 +11,8 @@ VOLUNTEER = "campaign:report"
 RESPONDENT = "campaign:answer"
 
 _EVERY_ROLE = "membership:read membership:names metrics:read history:read"
-# The menu follows the scopes that a token names, so an area also names those that it includes.
+# The menu shows only what a token's scopes name, so each responsibility also lists the scopes that
+# its broader scopes imply.
 _ACTIVITIES = "campaign:calendar campaign:activities"
 _DOORS = f"campaign:read campaign:write access:invite {_ACTIVITIES}"
 
@@ -39,5 +40,5 @@ SCOPES_OF_ROLES = {
 
 
 def scopes_of(roles: Iterable[str]) -> str:
-    """Return the space-separated scopes of a member who holds these posts."""
+    """Return the space-separated scopes of a member who holds these roles."""
     return " ".join(sorted({MEMBER}.union(*(SCOPES_OF_ROLES[role] for role in roles))))

@@ -72,11 +72,12 @@ def with_cookie(response: object, header: dict[str, str]) -> Raw:
 
 
 def _is_secure(settings: Config) -> bool:
-    """Embedded mode may have no TLS, and some browsers then reject secure cookies."""
+    """Whether cookies get the Secure flag, which browsers may reject if embedded mode lacks TLS."""
     return not settings.embedded or settings.site.startswith("https://")
 
 
-# Each browser also claims to be the ones after it, and so does each system.
+# The order matters, because a User-Agent header also names the browsers and systems that are listed
+# after its own.
 BROWSERS = {
     "Edg": "Edge",
     "SamsungBrowser": "Samsung Internet",

@@ -56,7 +56,8 @@ class SessionEntrypoints(Service):
         known = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
         unit = use_cases.choose_unit(tree, own.reach, known, body.unit)
         roles = tuple(dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit))
-        # The demo's invented people have no passkeys.
+        # The demo's invented people have no passkeys, so they always count as recently
+        # authenticated.
         verified_at = {"code": None, "demo": now}.get(own.method, own.opened_at)
         person = Person(own.member_id, own.id, roles, own.reach, verified_at)
         token = self.tokens.sign(

@@ -34,7 +34,7 @@ class Limit:
     period: timedelta
 
     def count(self, session: Session, settings: Config, client_key: str) -> None:
-        """Count an attempt. Raises TooManyRequests, with `Retry-After`, if none is left."""
+        """Count an attempt. Raises TooManyRequests, with `Retry-After`, if over the limit."""
         digest, now = keyed_hash(settings, self.name, client_key), clock.now()
         advisory_lock_by_hash(session, digest[:7])
         query = select(func.count(), func.min(Attempt.expires_at))
@@ -49,7 +49,7 @@ class Limit:
         session.add(Attempt(digest=digest, expires_at=now + self.period))
 
     def count_client(self, database: Database, settings: Config) -> None:
-        """Count an attempt by the request's network address, whether or not it then succeeds."""
+        """Count an attempt by the request's IP address, whether or not it then succeeds."""
         with database.transaction() as session:
             self.count(session, settings, client_address())
 

@@ -12,14 +12,14 @@ Method = Literal["code", "passkey", "single_sign_on", "demo"]
 MEMBER_DURATION = timedelta(days=90)
 OFFICER_DURATION = timedelta(hours=12)
 MAX_IDLE = timedelta(minutes=30)
-"""The idle timeout of a session that opens posts, unless the device is the person's own."""
+"""The idle timeout of a session with officer permissions, except on the person's own device."""
 
 
 class PersonSession(Base):
     """A browser in which a member has signed in. Only the hash of its cookie is stored.
 
-    `reach` is the highest unit whose posts the session opens. A mailed code gives none.
-    `ends_at` moves forward with each use, up to `expires_at`.
+    The session grants the member's roles in the unit `reach` and below. After a mailed code,
+    `reach` is None. `ends_at` moves forward with each use, up to `expires_at`.
     """
 
     __tablename__ = "person_session"

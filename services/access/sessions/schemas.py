@@ -11,10 +11,10 @@ from services.access.sessions.models import Method
 
 @dataclass(frozen=True, kw_only=True)
 class SignInOptions:
-    """How people sign in here.
+    """The sign-in methods of this installation.
 
-    Passkeys and party accounts work at `address` only. `has_chair` is false until `samtal setup`
-    has appointed the party's first chair.
+    Passkeys and single sign-on work only at the URL `address`. `has_chair` is false until `samtal
+    setup` has appointed the party's first chair.
     """
 
     address: str
@@ -29,7 +29,7 @@ class SignedIn:
 
 @dataclass(frozen=True, kw_only=True)
 class PersonTokenRequest:
-    """`unit` selects the posts in that unit or the nearest one above, by default the highest.
+    """Requests a token for the roles in `unit` or the nearest unit above, by default the highest.
 
     `is_active` says that the person has used the page since the last token.
     """
@@ -40,7 +40,7 @@ class PersonTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class HeldRoleResponse:
-    """A post that is not open needs a passkey, or a new invitation."""
+    """A role of the member. Unless `is_open`, using it needs a passkey or a new invitation."""
 
     role: Annotated[str, Word(*OFFICER_ROLES)]
     unit: UnitCode
@@ -51,10 +51,10 @@ class HeldRoleResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PersonToken:
-    """A token for 45 seconds, with the rights of the open posts in `unit`.
+    """An access token for 45 seconds, with the permissions of the member's roles in `unit`.
 
-    Without an open post, `unit` is null and the token reaches only the member's own data. The
-    session ends at `ends_at`, unless it is used before. `now` is the server's time.
+    If the session grants no role, `unit` is null and the token covers only the member's own data.
+    The session expires at `ends_at`, unless it is used before. `now` is the server's time.
     """
 
     token: Annotated[str, Text(high=8000)]
@@ -69,7 +69,7 @@ class PersonToken:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnSession:
-    """`device` names the browser and the system, if they are known."""
+    """A session of the caller. `device` names the browser and operating system, if known."""
 
     id: UUID
     method: Method

@@ -4,10 +4,10 @@ from infra.errors import Unavailable
 from infra.secrets import Secrets
 
 TOKEN_SECONDS = 600
-"""The lifetime of a link's token."""
+"""The lifetime of an access token that is obtained through a link."""
 
 PERSON_TOKEN_SECONDS = 45
-"""The lifetime of a person's token. It is short, so that rights end within a minute of the post."""
+"""The lifetime of a person's token. It is short, so that permissions end soon after a role does."""
 
 
 def check_can_sign(secrets: Secrets) -> None:

@@ -32,7 +32,7 @@ class Proof:
     passkey_id: UUID | None = None
     is_own_device: bool = False
     opened_at: datetime | None = None
-    """The time from which the session counts, by default now."""
+    """The time to record as the session's start, by default now."""
 
 
 def lock_member(session: Session, member_id: UUID) -> None:
@@ -41,7 +41,7 @@ def lock_member(session: Session, member_id: UUID) -> None:
 
 
 def after_restore(created_at: InstrumentedAttribute[datetime]) -> ColumnElement[bool]:
-    """Select the rows created after the last restore. Restored rows may have been revoked."""
+    """Match rows created after the last restore, because restored rows may have been revoked."""
     return ~exists().where(FeedHead.restored_at >= created_at)
 
 
@@ -83,14 +83,14 @@ def find_session(session: Session, settings: Config, headers: BrowserHeaders) ->
 def choose_unit(
     tree: Tree, reach: str | None, roles: Sequence[KnownRole], requested: str | None
 ) -> str | None:
-    """Return the unit of the nearest open post above `requested`, or else of the highest."""
+    """Choose a token's unit: the nearest usable role at or above `requested`, else the highest."""
     units = [held_role.unit for held_role in roles if opens(tree, reach, held_role.unit)]
     above = [unit for unit in tree.path(requested) if unit in units] if requested else []
     return next(iter(above or units), None)
 
 
 def check_caller(session: Session, caller: Caller) -> None:
-    """Raise Forbidden if a person's session or post has ended since their token was signed."""
+    """Raise Forbidden if a person's session or role has ended since their token was signed."""
     if caller.person is None:
         return
     person = caller.person

@@ -1,1 +1,1 @@
-"""The ways to sign in: mailed codes, passkeys, party accounts and the demo's roles."""
+"""The sign-in methods: mailed codes, passkeys, single sign-on and the demo's roles."""

@@ -21,7 +21,7 @@ from services.access.sessions.limits import Limit, client_address, keyed_hash
 
 
 class SignInCode(MailedCode):
-    """`address` is a blind index, and `browser` the hash of the asking browser's cookie."""
+    """A mailed sign-in code. `address` is a blind index, and `browser` the hash of a cookie."""
 
     __tablename__ = "sign_in_code"
 
@@ -49,7 +49,7 @@ class CodeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class VerifyRequest:
-    """`member_id` chooses among the members who share the address."""
+    """A typed sign-in code. `member_id` chooses among members who share the e-mail address."""
 
     email: Address
     code: TypedCode
@@ -64,7 +64,7 @@ class NamedMember:
 
 @dataclass(frozen=True, kw_only=True)
 class VerifyResponse:
-    """Unless `is_signed_in`, send the code again with the id of one of the `people`."""
+    """The result. If not `is_signed_in`, resend the code with the id of one of the `people`."""
 
     is_signed_in: bool
     people: list[NamedMember]
@@ -73,7 +73,7 @@ class VerifyResponse:
 COOKIE = Cookie("samtal_code")
 
 CLIENT_LIMIT = Limit("codes of a client", 60, timedelta(minutes=10))
-"""A whole meeting can share one network address."""
+"""The limit per IP address. It is high because everybody at a meeting can share one."""
 
 GUESS_LIMIT = Limit("typed codes of a client", 300, timedelta(minutes=10))
 
@@ -83,11 +83,11 @@ CLIENT_LIMITS_PER_ADDRESS = (
 )
 
 ADDRESS_LIMIT = Limit("codes of an address", 10, timedelta(hours=1))
-"""One client cannot fill it, and it is free again an hour after an attack."""
+"""The limit per e-mail address. One client alone cannot exhaust it, and it resets in an hour."""
 
 
 def count_request(session: Session, settings: Config, address: AddressOwners) -> None:
-    """Raise TooManyRequests if the address has had its codes, whether or not it is a member's."""
+    """Count a request for a code. Raises TooManyRequests alike for members and non-members."""
     for limit in CLIENT_LIMITS_PER_ADDRESS:
         limit.count(session, settings, f"{client_address()} {address.blind_index}")
     ADDRESS_LIMIT.count(session, settings, address.blind_index)

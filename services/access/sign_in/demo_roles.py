@@ -62,7 +62,7 @@ class DemoSignInRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoSignInResponse:
-    """A volunteer gets the `token` of a link. The other roles get a session cookie."""
+    """The result of a demo sign-in. A volunteer gets a link's `token`, and other roles a cookie."""
 
     token: str | None
 
@@ -73,7 +73,7 @@ def read_progress(home: Path) -> float:
 
 
 def list_demo_roles(session: Session, tree: Tree, progress: float) -> list[DemoRole]:
-    """Return all roles. A post is ready once it has a holder, other roles once the demo is full."""
+    """List the demo roles. Officer roles are ready once held, the rest once the demo is filled."""
     roles = []
     for role, code in DEMO_ROLES:
         unit = tree.get(code)

@@ -49,7 +49,7 @@ log = structlog.get_logger("access")
 class SignInEntrypoints(AccessBase):
     @route("GET", "/mail-status", None, polled=True)
     def show_mail_status(self) -> MailStatus:
-        """Say whether an outage of the broker, the mail service or the relay stops mailed codes."""
+        """Show whether codes can be mailed, or the broker, mail service or SMTP relay is down."""
         try:
             return self.get_mail_status()
         except Unavailable:
@@ -57,15 +57,17 @@ class SignInEntrypoints(AccessBase):
 
     @route("POST", "/sign-in/code", None, response=MailStatus)
     def send_sign_in_code(self, headers: BrowserHeaders, body: codes.CodeRequest) -> Raw:
-        """Mail a code of twelve digits, which works for 30 minutes.
+        """Mail a sign-in code of twelve digits, which is valid for 30 minutes.
 
-        The response is the same if no member has the address. A client may ask 60 times in ten
-        minutes, and for one address five times an hour and ten a day. An address gets ten codes an
-        hour. More get status 429. With `is_stopped`, the code waits for the relay.
+        The response is the same if no member has the e-mail address. A client may ask 60 times in
+        ten minutes, and for one e-mail address five times an hour and ten times a day. An e-mail
+        address gets ten codes an hour. Further requests get status 429. If the response has
+        `is_stopped`, the code is queued until the SMTP relay works again.
         """
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
-        # First, so that requests during an outage do not use up the address's codes.
+        # Check this first, so that requests during an outage do not use up the e-mail address's
+        # limit.
         status = self.get_mail_status()
         address = self.find_address_owners(body.email)
         cookie = codes.COOKIE.read(self.settings, headers) or new_token()
@@ -77,9 +79,9 @@ class SignInEntrypoints(AccessBase):
 
     @route("POST", "/sign-in/code/verify", None, response=codes.VerifyResponse)
     def verify_sign_in_code(self, headers: BrowserHeaders, body: codes.VerifyRequest) -> Raw:
-        """Sign in with a mailed code. The session opens the member's own pages, and no post.
+        """Sign in with a mailed code, which grants the member's own pages but no officer role.
 
-        A client may try 300 times in ten minutes. More get status 429.
+        A client may try 300 times in ten minutes. Further requests get status 429.
         """
         headers.check_site()
         codes.GUESS_LIMIT.count_client(self.database, self.settings)
@@ -103,7 +105,8 @@ class SignInEntrypoints(AccessBase):
                 raise wrong_code()
             for owner in (each for each in address.owners if each.has_bounced):
                 outbox.append(session, from_attributes(AddressConfirmed, owner))
-            # From the request for the code, so that a concurrent change of address ends it.
+            # Date the session from when the code was sent, so that a concurrent change of e-mail
+            # address revokes it.
             proof = Proof(ids[0], "code", opened_at=code.sent_at)
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(codes.VerifyResponse(is_signed_in=True, people=[]), header)
@@ -112,11 +115,12 @@ class SignInEntrypoints(AccessBase):
     def sign_in_after_joining(self, headers: BrowserHeaders, body: JoinerRequest) -> Raw:
         """Sign in the unconfirmed member whom `POST /membership/joining/confirm` has just made.
 
-        This works once. As with a code, the session opens the member's own pages, and no post.
+        This works once. The session gives access to the member's own pages, but grants no role.
         """
         headers.check_site()
         codes.CLIENT_LIMIT.count_client(self.database, self.settings)
-        # From before the check, so that a concurrent change of address ends the session.
+        # Date the session from before the check, so that a concurrent change of e-mail address
+        # revokes it.
         opened_at = clock.now()
         proof = Proof(self.identify_joiner(body).member_id, "code", opened_at=opened_at)
         with self.database.transaction() as session:
@@ -141,7 +145,7 @@ class SignInEntrypoints(AccessBase):
     def sign_in_with_passkey(
         self, session: Session, headers: BrowserHeaders, body: passkeys.PasskeySignInRequest
     ) -> Raw:
-        """Sign in with a passkey, for 12 hours. For five minutes, this is also a confirmation."""
+        """Sign in with a passkey for 12 hours. It counts as recent authentication for 5 minutes."""
         headers.check_site()
         key = passkeys.authenticate(session, self.settings.site, body.credential)
         proof = Proof(key.member_id, "passkey", key.reach, key.id, body.is_own_device)
@@ -157,7 +161,7 @@ class SignInEntrypoints(AccessBase):
 
     @route("POST", "/me/passkeys/options", "me")
     def begin_own_passkey(self, body: EmptyRequest) -> passkeys.PasskeyOptions:
-        """Get the options for `navigator.credentials.create`. Needs a confirmation."""
+        """Get the options for `navigator.credentials.create`. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
         self.caller.require_confirmation()
         name = next((each.name for each in self.get_identities([member_id], named=True)), None)
@@ -173,7 +177,7 @@ class SignInEntrypoints(AccessBase):
     def add_own_passkey(
         self, session: Session, headers: BrowserHeaders, body: passkeys.CredentialRequest
     ) -> Passkey:
-        """Add a passkey for the posts that this session opens. Needs a confirmation."""
+        """Add a passkey for the roles that this session grants. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
         reach = self._reach_of_new_passkey(session)
         verified = passkeys.verify_registration(session, self.settings.site, body.credential)
@@ -184,7 +188,7 @@ class SignInEntrypoints(AccessBase):
     def remove_own_passkey(
         self, session: Session, tree: Tree, passkey_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
-        """Remove one of the caller's passkeys, and end its sessions. Needs a confirmation."""
+        """Remove one of the caller's passkeys and its sessions. Needs recent authentication."""
         person = self._lock_confirmed(session)
         passkey = session.get(Passkey, passkey_id)
         if passkey is None or passkey.member_id != person.member_id:
@@ -199,7 +203,7 @@ class SignInEntrypoints(AccessBase):
 
     @route("GET", "/sign-in/provider", "ops", polled=True)
     def check_provider(self) -> single_sign_on.ProviderStatus:
-        """Check that this service can use the provider of party accounts."""
+        """Check that this service can use the single sign-on provider."""
         if self.settings.openid_client is None:
             return single_sign_on.ProviderStatus(issuer=None, reason=None)
         client, provider = self._provider()
@@ -209,7 +213,7 @@ class SignInEntrypoints(AccessBase):
     def begin_sign_in(
         self, headers: BrowserHeaders, body: single_sign_on.SingleSignOnRequest
     ) -> Raw:
-        """Start signing in with a party account. Returns the URL of the provider's page.
+        """Start a single sign-on. Returns the URL of the provider's page.
 
         A client can begin 300 times in ten minutes. Further requests get status 429.
         """
@@ -231,7 +235,7 @@ class SignInEntrypoints(AccessBase):
     def finish_sign_in(self, headers: BrowserHeaders, parameters: Mapping[str, str]) -> Raw:
         """Handle the provider's callback, and redirect to the start page with the result.
 
-        The session opens all the member's posts, for 12 hours.
+        The session grants all the member's roles, for 12 hours.
         """
         try:
             proof = self._identify(single_sign_on.COOKIE.read(self.settings, headers), parameters)
@@ -257,9 +261,9 @@ class SignInEntrypoints(AccessBase):
     def sign_in_as_demo_role(
         self, headers: demo_roles.DemoHeaders, body: demo_roles.DemoSignInRequest
     ) -> Raw:
-        """Sign in as an invented member of the demo. A volunteer gets the key of a link instead.
+        """Sign in as an invented member of the demo. A volunteer gets a link's token instead.
 
-        The browser's earlier sessions end, both as a person and as a volunteer.
+        The browser is first signed out, both as a person and as a volunteer.
         """
         headers.check_site()
         if not is_local_demo(self.settings, headers):
@@ -319,7 +323,8 @@ class SignInEntrypoints(AccessBase):
         claims = provider.fetch_claims(parameters["code"], sign_in)
         claim = single_sign_on.read_member_claim(client, claims)
         single_sign_on.check_second_factor(client, claims)
-        # The session counts from before the lookup, so that a concurrent change of number ends it.
+        # Date the session from before the lookup, so that a concurrent change of member number
+        # revokes it.
         opened_at = clock.now()
         try:
             owner = self.find_single_sign_on_member(claim)

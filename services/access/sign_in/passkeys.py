@@ -31,7 +31,7 @@ from services.access.sessions.use_cases import end_sessions, lock_member
 
 
 class Passkey(Base):
-    """A WebAuthn credential. It opens its owner's posts in the unit `reach` and below."""
+    """A WebAuthn credential. It gives access to its owner's roles in the unit `reach` and below."""
 
     __tablename__ = "passkey"
 
@@ -74,14 +74,14 @@ class CredentialRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PasskeySignInRequest(CredentialRequest):
-    """Unless the device is the person's own, the session ends after 30 idle minutes."""
+    """A passkey sign-in. On a shared device, the session expires after 30 idle minutes."""
 
     is_own_device: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class OwnPasskey:
-    """A passkey that opens posts in the unit `reach` and below. It was created on `device`."""
+    """A passkey for the owner's roles in the unit `reach` and below. It was created on `device`."""
 
     id: UUID
     reach: UnitCode
@@ -92,7 +92,7 @@ class OwnPasskey:
 
 @dataclass(frozen=True, kw_only=True)
 class PasskeyRegistered(AccessFact, subject="member/{member_id}"):
-    """A member registered a passkey that opens their posts in `unit` and below."""
+    """A member registered a passkey that gives access to their roles in `unit` and below."""
 
     passkey_id: UUID
     member_id: UUID
@@ -103,7 +103,7 @@ CLIENT_LIMIT = Limit("challenges of a client", 300, timedelta(minutes=10))
 
 MAX_PASSKEYS = 10
 GRACE_PERIOD = timedelta(hours=1)
-"""How long a passkey outlives its owner's last post, which may have been ended by mistake."""
+"""How long a passkey outlives its owner's last role, which may have been ended by mistake."""
 
 
 def list_passkeys(session: Session, member_id: UUID) -> Sequence[Passkey]:
@@ -153,13 +153,13 @@ def authenticate(session: Session, site: str, credential: str) -> Passkey:
 
 
 def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
-    """Remove passkeys, and end the sessions that they opened."""
+    """Remove passkeys, and revoke the sessions that were started with them."""
     if ids := session.scalars(delete(Passkey).where(*where).returning(Passkey.id)).all():
         end_sessions(session, PersonSession.passkey_id.in_(ids))
 
 
 def remove_unused_passkeys(session: Session) -> None:
-    """Remove the passkeys of members without a post, so that they cannot open a later post."""
+    """Remove the passkeys of members without a role, so that they do not work for a later role."""
     earlier = clock.now() - GRACE_PERIOD
     is_recent = KnownRole.is_held() | (KnownRole.changed_at > earlier)
     has_role = exists().where(KnownRole.member_id == Passkey.member_id, is_recent)
@@ -193,7 +193,7 @@ def registration_options(
 
 
 def verify_registration(session: Session, site: str, credential: str) -> VerifiedRegistration:
-    """Raises Invalid unless the credential answers an open challenge."""
+    """Verify a new passkey. Raises Invalid unless the credential answers an unused challenge."""
     with _as_invalid_credential():
         parsed = helpers.parse_registration_credential_json(credential)
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
@@ -226,7 +226,7 @@ def credential_id_of(credential: str) -> bytes:
 
 
 def verify_authentication(session: Session, site: str, credential: str, passkey: Passkey) -> int:
-    """Return the new signature count. Raises Invalid unless the key signed an open challenge."""
+    """Verify a sign-in and return the passkey's new signature count, or raise Invalid."""
     with _as_invalid_credential():
         parsed = helpers.parse_authentication_credential_json(credential)
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
@@ -263,7 +263,7 @@ def _use_challenge(session: Session, value: bytes) -> None:
 
 @contextmanager
 def _as_invalid_credential() -> Iterator[None]:
-    """The library and its parsers raise many types of error for a malformed credential."""
+    """Convert the many errors that the library raises for a malformed credential to Invalid."""
     try:
         yield
     except Exception:

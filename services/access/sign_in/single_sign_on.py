@@ -1,4 +1,4 @@
-"""Sign-in with a party account, using OpenID Connect. Authlib validates the protocol."""
+"""Single sign-on with OpenID Connect. Authlib validates the protocol."""
 
 import secrets
 from collections.abc import Iterator, Mapping
@@ -60,7 +60,7 @@ class SignIn(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnRequest:
-    """Unless the device is the person's own, the session ends after 30 idle minutes."""
+    """Starts a single sign-on. On a shared device, the session expires after 30 idle minutes."""
 
     is_own_device: bool = False
 
@@ -74,7 +74,7 @@ class ProviderResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ProviderStatus:
-    """`issuer` is null without party accounts. `reason` is null unless the provider is unusable."""
+    """The provider's state. `issuer` is null if none is configured. `reason` explains a failure."""
 
     issuer: str | None
     reason: str | None
@@ -115,7 +115,7 @@ def use_state(session: Session, secret: str, state: str | None) -> SignIn:
 
 
 def read_member_claim(client: OpenIdClient, claims: Mapping[str, Any]) -> str:
-    """Raises SignInFailed if the provider's claims have no id or number for the member."""
+    """Return the member's id or number from the provider's claims, or raise SignInFailed."""
     value = claims.get(client.member_claim)
     claim = str(value).strip() if type(value) in (str, int) else ""
     if not (0 < len(claim) <= MAX_CLAIM_LENGTH and claim.isprintable()):
@@ -124,7 +124,10 @@ def read_member_claim(client: OpenIdClient, claims: Mapping[str, Any]) -> str:
 
 
 def check_second_factor(client: OpenIdClient, claims: Mapping[str, Any]) -> None:
-    """An account opens all posts, so it must be as hard to steal as a passkey."""
+    """Raise SignInFailed unless the user passed one of the configured second factors.
+
+    Single sign-on grants all the member's roles, so it must be as hard to steal as a passkey.
+    """
     used = [*(claims.get("amr") or ()), claims.get("acr")]
     if client.second_factors and not any(each in used for each in client.second_factors):
         raise SignInFailed("second_factor", "second_factor")

@@ -111,7 +111,7 @@ class Deliverer:
             self.stopping.wait(ERROR_PAUSE_SECONDS)
 
     def _advance(self, feed: FeedPosition, entry: Entry) -> bool:
-        """Move the position to `entry`, after sending it if it is subscribed to.
+        """Advance the feed position to `entry`, sending it first if the webhook subscribes to it.
 
         Returns False if sending failed, or if another replica or a replay has moved the position.
         """

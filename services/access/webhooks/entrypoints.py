@@ -54,14 +54,14 @@ class WebhookEntrypoints(Service):
 
     @route("GET", "/webhooks", "access:settings", polled=True)
     def list_webhooks(self, session: Session) -> schemas.WebhookList:
-        """List the connections' webhooks, and how their deliveries go."""
+        """List the connections' webhooks, with the status of their deliveries."""
         check_manager(session, self.caller)
         webhooks = session.scalars(select(Webhook).order_by(Webhook.name))
         return schemas.WebhookList(items=[use_cases.describe(session, each) for each in webhooks])
 
     @route("POST", "/connections/<name>/webhook", "access:settings")
     def create_webhook(self, name: str, body: schemas.WebhookRequest) -> schemas.WebhookSecret:
-        """Send a connected system new events over HTTP. Needs a confirmation."""
+        """Create a webhook that sends new events to a connection. Needs recent authentication."""
         starts = self._check_webhook(body)
         if body.from_start:
             starts = {source: replace(page, head=0) for source, page in starts.items()}
@@ -72,7 +72,7 @@ class WebhookEntrypoints(Service):
 
     @route("PUT", "/connections/<name>/webhook", "access:settings")
     def change_webhook(self, name: str, body: schemas.WebhookChange) -> schemas.WebhookResponse:
-        """Change the address or the events. Waiting events are kept. Needs a confirmation."""
+        """Change a webhook's URL or events, keeping its backlog. Needs recent authentication."""
         starts = self._check_webhook(body)
         with self.database.transaction() as session:
             webhook = use_cases.lock(session, self.caller, name)
@@ -82,7 +82,7 @@ class WebhookEntrypoints(Service):
 
     @route("DELETE", "/connections/<name>/webhook", "access:settings")
     def remove_webhook(self, session: Session, name: str) -> EmptyRequest:
-        """Stop sending events to a system, which stays connected. Needs a confirmation."""
+        """Remove a system's webhook, but keep its connection. Needs recent authentication."""
         use_cases.remove(session, self.caller, name)
         return EmptyRequest()
 
@@ -90,7 +90,10 @@ class WebhookEntrypoints(Service):
     def rotate_webhook_secret(
         self, session: Session, name: str, body: schemas.RotationRequest
     ) -> schemas.WebhookSecret:
-        """Make a new secret. Earlier ones also sign during the overlap. Needs a confirmation."""
+        """Create a new signing secret for a webhook. Needs recent authentication.
+
+        During the overlap, requests are also signed with the earlier secrets.
+        """
         cipher, overlap = self.deliverer.cipher, body.overlap_seconds
         secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
         return schemas.WebhookSecret(secret=secret)
@@ -99,7 +102,7 @@ class WebhookEntrypoints(Service):
     def replay_webhook(
         self, session: Session, name: str, body: schemas.ReplayRequest
     ) -> schemas.WebhookResponse:
-        """Continue a failed or stopped delivery now. Needs a confirmation."""
+        """Resume a failed or stopped delivery now. Needs recent authentication."""
         webhook = use_cases.lock(session, self.caller, name)
         if body.after is not None:
             use_cases.check_may_follow(self.caller, webhook.events)

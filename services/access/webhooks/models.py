@@ -13,16 +13,16 @@ OPERATOR_EVENTS = (
     "membership.member_merged.",
     "membership.membership_voided.",
 )
-"""How the event types begin that show who has harassment reports to read, or why a member left.
+"""Prefixes of the event types that reveal who has harassment reports, or why a member left.
 
-Only the operator can subscribe to them, and only by their full names.
+Only the operator can subscribe to these event types, and only by their full names.
 """
 
 NO_FAILURE = {"failures": 0, "retry_at": None, "error": None}
 
 
 class Webhook(Base):
-    """The address to which a connection's events are sent, until the connection is revoked.
+    """The URL to which a connection's events are sent, until the connection is revoked.
 
     `events` lists event types and names of services. `secret` holds the signing secrets, encrypted.
     """

@@ -17,7 +17,7 @@ Source = Annotated[str, Word(*SERVICES)]
 
 @dataclass(frozen=True, kw_only=True)
 class WebhookChange:
-    """A service's name in `events` stands for its events, except those for the operator only."""
+    """A webhook's settings. A service's name in `events` omits its operator-only events."""
 
     url: Annotated[str, Text(high=500)]
     events: Annotated[list[Annotated[str, Text(), EVENT]], Length(1, 200)]
@@ -35,7 +35,7 @@ class RotationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReplayRequest:
-    """With `after`, delivery continues behind that position, to resend or skip events."""
+    """Resumes delivery, optionally `after` a given position in order to resend or skip events."""
 
     source: Annotated[str | None, Word(*SERVICES)] = None
     after: Annotated[int | None, Count(0, END_OF_FEED)] = None
@@ -50,7 +50,7 @@ class WebhookSecret:
 
 @dataclass(frozen=True, kw_only=True)
 class FeedDelivery:
-    """The delivery of one service's events. `failures` counts the attempts at the next one."""
+    """The delivery status of one service's events. `failures` counts attempts at the next event."""
 
     source: Source
     position: int
@@ -67,7 +67,7 @@ class WebhookResponse:
     url: str
     events: list[str]
     has_operator_events: bool
-    """If so, only the operator can change the webhook."""
+    """Whether it has operator-only events, in which case only the operator can change it."""
     feeds: list[FeedDelivery]
 
 

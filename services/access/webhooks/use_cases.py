@@ -56,9 +56,9 @@ def configure(
     request: schemas.WebhookChange,
     starts: Mapping[str, Page],
 ) -> None:
-    """Set the address and the events, and retry failures now.
+    """Set a webhook's URL and events, and retry its failed deliveries now.
 
-    `starts` has each source's feed, whose head is the first position unless it has one already.
+    `starts` has a page of each source's feed. A newly added source starts at its feed's head.
     """
     events = sorted(set(request.events))
     if (webhook.url, webhook.events) != (request.url, events):
@@ -77,7 +77,7 @@ def configure(
 
 
 def lock(session: Session, caller: Caller, name: str) -> Webhook:
-    """Return the webhook, if the caller may change connections."""
+    """Lock and return a webhook, after checking that the caller may change connections."""
     check_may_change(session, caller, ())
     webhook = session.get(Webhook, name, with_for_update=True)
     if webhook is None:

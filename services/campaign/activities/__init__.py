@@ -1,1 +1,1 @@
-"""Meetings and other activities, with their series, sign-ups and attendance."""
+"""Activities, such as meetings, with their series, sign-ups and attendance."""

@@ -1,4 +1,4 @@
-"""Publishes the events that participants get mail about, so that a series gives one message."""
+"""Publishes the events that cause mail to participants, grouped so that a series sends one mail."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -26,7 +26,10 @@ def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> Non
 
 @contextmanager
 def one_change(session: Session) -> Iterator[None]:
-    """Give `activity_ids` to the events of one type that concern the same series and person."""
+    """Group the block's events by type, series and person, so that each group sends one mail.
+
+    The events are published when the block ends, each with its whole group's `activity_ids`.
+    """
     groups: dict[object, list[AnnouncedFact]] = defaultdict(list)
     session.info[PENDING] = groups
     try:

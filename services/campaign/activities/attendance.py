@@ -44,7 +44,7 @@ class ProspectAttendance(Base):
 
 
 class JoinedProspect(Base):
-    """The member that a prospect became. An activity still counts that visit as a guest's."""
+    """Maps a prospect to the member they became. Past activities still count them as a guest."""
 
     __tablename__ = "joined_prospect"
 
@@ -102,7 +102,7 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
 
 
 def link_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """Publish a prospect's attendance as that of the member they became, once."""
+    """Publish a former prospect's attendance under their new member id. Idempotent."""
     link = {"prospect_id": prospect_id, "member_id": member_id}
     if insert_ignore(session, JoinedProspect, [link], "prospect_id"):
         query = select(Activity).join(ProspectAttendance).filter_by(prospect_id=prospect_id)
@@ -126,9 +126,9 @@ def _remove_prospects(session: Session, activity: Activity, *only: ColumnElement
 def _remove_attendees(
     session: Session, activity: Activity, ids: list[UUID], present: set[UUID | None]
 ) -> Sequence[UUID]:
-    """Delete the attendance of these people, and return the members among them who had one.
+    """Delete these people's attendance, and return the ids of the members who were removed.
 
-    A member who is `present` stays, though a merged duplicate is named as absent.
+    A member in `present` is kept, even if `ids` names a duplicate that was merged into them.
     """
     if not ids:
         return []
@@ -142,7 +142,7 @@ def _remove_attendees(
 def void_attendance(session: Session, activity: Activity) -> None:
     """Delete the attendance and evaluation of a held activity, which is then planned again.
 
-    The caller must have locked the activity. An activity that is not held stays as it is.
+    The caller must have locked the activity. Does nothing if the activity is not held.
     """
     if activity.status != "held":
         return
@@ -177,8 +177,8 @@ def get_attendees(session: Session, activity: Activity) -> Attendees:
 def list_regulars(session: Session, activity: Activity) -> Regulars:
     """Return the current members who came most often to the unit's activities in the past year.
 
-    The activity's own series ranks first. Board meetings and other activities are kept apart,
-    because only the board may know who came to its meetings.
+    Attendance in the activity's own series ranks first. Board meetings and other activities are
+    counted separately, because only the unit's board may know who came to its meetings.
     """
     in_series = func.count(Activity.series_id).filter(Activity.series_id == activity.series_id)
     query = (

@@ -36,8 +36,9 @@ class EndedSeatData(SeatData, held_roles.EndedData):
 
 
 class BoardSeat(held_roles.RolePeriod, Base):
-    """A post or an elected title. Every post is stored, since the programme can change the board.
+    """A role or elected office that a member holds, which may give a seat on the unit's board.
 
+    Roles outside the board are stored too, because a new programme can add them to the board.
     `member_id` is the id in the event. Merges are resolved when the rows are read.
     """
 
@@ -51,11 +52,11 @@ class BoardSeat(held_roles.RolePeriod, Base):
 
 
 def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
-    """Apply the events about posts and elected titles, in any order."""
+    """Store the events about roles and elected offices, which may arrive in any order."""
     events = [each for each in events if each.data.role not in TASK_ROLES]
     if not events:
         return
-    # The lock keeps out an erasure, and another batch about the same assignments.
+    # The lock excludes a concurrent erasure, and another batch about the same roles.
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     current_ids = resolve_member_ids(session, {event.data.member_id for event in events})
     seats = rows_by_id(session, BoardSeat, {event.data.role_id for event in events})
@@ -99,7 +100,7 @@ def holds_public_office(session: Session, member_id: UUID) -> bool:
 
 
 def is_seen_from(boards: Collection[str]) -> ColumnElement[bool]:
-    """SQL condition: the activity is not a meeting of another board."""
+    """Return the SQL condition that hides board meetings, except in the units in `boards`."""
     return ~Activity.board_only | Activity.unit.in_(boards)
 
 

@@ -128,8 +128,8 @@ class ActivityEntrypoints(Service):
     ) -> Page[schemas.ListedActivity]:
         """List the activities of a unit and all units below it, earliest first.
 
-        `own` leaves out the units below. A planned activity is in the `stage` `upcoming` until it
-        ends, and then `unreported`. The stages after `upcoming` are listed latest first.
+        `own` leaves out the units below. A planned activity's `stage` is `upcoming` until it ends,
+        and then `unreported`. Activities in any stage after `upcoming` are listed latest first.
         """
         page = queries.list_activities(session, tree, query, boards_of_caller(self.caller))
         counts = count_signups(session, [activity.id for activity in page.items])
@@ -332,8 +332,9 @@ class ActivityEntrypoints(Service):
     ) -> Activity:
         """Change a planned activity and the later dates of its series.
 
-        A later date keeps a value in which it differs from most dates. So a date that was moved
-        stays where it is, but gets a new title. A monthly series follows the new week of the month.
+        A later date that was edited individually keeps the edited values. For example, a date that
+        was moved is not moved again, but does get a new title. If a monthly series moves to another
+        week of the month, the later dates move to that week too.
         """
         series.change_series(session, tree, activity, body)
         if body.entry_id is not UNSET:
@@ -411,7 +412,7 @@ class ActivityEntrypoints(Service):
 
     @route("GET", "/me/activities", "me")
     def list_own_activities(self, session: Session, tree: Tree, query: Paging) -> Page[OwnActivity]:
-        """List the upcoming activities near the caller, with their sign-ups, soonest first."""
+        """List the upcoming activities near the caller, with their own sign-ups, soonest first."""
         member = signed_in_member(session, self.caller)
         return own_activities.list_activities(session, tree, member, query)
 
@@ -438,7 +439,7 @@ class ActivityEntrypoints(Service):
 
     @route("POST", "/guest-signups/lookup", None, writes=False)
     def get_guest_signup(self, session: Session, body: GuestTokenRequest) -> GuestSignup:
-        """Show the sign-up of the guest who got a message with this key."""
+        """Show a guest's sign-up, identified by the token in the link that they were mailed."""
         return guest_links.get_guest_signup(session, self._guest_cipher(), body.token)
 
     @route("POST", "/guest-signups/withdraw", None)
@@ -450,7 +451,7 @@ class ActivityEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
-        """Get an activity as it is now."""
+        """Get an activity's current details, for the mail service."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             activity = get_row(session, Activity, body.id)
@@ -458,7 +459,7 @@ class ActivityEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
-        """List who has a seat in an activity, and who waits for one."""
+        """List the people who have a seat in an activity or are on its waiting list."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             activity = get_row(session, Activity, body.id)
@@ -482,7 +483,7 @@ class ActivityEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_get_week(self, body: WeekRequest) -> Calendars:
-        """Get the days of the last and the next activity of a unit, and of each unit below."""
+        """Get the dates of the last and the next activity, for a unit and each unit below it."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return mail_lookups.calendars_of(session, tree, body.unit)

@@ -32,7 +32,7 @@ Guests = Annotated[int, Count(0, MAX_GUESTS)]
 class AnnouncedFact(CampaignFact):
     activity_id: UUID
     activity_ids: list[UUID] | None = None
-    """The dates of a series that got this event from one change. Dates with a seat come first."""
+    """If one change affected several dates of a series, their ids. Waiting-list dates come last."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,7 +103,7 @@ class SignupFact(AnnouncedFact):
 
 @dataclass(frozen=True, kw_only=True)
 class SignupRecorded(SignupFact, subject="activity/{activity_id}"):
-    """A member or a prospect signed up, or got a sign-up back because a leave was voided.
+    """A member or a prospect signed up, or a voided departure restored their sign-up.
 
     `waiting` is true if they are on the waiting list.
     """
@@ -118,7 +118,7 @@ class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(SignupFact, subject="activity/{activity_id}"):
-    """A member or a prospect lost their seat in an upcoming activity, and was not erased.
+    """A member or a prospect lost their seat in an upcoming activity, other than by erasure.
 
     `seat_changes` counts the events about the activity's sign-ups, including this one.
     """

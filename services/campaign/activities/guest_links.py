@@ -1,6 +1,7 @@
 """The link in a guest's mail, with which they withdraw a sign-up without an account.
 
-Its key is the sign-up's id, encrypted. So nothing is stored, and every message's link works.
+The link's token is the encrypted id of the sign-up, so no token needs to be stored, and the links
+in earlier messages keep working.
 """
 
 from dataclasses import dataclass
@@ -33,14 +34,17 @@ class GuestTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class GuestWithdrawalRequest(GuestTokenRequest):
-    """`series` includes the sign-ups for the later dates."""
+    """A guest's withdrawal. With `series`, it also covers the later dates of the series."""
 
     series: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class GuestSignup:
-    """`is_over` is also true for a cancelled activity. `later_dates` counts the later sign-ups."""
+    """A guest's sign-up. `is_over` is also true if the activity was cancelled.
+
+    `later_dates` counts the guest's sign-ups for later dates of the series.
+    """
 
     title: str
     starts_at: datetime
@@ -78,7 +82,7 @@ def get_guest_signup(session: Session, cipher: Cipher, token: str) -> GuestSignu
 def withdraw_guest_signup(
     session: Session, cipher: Cipher, token: str, *, series: bool = False
 ) -> GuestSignup:
-    """Cancel the key's sign-up. A repeat changes nothing."""
+    """Cancel the sign-up that the link's token identifies. Idempotent."""
     signup = _find_signup(session, cipher, token)
     activity = get_activity(session, signup.activity_id)
     lock_later_dates(session, activity)

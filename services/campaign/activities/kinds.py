@@ -60,7 +60,10 @@ def check_kind(session: Session, word: str) -> None:
 
 
 def find_faults(session: Session, programme: Programme) -> list[Fault]:
-    """Refuse to remove a kind that may have decided, since its meetings would become activities."""
+    """Return a fault for each kind that the programme removes, if all its activities are closed.
+
+    It may have been a kind of decision meeting, and those would start to count towards the goals.
+    """
     removed = (
         select(Activity.kind, func.count())
         .where(Activity.kind.not_in(programme.activity_kinds))

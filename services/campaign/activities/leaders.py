@@ -43,7 +43,7 @@ class LeaderOffer(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class OwnOfferRequest:
-    """An offer without `topics` is for any subject."""
+    """A member's offer to lead activities. An offer without `topics` applies to every topic."""
 
     is_offered: bool
     topics: Annotated[
@@ -77,7 +77,7 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
 
 
 def list_offers(session: Session, topic: str | None) -> list[Offer]:
-    """Return the offers for a topic. Membership leaves out those whose office has ended."""
+    """Return the offers to lead on a topic. The caller must check who still holds an office."""
     return [
         from_attributes(Offer, offer)
         for offer in session.scalars(select(LeaderOffer))
@@ -86,7 +86,10 @@ def list_offers(session: Session, topic: str | None) -> list[Offer]:
 
 
 def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
-    """The error does not tell whether the member exists. The caller must have locked merges."""
+    """Raise Invalid unless the chosen leader may be asked to lead the activity.
+
+    The error does not reveal whether the member exists. The caller must have locked merges.
+    """
     member_id = activity.leader_id
     if member_id is None:
         return
@@ -116,7 +119,11 @@ def announce_request(session: Session, activity: Activity) -> None:
 
 
 def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[Leader]:
-    """Organisers see whom they asked. Members see who accepted, and the public who also agreed."""
+    """Return the leaders of the requested activities whose names the reader may see.
+
+    Organisers see every leader whom they asked, and members see leaders who have accepted. The
+    public sees only leaders who have also agreed to be named.
+    """
     home = request.reader_id and _confirmed_unit(session, request.reader_id)
     officer_unit, leaders = request.officer_unit, []
     for activity in session.scalars(select(Activity).where(Activity.id.in_(request.activity_ids))):
@@ -141,7 +148,10 @@ def release_leaders(
 
 
 def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """The surviving member must accept again, since a mistaken merge would publish their name."""
+    """Move a merged member's activities and offer to lead to the surviving member, `into_id`.
+
+    The surviving member must accept again, or a mistaken merge would publish their name.
+    """
     led = update(Activity).filter_by(leader_id=member_id)
     coming = led.filter_by(leader_answer="accepted").where(Activity.status != "held")
     session.execute(coming.values(leader_answer="asked", leader_is_public=False))

@@ -38,12 +38,12 @@ def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDe
 
 
 def _names_leader(activity: Activity) -> bool:
-    """An invitation can be forwarded, so it names no more than the public page does."""
+    """Whether mail may name the leader. Mail can be forwarded, so it follows the public page."""
     return activity.open and activity.has_leader and activity.leader_is_public
 
 
 def later_dates(session: Session, activity: Activity) -> Sequence[Activity]:
-    """Return the later dates of the series that an invitation to this one can name."""
+    """Return the later dates of the series that an invitation to this activity may mention."""
     if activity.series_id is None:
         return []
     query = select(Activity).where(

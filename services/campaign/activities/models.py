@@ -29,12 +29,12 @@ STATUSES = tuple(EVENT_OF_STATUS)
 class Activity(Replayable):
     """An activity organised by a unit.
 
-    `held_on` is the local start date, unless the attendance report gives another date.
-    `members` and `guests` are attendee counts. `signatures` is the number of petition signatures.
+    `held_on` is the local start date, unless the attendance report gives another date. `members`
+    and `guests` are attendee counts. `signatures` is the number of petition signatures.
 
-    `entry_id` links the activity to an entry in the yearly plan, and `template_id` to its material.
-    The dates of a series have the id of the first one as their `series_id`. `series_every` is
-    the interval with which they were planned.
+    `entry_id` links the activity to an entry in the annual plan, and `template_id` to its material.
+    The dates of a series have the id of the first one as their `series_id`. `series_every` is the
+    interval with which they were planned.
 
     For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
     campaign that the visits count towards.
@@ -97,7 +97,7 @@ class Activity(Replayable):
 
     @property
     def rules(self) -> ProgrammeKind:
-        """What the programme says about the kind. Added and removed kinds have no special rules."""
+        """The programme's rules for this kind. Kinds outside the programme have none."""
         return PROGRAMME.activity_kinds.get(self.kind, PLAIN_KIND)
 
     @property
@@ -173,8 +173,9 @@ class Signup(Replayable):
     not count either.
 
     `cancelled_by_departure` marks a sign-up that was cancelled because the member left the party. The
-    sign-up is restored if that departure is voided. `cancelled_by_guest` marks one that a guest
-    withdrew from their mail. The public page can make it again, and then sends the same id.
+    sign-up is restored if that departure is voided. `cancelled_by_guest` marks a sign-up that a
+    guest withdrew through the link in their mail. If the guest signs up again, the public page
+    sends the same id.
 
     `status_at_cancellation` says who must be told that the activity is cancelled. `merged_from` is
     the member who had the seat before a merge, and must be told if the merge is voided.

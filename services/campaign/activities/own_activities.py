@@ -1,4 +1,4 @@
-"""The meetings near a member who has signed in, and their sign-ups."""
+"""The activities near a signed-in member, and the member's own sign-ups."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -31,7 +31,7 @@ NO_ACTIVITY = "There is no such activity for you. Choose one from your list."
 
 @dataclass(frozen=True, kw_only=True)
 class OwnSignupRequest:
-    """`remote` is for hybrid activities only. `series` includes the later dates."""
+    """A member's sign-up. `remote` is for hybrid activities. `series` includes the later dates."""
 
     activity_id: UUID
     remote: bool | None = None
@@ -40,7 +40,7 @@ class OwnSignupRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCancelRequest:
-    """`series` includes the sign-ups for the later dates."""
+    """A cancellation of a sign-up. With `series`, it also covers the later dates of the series."""
 
     series: bool = False
 
@@ -56,10 +56,10 @@ class OwnSignup:
 class OwnActivity:
     """An upcoming activity, as a member sees it.
 
-    `organiser` is null for the member's own unit. `link` is for those with a seat, and the leader.
-    `free_seats` is null without a limit. `waiting_position` is the member's, counted from 1.
-    `public_path` is the page to share with a friend, if the activity is open. `is_leader` says that
-    the member has agreed to lead it.
+    `organiser` is null for the member's own unit. Only the leader and members with a seat get the
+    `link`. `free_seats` is null if there is no limit. `waiting_position` is the member's place on
+    the waiting list, from 1. `public_path` is the page to share with a friend, if the activity is
+    open. `is_leader` says that the member has agreed to lead the activity.
     """
 
     id: UUID
@@ -89,7 +89,7 @@ class OwnActivity:
 def sign_up(
     session: Session, tree: Tree, member: SignedInMember, request: OwnSignupRequest
 ) -> Signup:
-    """Sign a member up for an open activity, or one of their units. A repeat changes nothing."""
+    """Sign a member up for an activity that is open or held by one of their units. Idempotent."""
     units = tree.path(member.require_unit())
     if session.get(Activity, request.activity_id) is None:
         raise NotFound(NO_ACTIVITY)
@@ -155,11 +155,11 @@ def is_own(member_id: UUID) -> ColumnElement[bool]:
 def list_activities(
     session: Session, tree: Tree, member: SignedInMember, query: Paging
 ) -> Page[OwnActivity]:
-    """Return the upcoming activities of the member's units, and those they have signed up for.
+    """Return the upcoming activities that a member can attend or has signed up for.
 
-    The open activities of the branch's associations count too. A cancelled activity stays listed
-    for those who had signed up. An unconfirmed member is offered only open activities. A member of
-    a board also sees its meetings.
+    They are the activities of the member's units, the open activities of the branch's associations,
+    and the meetings of any board on which the member sits. An unconfirmed member is offered only
+    open activities. A cancelled activity is still listed for members who had signed up.
     """
     if member.unit is None:
         return Page([], None)

@@ -28,7 +28,7 @@ def check_open_or_reachable(caller: Caller, tree: Tree, activity: Activity) -> N
 
 
 def check_may_plan(caller: Caller, request: ActivityRequest) -> None:
-    """Refuse a board meeting that the caller could not see afterwards."""
+    """Refuse to plan a board meeting that the caller would not be allowed to see."""
     kind = PROGRAMME.activity_kinds.get(request.kind, PLAIN_KIND)
     if kind.board_only and request.unit not in boards_of_caller(caller):
         raise invalid("kind", "Only the unit's own board plans its meetings. Choose another kind.")

@@ -69,7 +69,7 @@ def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
     query = query.order_by(Activity.id).with_for_update().execution_options(populate_existing=True)
     dates = sorted(session.scalars(query), key=lambda each: each.starts_at)
     later = [each for each in dates if each.starts_at >= activity.starts_at and each != activity]
-    # After a merge of units, the coming dates belong to the successor.
+    # Leave out other units' dates: after a merge of units, future dates belong to the successor.
     return [each for each in later if each.status == "planned" and each.unit == activity.unit]
 
 

@@ -83,13 +83,13 @@ class ActivityRequest:
     title: Annotated[str, ImpersonalText()]
     """The name that participants see."""
     description: Description | None = None
-    """The programme, with its speakers and their subjects."""
+    """The activity's agenda, with its speakers and their subjects."""
     mode: Annotated[str, Word(*MODES)]
     """Whether people take part in person, online or in both ways."""
     place: Annotated[str | None, ImpersonalText()] = None
     """Where it is held. A remote activity has no place."""
     link: Link | None = None
-    """The address of the online meeting. Remote and hybrid activities need one."""
+    """The URL of the online meeting. Required for remote and hybrid activities."""
     starts_at: Time
     """When it starts. Whole days start and end at local midnight."""
     ends_at: Time
@@ -101,10 +101,10 @@ class ActivityRequest:
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
     """The number of seats before the waiting list. If hybrid, only those in person count."""
     entry_id: UUID | None = None
-    """The entry of a yearly plan that the activity carries out."""
+    """The entry of an annual plan that the activity carries out."""
     template_id: UUID | None = None
     leader_id: UUID | None = None
-    """The member who is asked to lead: one of the unit, or a representative who has offered."""
+    """The member who is asked to lead: a member of the unit, or a representative who offered to."""
     partners: Partners = field(default_factory=list)
     """The programme's partners that take part."""
     other_partners: OtherPartners = field(default_factory=list)
@@ -132,7 +132,7 @@ class ActivityResponse(ActivityRequest):
     status: Annotated[str, Word(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
     leader_answer: Annotated[str | None, Word(*LEADER_ANSWERS)]
-    """What the leader has answered. Other units see no leader."""
+    """The leader's answer to the request to lead. Callers from other units see no leader."""
     cancel_reason: str | None
     """Why it was cancelled."""
     members: int
@@ -231,13 +231,13 @@ class ActivityChange:
     title: Annotated[str, ImpersonalText()] = UNSET
     """The name that participants see."""
     description: Description | None = UNSET
-    """The programme, with its speakers and their subjects."""
+    """The activity's agenda, with its speakers and their subjects."""
     mode: Annotated[str, Word(*MODES)] = UNSET
     """Whether people take part in person, online or in both ways."""
     place: Annotated[str | None, ImpersonalText()] = UNSET
     """Where it is held. A remote activity has no place."""
     link: Link | None = UNSET
-    """The address of the online meeting. Remote and hybrid activities need one."""
+    """The URL of the online meeting. Required for remote and hybrid activities."""
     starts_at: Time = UNSET
     """When it starts. Whole days start and end at local midnight."""
     ends_at: Time = UNSET
@@ -249,9 +249,9 @@ class ActivityChange:
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
     """The number of seats before the waiting list. If hybrid, only those in person count."""
     entry_id: UUID | None = UNSET
-    """The entry of a yearly plan that the activity carries out."""
+    """The entry of an annual plan that the activity carries out."""
     leader_id: UUID | None = UNSET
-    """The member who is asked to lead: one of the unit, or a representative who has offered."""
+    """The member who is asked to lead: a member of the unit, or a representative who offered to."""
     partners: Partners = UNSET
     """The programme's partners that take part."""
     other_partners: OtherPartners = UNSET
@@ -265,7 +265,7 @@ class ActivityChange:
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
     reason: Annotated[str, Word(*CANCEL_REASONS)]
-    """Why it is cancelled. `mistake` takes it back: it is then listed in no stage."""
+    """Why it is cancelled. With `mistake`, the activity is not listed in any stage."""
 
 
 @dataclass(frozen=True, kw_only=True)

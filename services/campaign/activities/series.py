@@ -1,4 +1,4 @@
-"""Activities that repeat. Each date is an activity of its own, timed by local clocks."""
+"""Series of repeating activities. Each date is an activity of its own, at the same local time."""
 
 from collections import Counter
 from collections.abc import Callable, Sequence
@@ -29,15 +29,16 @@ Interval = Literal["week", "two_weeks", "month"]
 WEEK = timedelta(weeks=1)
 TIMES = ("starts_at", "ends_at")
 GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
-"""Fields that depend on each other. A date keeps all of a group, or none."""
+"""Groups of interdependent fields. A change to a series updates a whole group or none of it."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SeriesRequest(ActivityRequest):
     """The first date of a series, and how it repeats. `count` includes the first date.
 
-    All dates have the same weekday and the same local times, also across summer time.
-    `month` keeps the week of the month, such as the second Tuesday. The fifth means the last.
+    All dates have the same weekday and local times, regardless of daylight saving time. `month`
+    repeats in the same week of the month, such as the second Tuesday. The fifth week means the
+    last.
     """
 
     every: Interval
@@ -45,7 +46,7 @@ class SeriesRequest(ActivityRequest):
 
 
 class Hours(NamedTuple):
-    """A time of day, and how far the clock moves until the end."""
+    """An activity's local start time, and its length in wall-clock time."""
 
     start: time
     length: timedelta
@@ -58,7 +59,7 @@ class Hours(NamedTuple):
         return cls(start.time(), length)
 
     def on(self, day: date) -> dict[str, datetime]:
-        """Return `starts_at` and `ends_at`. A start in the hour that spring skips moves ahead."""
+        """Return `starts_at` and `ends_at` on `day`, moving past any daylight saving gap."""
         local = datetime.combine(day, self.start, clock.TIME_ZONE)
         start, end = local.astimezone(UTC), (local + self.length).astimezone(UTC)
         return {"starts_at": start, "ends_at": end if end > start else start + self.length}
@@ -94,7 +95,8 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[A
 def change_series(session: Session, tree: Tree, first: Activity, request: ActivityChange) -> None:
     """Change an activity and the later dates of its series.
 
-    A later date keeps a value in which it differs from most dates, such as a day that was moved.
+    A later date keeps any value in which it differs from most dates, because it was edited
+    individually. For example, a date that was moved is not moved again.
     """
     later = lock_later_dates(session, first)
     groups = {_group_of(name) for name in dict(provided_fields(request))}
@@ -133,7 +135,8 @@ def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
     """Return how far the later dates move, so that they get the weekday of `new_day`."""
     if old_day.weekday() == later_day.weekday():
         return new_day - old_day
-    # The date had been moved on its own, so its distance says nothing about the others.
+    # The changed date was already on another weekday than the series, so shift the later dates to
+    # the nearest day with the new weekday.
     return timedelta(days=(new_day.weekday() - later_day.weekday() + 3) % 7 - 3)
 
 
@@ -142,7 +145,7 @@ def _group_of(name: str) -> tuple[str, ...]:
 
 
 def _values(group: tuple[str, ...], activity: Activity) -> str:
-    """Return a text that is equal for dates with the same values, or the same weekday and hours."""
+    """Return a key for comparing dates by a group of fields. Times compare by weekday and hours."""
     if group == TIMES:
         hours = Hours.between(activity.starts_at, activity.ends_at)
         return repr((activity.held_on.weekday(), hours.start.isoformat(), hours.length))
@@ -152,7 +155,7 @@ def _values(group: tuple[str, ...], activity: Activity) -> str:
 def _followers(
     first: Activity, later: Sequence[Activity], values_of: Callable[[Activity], str]
 ) -> list[Activity]:
-    """Return the later dates that have the usual values. In a tie, the earliest date's count."""
+    """Return the later dates that have the series' most common values. The earliest wins a tie."""
     [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
     return [each for each in later if values_of(each) == usual]
 

@@ -28,7 +28,7 @@ from services.campaign.activities.queries import get_activity, lock_later_dates
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
 public_id = func.coalesce(Signup.first_signup_id, Signup.id)
-"""The id under which membership knows a public sign-up."""
+"""The id by which the membership service knows a sign-up from the public page."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,7 +122,7 @@ def announce_signup(session: Session, activity: Activity, signup: Signup) -> Non
 def announce_release(
     session: Session, activity: Activity, signup: Signup, member_id: UUID | None = None
 ) -> None:
-    """Publish a lost seat, if the activity is still to come. `member_id` is a former holder."""
+    """Publish SeatReleased if the activity is upcoming. `member_id` overrides the seat's holder."""
     if activity.status == "planned" and activity.ends_at > clock.now():
         ids = _count_change(activity, signup) | {"member_id": member_id or signup.member_id}
         announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
@@ -136,14 +136,17 @@ def _count_change(activity: Activity, signup: Signup) -> dict[str, Any]:
 
 
 def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
-    """Cancel a sign-up, and publish the loss if it had a seat."""
+    """Cancel a sign-up, and publish SeatReleased if it had a seat."""
     if signup.status == "signed_up" and is_participant(session, activity, signup):
         announce_release(session, activity, signup)
     signup.status = "cancelled"
 
 
 def is_participant(session: Session, activity: Activity, signup: Signup) -> bool:
-    """A member who has left a board keeps the sign-up, which counts again after a re-election."""
+    """Return whether the sign-up belongs to somebody who is allowed to see the activity.
+
+    A member who leaves a unit's board keeps their sign-ups, which count again after a re-election.
+    """
     person_id = signup.member_id or signup.prospect_id
     return person_id is not None and not is_hidden_from_member(session, activity, person_id)
 

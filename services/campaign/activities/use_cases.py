@@ -138,7 +138,10 @@ def _check_new_activity(session: Session, tree: Tree, activity: Activity) -> Non
 
 
 def _check_change(session: Session, tree: Tree, changed: Activity, names: Set[str]) -> None:
-    """Unchanged values are not checked against the kind, whose rules the programme can change."""
+    """Validate a changed activity. `names` are the fields that the request changes.
+
+    Only those fields are checked against the kind's rules, which a new programme may have changed.
+    """
     _check_activity(session, tree, changed)
     if names & {"open", "closed_reason"}:
         _check_openness(changed)
@@ -226,7 +229,7 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
 
 
 def restore_activity(session: Session, activity: Activity) -> None:
-    """Make a cancelled activity planned again, with its sign-ups. Leave any other as it is."""
+    """Make a cancelled activity planned again, with its sign-ups. Ignores other activities."""
     if activity.status == "cancelled":
         activity.status, activity.cancel_reason = "planned", None
         publish_activity(session, activity)

@@ -1,1 +1,1 @@
-"""The yearly plan (wheel), with its templates, the conference and the units' calendars."""
+"""Annual plans, activity templates, the conference and the units' calendars."""

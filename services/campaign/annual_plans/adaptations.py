@@ -34,7 +34,7 @@ def adapt_entry(
     unit: str,
     request: AdaptationRequest,
 ) -> AnnualPlanAdaptation:
-    """Create or replace a unit's own version of an entry in a yearly plan."""
+    """Create or replace a unit's own version of an entry in an annual plan."""
     entry = get_entry(session, plan.id, entry_id, lock=True)
     if plan.published_at is None:
         raise Conflict(
@@ -76,7 +76,7 @@ def adaptations_for_unit(
 
 
 class AdaptedEntry(NamedTuple):
-    """The values of a yearly plan entry for one unit, after local overrides.
+    """The values of an annual plan entry for one unit, after local overrides.
 
     `adapted_by` is the unit that made the overrides, if any.
     """
@@ -101,7 +101,8 @@ def apply_adaptations(entry: AnnualPlanEntry, adaptations: Sequence[AnnualPlanAd
     return AdaptedEntry(
         title=entry.title if nearest.title is None else nearest.title,
         from_on=from_on,
-        # The entry may have moved past the one day that the unit changed.
+        # If the unit overrode only one of the two dates, a later change to the entry can put them
+        # out of order.
         to_on=max(from_on, nearest.to_on or entry.to_on),
         dropped=nearest.dropped,
         adapted_by=nearest.unit,

@@ -30,16 +30,16 @@ HISTORY_DAYS = 365
 MAX_ENTRIES = 500
 """The maximum number of activities in a calendar. The oldest are left out.
 
-The same limit applies separately to yearly plan entries.
+The same limit applies separately to annual plan entries.
 """
 WORDS = TEXTS["calendars"]
 
 
 class CalendarToken(Replayable):
-    """An access key for a unit's calendar feed, stored as a hash.
+    """The link token of a unit's calendar feed, stored as a hash.
 
-    Feeds use keys because calendar apps cannot send a token. `creator` is the member who made the
-    key, and None for another system.
+    The secret is in the URL, because calendar apps cannot send an access token. `creator` is the
+    member who created the link token, or None for another system.
     """
 
     __tablename__ = "calendar_token"
@@ -67,7 +67,7 @@ class CalendarTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarTokenResponse(CalendarTokenRequest):
-    """`creator` is the member who made the key, and null for another system."""
+    """A calendar token. `creator` is the member who created it, or null for another system."""
 
     unit: UnitCode
     creator: UUID | None
@@ -77,9 +77,9 @@ class CalendarTokenResponse(CalendarTokenRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarTokenMade(CalendarTokenResponse):
-    """A new calendar key. `address` is the calendar's path at the gateway, including the key.
+    """A new calendar token. `address` is the calendar's path at the gateway, with the token.
 
-    `address` is null if the request repeats an earlier one.
+    `address` is null if the request repeats an earlier request.
     """
 
     address: Annotated[str | None, Text(high=500)]
@@ -93,9 +93,9 @@ class RevokeRequest:
 def create_token(
     session: Session, tree: Tree, unit: str, token_id: UUID, creator: UUID | None = None
 ) -> tuple[CalendarToken, str | None]:
-    """Create a calendar key. Return the stored row and the plaintext key.
+    """Create a calendar token. Return the stored row and the plaintext token.
 
-    Only the key's hash is stored, so a repeated request gets None instead of the plaintext key.
+    Only the token's hash is stored, so a repeated request gets None instead of the plaintext.
     """
     tree.check_active_on(unit, clock.today(), "code")
     token = new_token()
@@ -108,7 +108,7 @@ def create_token(
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
-    """Follow a merge into `creator`, or an erasure if it is None. Both revoke the keys."""
+    """Revoke the members' calendar tokens, and set `creator` to a merge's survivor or to None."""
     theirs = update(CalendarToken).where(CalendarToken.creator.in_(member_ids))
     session.execute(theirs.where(CalendarToken.revoked_at.is_(None)).values(revoked_at=clock.now()))
     session.execute(theirs.values(creator=creator))
@@ -124,7 +124,7 @@ def revoke_tokens_of(
 
 
 def check_token(session: Session, token: str, unit: str) -> None:
-    """Raise Unauthorized unless the key is valid for this unit's calendar."""
+    """Raise Unauthorized unless the link token is valid for this unit's calendar."""
     query = select(CalendarToken.unit).where(
         CalendarToken.digest == digest(token), CalendarToken.revoked_at.is_(None)
     )
@@ -133,7 +133,7 @@ def check_token(session: Session, token: str, unit: str) -> None:
 
 
 def list_tokens(session: Session, tree: Tree, query: UnitPageQuery) -> Page[CalendarToken]:
-    """Return the calendar keys of a unit and its descendants, newest first."""
+    """Return the calendar tokens of a unit and its descendants, newest first."""
     statement = select(CalendarToken).where(is_within(CalendarToken.unit, tree, query.unit))
     return page(session, statement, (CalendarToken.made_at, CalendarToken.id), query)
 
@@ -141,9 +141,9 @@ def list_tokens(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Cale
 def calendar_entries(
     session: Session, tree: Tree, unit: str, site: str | None = None
 ) -> tuple[Occasion, ...]:
-    """Return the unit's yearly plan entries, followed by its public activities.
+    """Return the unit's annual plan entries, followed by its public activities.
 
-    Entries and activities of the unit's ancestors are included. `site` is the address of the pages.
+    Entries and activities of the unit's ancestors are included. `site` is the URL of the website.
     """
     since = clock.today() - timedelta(days=HISTORY_DAYS)
     entries = [each for each in _annual_plan_entries(session, tree, unit, since) if each.ends > since]
@@ -220,7 +220,7 @@ def _activities(
 
 
 def _how_to_take_part(tree: Tree, activity: Activity, site: str | None) -> str:
-    """Describe an activity without its own link, because calendars are shared widely."""
+    """Describe an activity without its online meeting link, as calendars are shared widely."""
     node = tree.get(activity.unit)
     paragraphs = [
         node.name if node else None,

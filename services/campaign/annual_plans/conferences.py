@@ -50,7 +50,7 @@ class ConferenceAttendanceResponse(ConferenceRequest):
 class ConferenceResponse:
     """A year's conference, with the units that were present and absent.
 
-    `annual_plans` lists the ids of the yearly plans that refer to the conference.
+    `annual_plans` lists the ids of the annual plans that refer to the conference.
     """
 
     year: int

@@ -76,7 +76,7 @@ from services.campaign.annual_plans.use_cases import add_entry, change_entry, co
 
 
 def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
-    """Show a draft only to callers who reach its unit, and to that unit's direct children."""
+    """Refuse a draft plan unless the token covers its unit, or is for a direct child of it."""
     if plan.published_at is None and tree.path(caller.unit)[1:2] != (plan.unit,):
         caller.must_reach(tree, plan.unit)
 
@@ -90,12 +90,12 @@ class AnnualPlanEntrypoints(Service):
     def plan_annual_plan(
         self, session: Session, tree: Tree, body: schemas.AnnualPlanRequest
     ) -> Created[AnnualPlan]:
-        """Create a draft yearly plan (wheel)."""
+        """Create a draft annual plan."""
         return Created(*use_cases.plan_annual_plan(session, tree, body))
 
     @route("GET", "/annual-plans", "campaign:read", response=schemas.AnnualPlanResponse)
     def list_annual_plans(self, session: Session, tree: Tree, query: UnitPageQuery) -> Page[AnnualPlan]:
-        """List the yearly plans of a unit, its ancestors and descendants, latest first."""
+        """List the annual plans of a unit, its ancestors and descendants, latest first."""
         own = self.caller.unit
         # Child units take part in planning, so they can see their parent's drafts.
         drafts_of = None if own == ROOT else [*tree.subtree(own), *tree.path(own)[1:2]]
@@ -109,7 +109,7 @@ class AnnualPlanEntrypoints(Service):
         plan: Annotated[AnnualPlan, check_annual_plan_visible],
         query: schemas.AnnualPlanQuery,
     ) -> schemas.AnnualPlanWhole:
-        """Show a yearly plan and its entries, with the overrides of `unit` if it is given."""
+        """Show an annual plan and its entries, with the overrides of `unit` if it is given."""
         unit = self._viewing_unit(tree, plan, query.unit)
         entries = plan_for_unit(session, tree, plan, unit)
         return from_attributes(schemas.AnnualPlanWhole, plan, entries=entries)
@@ -118,7 +118,7 @@ class AnnualPlanEntrypoints(Service):
         "POST", "/annual-plans/<uuid:plan_id>/publish", "campaign:write", response=schemas.AnnualPlanResponse
     )
     def publish_annual_plan(self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest) -> AnnualPlan:
-        """Publish a yearly plan, making it visible to the units that it covers."""
+        """Publish an annual plan, making it visible to the units that it covers."""
         return use_cases.publish_annual_plan(session, plan)
 
     @route(
@@ -130,7 +130,7 @@ class AnnualPlanEntrypoints(Service):
     def unpublish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
     ) -> AnnualPlan:
-        """Make a yearly plan a draft again. The units keep their activities and adaptations."""
+        """Make an annual plan a draft again. The units keep their activities and adaptations."""
         plan.published_at = None
         return plan
 
@@ -138,7 +138,7 @@ class AnnualPlanEntrypoints(Service):
     def plan_next_annual_plan(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
     ) -> Created[AnnualPlan]:
-        """Copy a yearly plan and its entries to a later period."""
+        """Copy an annual plan and its entries to a later period."""
         return Created(*copy_annual_plan(session, tree, plan, body))
 
     @route(
@@ -147,7 +147,7 @@ class AnnualPlanEntrypoints(Service):
     def add_annual_plan_entry(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
     ) -> Created[AnnualPlanEntry]:
-        """Add an entry to a yearly plan, which can be a draft or published."""
+        """Add an entry to an annual plan, which can be a draft or published."""
         return Created(*add_entry(session, tree, plan, body))
 
     @route(
@@ -198,7 +198,7 @@ class AnnualPlanEntrypoints(Service):
         unit: str,
         body: schemas.AdaptationRequest,
     ) -> AnnualPlanAdaptation:
-        """Create or replace a unit's own version of an entry in a yearly plan."""
+        """Create or replace a unit's own version of an entry in an annual plan."""
         return adapt_entry(session, tree, plan, entry_id, unit, body)
 
     @route("GET", "/annual-plans/<uuid:plan_id>/adoption", "campaign:read")
@@ -209,7 +209,7 @@ class AnnualPlanEntrypoints(Service):
         plan: Annotated[AnnualPlan, check_annual_plan_visible],
         query: schemas.AnnualPlanQuery,
     ) -> schemas.AdoptionResponse:
-        """Show how far a unit and its child units have carried out a yearly plan."""
+        """Show how far a unit and its child units have carried out an annual plan."""
         unit = self._viewing_unit(tree, plan, query.unit)
         return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
 
@@ -245,7 +245,7 @@ class AnnualPlanEntrypoints(Service):
     def unshare_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
-        """Stop sharing a template. Yearly plans that already use it are not affected."""
+        """Stop sharing a template. Annual plans that already use it are not affected."""
         template.unshare()
         return describe_template(session, template)
 
@@ -339,12 +339,12 @@ class AnnualPlanEntrypoints(Service):
 
     @route("GET", "/me/calendar", "me")
     def get_own_calendar(self, session: Session) -> OwnCalendar:
-        """Show whether the caller has an address for their meetings and courses."""
+        """Show whether the caller has a calendar URL for their activities and courses."""
         return MemberCalendar.describe(session, signed_in_member(session, self.caller).id)
 
     @route("POST", "/me/calendar", "me")
     def create_own_calendar(self, session: Session, body: OwnCalendarRequest) -> OwnCalendar:
-        """Create an address for the caller's calendar. The former address stops working."""
+        """Create a secret URL for the caller's calendar, which invalidates the previous URL."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
         check_may_create_link_token(session, self.caller)
@@ -352,7 +352,7 @@ class AnnualPlanEntrypoints(Service):
 
     @route("DELETE", "/me/calendar", "me")
     def delete_own_calendar(self, session: Session) -> OwnCalendar:
-        """Delete the address of the caller's calendar."""
+        """Revoke the URL of the caller's calendar."""
         MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
         return OwnCalendar()
 
@@ -367,7 +367,7 @@ class AnnualPlanEntrypoints(Service):
     def create_calendar_token(
         self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
     ) -> Created[CalendarTokenMade]:
-        """Create a key for a unit's calendar. The URL with the key is returned only once."""
+        """Create a token for a unit's calendar. The URL with the token is returned only once."""
         creator = self.caller.person.member_id if self.caller.person else None
         check_may_create_link_token(session, self.caller)
         calendar_token, token = create_token(session, tree, code, body.id, creator)
@@ -381,7 +381,7 @@ class AnnualPlanEntrypoints(Service):
     def list_calendar_tokens(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[CalendarToken]:
-        """List the calendar keys of a unit and all units below it."""
+        """List the calendar tokens of a unit and all units below it."""
         return list_tokens(session, tree, query)
 
     @route(
@@ -393,7 +393,7 @@ class AnnualPlanEntrypoints(Service):
     def revoke_calendar_token(
         self, session: Session, calendar: CalendarToken, body: RevokeRequest
     ) -> CalendarToken:
-        """Revoke a calendar key."""
+        """Revoke a calendar token."""
         calendar.revoke()
         return calendar
 

@@ -11,7 +11,7 @@ from infra.domain.tree import Tree
 
 
 class AnnualPlan(Replayable):
-    """A yearly plan of activities for a unit and the units below it, over one term.
+    """An annual plan of activities for a unit and the units below it, over one term.
 
     The units below can see the plan once it is published.
 
@@ -48,7 +48,7 @@ class AnnualPlan(Replayable):
 
 
 class AnnualPlanEntry(Replayable):
-    """An entry in a yearly plan: an activity to hold within a date range.
+    """An entry in an annual plan: an activity to hold within a date range.
 
     The entry is based on one version of a template. The entry applies to the units listed in
     `units` and to their descendants. If `unit_kind` is set, only units of that kind are included.
@@ -81,7 +81,7 @@ class AnnualPlanEntry(Replayable):
 
 
 class AnnualPlanAdaptation(Base):
-    """One unit's overrides for an entry in a yearly plan.
+    """One unit's overrides for an entry in an annual plan.
 
     Columns that are None fall back to the entry's values. Lower units inherit the overrides unless
     they have their own. `version` increases with each change.

@@ -1,4 +1,4 @@
-"""The address with which a calendar app follows a member's own meetings and courses."""
+"""The secret URL with which a calendar app subscribes to a member's own activities and courses."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -35,9 +35,9 @@ class OwnCalendarRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCalendar:
-    """`made_at` is null if the member has no address.
+    """A member's calendar subscription. `made_at` is null if the member has none.
 
-    `address` is the path at the gateway, with the secret key. It is returned only on creation.
+    `address` is the path at the gateway, with the secret token. It is returned only on creation.
     """
 
     made_at: datetime | None = None
@@ -45,7 +45,7 @@ class OwnCalendar:
 
 
 class MemberCalendar(Base):
-    """A member's only calendar key, which is stored as a hash."""
+    """The link token of a member's own calendar, stored as a hash. A member has at most one."""
 
     __tablename__ = "member_calendar"
 
@@ -92,7 +92,7 @@ def list_own_activities(session: Session, member_id: UUID) -> list[OccasionDetai
 
 
 def open_calendar(session: Session, request: OwnActivitiesRequest) -> OwnActivities:
-    """Raises NotFound if the key is unknown, or the member has left."""
+    """Return a member's calendar. Raises NotFound for an unknown token or a former member."""
     member_id = MemberCalendar.owner(session, request.token) if request.token else request.member_id
     if member_id is not None:
         member_id = resolve_member_ids(session, [member_id])[member_id]

@@ -1,4 +1,4 @@
-"""Finds yearly plans (wheels) and their entries, and counts their activities by unit."""
+"""Finds annual plans and their entries, and counts their activities by unit."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -25,7 +25,7 @@ EntriesByTarget = Mapping[tuple[str, str | None], set[UUID]]
 def list_annual_plans(
     session: Session, tree: Tree, query: UnitPageQuery, drafts_of: Sequence[str] | None
 ) -> Page[AnnualPlan]:
-    """Return the yearly plans of a unit, its ancestors and descendants, latest first.
+    """Return the annual plans of a unit, its ancestors and descendants, latest first.
 
     `drafts_of` lists the units whose draft plans are included. Pass None to include all drafts.
     """

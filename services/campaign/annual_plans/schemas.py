@@ -32,7 +32,7 @@ LEVELS = ("party", "district", "branch", "association", "club")
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualPlanPhase:
-    """A named period within a yearly plan. The end date `to` is inclusive."""
+    """A named period within an annual plan. The end date `to` is inclusive."""
 
     name: Annotated[str, ImpersonalText(high=MAX_PHASE_LENGTH)]
     from_on: Annotated[date, Day(FIRST_DAY, data_key="from")]
@@ -123,7 +123,7 @@ class AnnualPlanWhole(AnnualPlanResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class EntryChange:
-    """A partial update of an entry. `version` is that of its template."""
+    """A partial update of a plan entry. `version` selects a version of the entry's template."""
 
     title: Annotated[str, ImpersonalText()] = UNSET
     version: Annotated[int, Count(1, MAX_VERSIONS)] = UNSET

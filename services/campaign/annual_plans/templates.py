@@ -142,7 +142,7 @@ class TemplateRequest(VersionRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class Usage:
-    """The held meetings that used a template, and how many came in all, guests included."""
+    """How many held activities used a template, and their total attendance, including guests."""
 
     activities: int
     participants: int
@@ -194,12 +194,12 @@ class TemplateListed(Usage):
 
 @dataclass(frozen=True, kw_only=True)
 class TemplatesQuery(UnitPageQuery, DaysQuery):
-    """`from`, `to` and `own_activities` choose the meetings to count, not the templates to list."""
+    """Lists templates. `from`, `to` and `own_activities` only filter the usage statistics."""
 
     kind: KindWord | None = None
     shared: QueryFlag | None = None
     own_activities: QueryFlag = False
-    """Whether to count only the meetings of `unit` and the units below it."""
+    """Whether to count only the activities of `unit` and the units below it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -254,7 +254,7 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
 def add_version(
     session: Session, template: Template, request: VersionRequest
 ) -> tuple[TemplateVersion, bool]:
-    """The caller must hold the template's row lock."""
+    """Add a version to a template, whose row must be locked. Returns (version, created)."""
     version = _new_version(template.id, template.version + 1, request)
 
     def check() -> None:
@@ -383,7 +383,7 @@ def _grades_by(
 def _usage(
     session: Session, template_ids: Collection[UUID], *conditions: ColumnElement[bool]
 ) -> dict[UUID | None, Usage]:
-    """Board meetings are left out, since other units do not see them."""
+    """Return each template's usage, without board meetings, which other units must not see."""
     sums = (func.count(), func.sum(Activity.members + Activity.guests), func.sum(Activity.guests))
     query = select(Activity.template_id, *sums).group_by(Activity.template_id)
     query = query.where(Activity.template_id.in_(template_ids), *conditions)

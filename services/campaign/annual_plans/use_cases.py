@@ -1,6 +1,6 @@
-"""Plans, publishes and copies yearly plans (wheels), and adds and changes their entries.
+"""Creates, publishes and copies annual plans, and adds and changes their entries.
 
-The caller must hold the row lock of a stored wheel that it passes.
+The caller must hold the row lock of any stored plan that it passes in.
 """
 
 from collections.abc import Sequence
@@ -98,7 +98,7 @@ def _check_phases(plan: AnnualPlan) -> None:
 
 
 def publish_annual_plan(session: Session, plan: AnnualPlan) -> AnnualPlan:
-    """Make a yearly plan visible to the units that it covers."""
+    """Make an annual plan visible to the units that it covers."""
     if plan.published_at is not None:
         return plan
     if not active_entries(session, plan.id):
@@ -122,7 +122,7 @@ def publish_annual_plan(session: Session, plan: AnnualPlan) -> AnnualPlan:
 def add_entry(
     session: Session, tree: Tree, plan: AnnualPlan, request: EntryRequest
 ) -> tuple[AnnualPlanEntry, bool]:
-    """Add an entry to a yearly plan, which can be a draft or published.
+    """Add an entry to an annual plan, which can be a draft or published.
 
     The entry uses the latest template version unless the request specifies one.
     """
@@ -180,7 +180,7 @@ def _check_new_entry(session: Session, tree: Tree, plan: AnnualPlan, entry: Annu
 def change_entry(
     session: Session, plan: AnnualPlan, entry_id: UUID, request: EntryChange
 ) -> AnnualPlanEntry:
-    """Change, withdraw or restore an entry. The caller must have locked the wheel."""
+    """Change, withdraw or restore an entry. The caller must have locked the plan."""
     entry = get_entry(session, plan.id, entry_id, lock=True)
     changes = dict(provided_fields(request))
     plan.check_days(changes.get("from_on", entry.from_on), changes.get("to_on", entry.to_on))
@@ -198,11 +198,11 @@ def change_entry(
 def copy_annual_plan(
     session: Session, tree: Tree, plan: AnnualPlan, request: NextAnnualPlanRequest
 ) -> tuple[AnnualPlan, bool]:
-    """Copy a yearly plan and its entries, moving all dates forward by `request.years`.
+    """Copy an annual plan and its entries, moving all dates forward by `request.years`.
 
     The copied entries use the latest template versions.
     """
-    # Do not hash the original wheel's fields. They can change between a request and its retry.
+    # Do not hash the original plan's fields. They can change between a request and its retry.
     source = {
         "previous_id": plan.id,
         "title": request.title,

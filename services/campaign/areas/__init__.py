@@ -1,1 +1,1 @@
-"""Areas for door-knocking: their borders, households, rounds and assignments."""
+"""Areas for door-knocking: their borders, doors, rounds and assignments."""

@@ -20,16 +20,17 @@ MAX_SOURCE_POINTS = 50_000
 MAX_RINGS = 200
 MAX_PARTS = 20
 MAX_CROSSINGS = 50
-"""Repairing a border that crosses or touches itself more often would take too long."""
+"""The most self-intersections that a border may have. Repairing more would take too long."""
 MIN_SQUARE_METRES = 100
-"""The files have slivers, where two borders nearly meet. Smaller parts are left out."""
+"""Smaller parts of a district are left out, because they are slivers between two borders."""
 DECIMALS = 6
 FIRST_TOLERANCE_DEGREES = 0.000_01
 MAX_TOLERANCE_DEGREES = 0.01
 STRETCH_POINTS = 200
-"""Simplifying a zigzag takes quadratic time, so a border is simplified in stretches."""
+"""A border is simplified in stretches of this many points, as a zigzag takes quadratic time."""
 PROJECTION = PROGRAMME.country.projection
-# Created at import. pyproj frees its context with the green thread that first used it.
+# Created at import, because pyproj frees its context when the green thread that first used it
+# exits.
 TO_DEGREES = Transformer.from_crs(PROJECTION, "EPSG:4326", always_xy=True) if PROJECTION else None
 FIELD = "districts"
 MALFORMED = "A border is not a GeoJSON polygon. Send the feature's geometry as it is in the file."
@@ -89,7 +90,7 @@ def _list_of(value: Any, min_length: int) -> list[Any]:
 
 
 def _read_point(value: Any) -> list[float]:
-    """Return a point without its height. The limit also refuses NaN."""
+    """Validate a point and return it without its altitude. The range check also rejects NaN."""
     point = _list_of(value, 2)[:2]
     if not all(type(number) in (int, float) and abs(number) < 1e9 for number in point):
         raise invalid(FIELD, MALFORMED)
@@ -113,7 +114,7 @@ def _is_within(shape: Any, across: tuple[float, float], up: tuple[float, float])
 
 
 def _simplify(part: Polygon) -> Any:
-    """Return the part with few enough points. It may then cross itself."""
+    """Simplify a polygon to fewer than MAX_POINTS points. The result may cross itself."""
     rings, tolerance = list(shapely.get_rings(part)), FIRST_TOLERANCE_DEGREES
     # Repairs can add points, so leave room for some.
     while sum(shapely.get_num_coordinates(rings)) > MAX_POINTS * 0.9:

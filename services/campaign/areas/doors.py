@@ -1,4 +1,4 @@
-"""The households of an area in walking order. Each door of an entrance is one household."""
+"""The doors of an area in walking order, which are created from its building entrances."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
@@ -99,7 +99,7 @@ def new_door(area_id: UUID, reference: str, ordinal: int) -> Door:
 
 
 def append_doors(session: Session, area: AreaSummary, references: Sequence[str]) -> int:
-    """Append new households to an area's list and return the list's new length.
+    """Append new doors to an area's list and return the list's new length.
 
     The caller must have locked the area.
     """
@@ -119,7 +119,7 @@ def append_doors(session: Session, area: AreaSummary, references: Sequence[str])
 
 
 def count_listed_doors(session: Session, area_ids: Iterable[UUID]) -> dict[UUID, int]:
-    """Return the number of listed households in each area."""
+    """Return the number of listed doors in each area."""
     # Reading the highest ordinal from the index is faster than counting rows.
     last = select(func.max(Door.ordinal)).where(Door.area_id == Area.id)
     query = select(Area.id, last.scalar_subquery().label("last")).where(Area.id.in_(area_ids))
@@ -127,9 +127,9 @@ def count_listed_doors(session: Session, area_ids: Iterable[UUID]) -> dict[UUID,
 
 
 def list_next_doors(session: Session, area: Area | AreaSummary, limit: int) -> list[Row[Any]]:
-    """Return the next households to visit, in walking order.
+    """Return the next doors to visit, in walking order.
 
-    Households not yet visited in this round come first, followed by those marked `return_later`.
+    Doors not yet visited in this round come first, followed by those marked `return_later`.
     """
     parameters = {"area_id": area.id, "limit": limit}
     doors = list(session.execute(_not_visited(area.round), parameters))
@@ -193,10 +193,10 @@ def entrances_as_json(entrances: Sequence[Entrance]) -> list[dict[str, Any]]:
 
 
 def door_count_of_entrances(entrances: Sequence[Entrance], door_count: int | None) -> int | None:
-    """Return the number of households in an area, or None if it is unknown.
+    """Return the number of doors in an area, or None if it is unknown.
 
-    Without `door_count`, each door counts as one household. Raises Invalid if there are more doors
-    than households, or too many doors.
+    `door_count` is the number that the request states, and defaults to the number of doors in the
+    entrances. Raises Invalid if the entrances have more doors than stated, or too many doors.
     """
     doors = sum(sum(entrance.floor_doors) for entrance in entrances)
     if doors > MAX_LISTED_DOORS:
@@ -215,7 +215,7 @@ def has_counted_doors(entrances: Sequence[Entrance]) -> bool:
 
 
 def add_doors(session: Session, area: Area, entrances: Sequence[Entrance]) -> None:
-    """Create a household for each door of the entrances.
+    """Store a row for each door of the entrances.
 
     The caller must hold the area's row lock.
     """

@@ -1,4 +1,4 @@
-"""A branch's election districts, with the result of one election. Officers cut them into areas."""
+"""A branch's election districts and their results, from which officers draw areas to knock on."""
 
 import time
 from collections import Counter
@@ -26,7 +26,7 @@ Voters = Annotated[int, Count(0, 1_000_000)]
 
 
 class ElectionDistrict(Base):
-    """`borders` has a GeoJSON polygon for each part. `votes` is the result of `election`."""
+    """An election district, with a GeoJSON polygon for each part and the `votes` in `election`."""
 
     __tablename__ = "election_district"
 
@@ -61,7 +61,7 @@ class DistrictsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Votes:
-    """The people who could vote and who did, the valid votes, and the party's votes."""
+    """The numbers of eligible voters, votes cast, valid votes and votes for the party."""
 
     eligible: Voters
     voted: Voters
@@ -89,10 +89,12 @@ class ElectionResultsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DistrictResponse(NamedDistrict):
-    """`borders` is empty if the file's border was unusable. `areas` counts those cut from it.
+    """An election district with its election result.
 
-    `turnout` and the party's `share` are from 0 to 1. `potential` is the non-voters times that
-    share, which assumes that they lean like their neighbours. All are null without votes.
+    `borders` is empty if the imported border was unusable. `areas` counts the areas drawn from the
+    district. `turnout` and the party's `share` are from 0 to 1. `potential` is the number of
+    non-voters times `share`, which assumes that they would vote like their neighbours. These three
+    figures are null until results are imported.
     """
 
     borders: list[GeoPolygon]
@@ -123,7 +125,7 @@ def read_districts(request: DistrictsRequest) -> list[ElectionDistrict]:
             refusals.append(refusal)
         names = {"unit": request.unit, "code": feature.code, "name": feature.name}
         districts.append(ElectionDistrict(**names, borders=borders))
-        # A city takes seconds, so other requests get a turn.
+        # Converting a city's borders takes seconds, so yield to other requests.
         time.sleep(0)
     if len(refusals) == len(districts):
         raise refusals[0]
@@ -133,7 +135,7 @@ def read_districts(request: DistrictsRequest) -> list[ElectionDistrict]:
 def replace_districts(
     session: Session, tree: Tree, unit: str, districts: list[ElectionDistrict]
 ) -> None:
-    """Replace the unit's districts. The results stay only if the districts are the same."""
+    """Replace the unit's election districts, and delete the results if a code or name differs."""
     tree.check_active_on(unit, clock.today())
     lock_unit(session, unit)
     stored = _districts_by_code(session, unit)
@@ -146,9 +148,10 @@ def replace_districts(
 
 
 def replace_results(session: Session, request: ElectionResultsRequest) -> None:
-    """Raises Invalid unless the results are of exactly the unit's districts.
+    """Store a result for each of the unit's election districts, or raise Invalid on a mismatch.
 
-    The files name no election, but districts are redrawn and codes reused between elections.
+    Names are compared as well as codes, because the files do not say which election they are from,
+    and districts are redrawn and their codes reused between elections.
     """
     lock_unit(session, request.unit)
     stored = _districts_by_code(session, request.unit)
@@ -156,7 +159,7 @@ def replace_results(session: Session, request: ElectionResultsRequest) -> None:
         raise invalid("unit", "Has no election districts. Send their borders first.")
     results = {result.code: result for result in request.results}
     counts = Counter(result.code for result in request.results)
-    # Published results cut long names short.
+    # Compare only the start of each name, because the published results truncate long names.
     differing = [
         district.name
         for code, district in stored.items()

@@ -83,7 +83,7 @@ class AreaEntrypoints(Service):
     def reopen_area(
         self, session: Session, area: Area, body: schemas.ReopenRequest
     ) -> schemas.AreaResponse:
-        """Hand out an area again in the same round, after a volunteer marked it as done."""
+        """Make an area that a volunteer marked as done available again in the same round."""
         use_cases.reopen_area(session, area)
         return _response(session, area)
 
@@ -134,10 +134,9 @@ class AreaEntrypoints(Service):
     def get_next_doors(
         self, session: Session, area: Area, query: schemas.DoorsQuery
     ) -> schemas.DoorsResponse:
-        """List the next households to visit in an area.
+        """List the next doors to visit in an area.
 
-        Households not yet visited in this round come first, followed by those marked
-        `return_later`.
+        Doors not yet visited in this round come first, followed by those marked `return_later`.
         """
         next_doors = list_next_doors(session, area, query.limit + 1)
         doors = [
@@ -162,9 +161,10 @@ class AreaEntrypoints(Service):
 
     @route("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY)
     def replace_election_districts(self, tree: Tree, body: DistrictsRequest) -> DistrictsResponse:
-        """Replace a unit's election districts. Its areas stay.
+        """Replace a unit's election districts, without changing its areas.
 
-        Borders are converted to degrees and simplified. Other districts remove the results.
+        Borders are converted to degrees and simplified. The stored election results are deleted
+        unless the new districts have the same codes and names as the old districts.
         """
         # Simplifying borders is slow, so it precedes the transaction.
         districts = election_districts.read_districts(body)
@@ -176,7 +176,7 @@ class AreaEntrypoints(Service):
     def replace_election_results(
         self, session: Session, body: ElectionResultsRequest
     ) -> DistrictsResponse:
-        """Replace the results of a unit's election districts. Both must be of one election."""
+        """Replace the results of a unit's election districts, which must match the districts."""
         election_districts.replace_results(session, body)
         return describe_districts(session, body.unit)
 

@@ -107,7 +107,7 @@ class AreaAssignment(Replayable):
 
 
 class Door(Base):
-    """A household in an area.
+    """A door in an area.
 
     `ordinal` is its position in the walking order, starting at 1 with no gaps. `round`, `outcome`
     and `visited_at` describe the latest visit. `round` is 0 until the first visit.
@@ -125,7 +125,7 @@ class Door(Base):
 
 
 class Visit(Replayable):
-    """A volunteer's visit to a household.
+    """A volunteer's visit to a door.
 
     `round` is copied from the area assignment that was active at the time.
     """

@@ -26,7 +26,7 @@ COUNTS = ("doors", "reached", "conversations")
 def area_status(since: datetime) -> ColumnElement[str]:
     """Return the SQL expression for an area's status: `assigned`, `done` or `free`.
 
-    An area is `assigned` if it has an assignment after the given time.
+    An area is `assigned` if any of its assignments ends after `since`.
     """
     end = func.coalesce(AreaAssignment.ended_at, AreaAssignment.until)
     is_assigned = exists().where(AreaAssignment.area_id == Area.id, end > since).correlate(Area)
@@ -140,6 +140,6 @@ def _response(
         doors=doors,
         reached=reached,
         conversations=conversations,
-        # A tally may count a door twice, and the number of households may have been lowered.
+        # A tally may count a door twice, and the number of doors may have been lowered.
         share=round(min(1.0, doors / door_count), 4) if door_count else None,
     )

@@ -44,7 +44,7 @@ class DoorsQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorResponse:
-    """A household and its latest visit. `round` is 0 if it has never been visited."""
+    """A door and its latest visit. `round` is 0 if it has never been visited."""
 
     door: str
     round: int
@@ -54,7 +54,7 @@ class DoorResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsResponse:
-    """The next households to visit. `truncated` is true if more than `limit` remain."""
+    """The next doors to visit. `truncated` is true if more than `limit` remain."""
 
     area_id: UUID
     round: Annotated[int, Count(1)]
@@ -66,7 +66,7 @@ class DoorsResponse:
 class RoundResponse:
     """The progress of one door-knocking round.
 
-    `share` is the fraction of households visited, from 0 to 1. It is null if some are uncounted.
+    `share` is the fraction of doors visited, from 0 to 1, or null if the total is unknown.
     """
 
     round: Annotated[int, Count(1)]
@@ -78,10 +78,10 @@ class RoundResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitProgressResponse:
-    """`free`, `assigned` and `done` count the areas by status.
+    """The door-knocking progress of a unit. `free`, `assigned` and `done` count areas by status.
 
-    `doors_left` is the sum over each area's current round. It and `door_count` leave out the
-    `uncounted` areas, whose number of doors is unknown.
+    `doors_left` is summed over each area's current round. `doors_left` and `door_count` leave out
+    the `uncounted` areas, whose number of doors is unknown.
     """
 
     unit: UnitCode
@@ -150,18 +150,18 @@ class Entrance:
 
 
 Entrances = Annotated[list[Entrance], Length(max=MAX_ENTRANCES)]
-"""A list of building entrances. Each door becomes a household.
+"""A list of building entrances, from which the area's doors are created.
 
-For example, household `2.3.1` is entrance 2, floor 3, door 1.
+For example, door `2.3.1` is entrance 2, floor 3, door 1.
 """
 
 
 @dataclass(frozen=True, kw_only=True)
 class AreaRequest:
-    """An area needs a number of `door_count`, a list of `entrances` or a `polygon`.
+    """An area to create. It needs a number of `door_count`, `entrances` or a `polygon`.
 
-    Each door of an entrance becomes a household. `mode` sets whether volunteers report each door
-    (`visits`) or only totals (`tally`). `district` is the code of its election district.
+    `mode` sets whether volunteers report each door (`visits`) or only totals (`tally`). `district`
+    is the code of the area's election district.
     """
 
     id: NewId = field(default_factory=new_id)

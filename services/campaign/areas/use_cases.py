@@ -70,7 +70,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
 
 
 def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:
-    """Reject `visits` mode unless every door is listed, since each is reported."""
+    """Raise Invalid for `visits` mode, which reports each door, unless all doors are listed."""
     if mode == "visits" and not has_counted_doors(entrances):
         raise invalid("mode", "Needs entrances with their doors. Send them, or use `tally`.")
 

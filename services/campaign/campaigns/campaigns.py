@@ -229,7 +229,7 @@ def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[
 
 
 def list_online_campaigns(session: Session, units: Collection[str]) -> list[Campaign]:
-    """The units' open campaigns that have something to use online, latest start first."""
+    """Return the units' ongoing campaigns that have texts for online use, latest start first."""
     query = select(Campaign).where(Campaign.unit.in_(units), Campaign.ended_on.is_(None))
     return [
         campaign

@@ -93,7 +93,7 @@ class CampaignEntrypoints(Service):
 
     @route("GET", "/me/campaigns", "me", response=OwnCampaign)
     def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
-        """List the caller's open campaigns that have texts to share or arguments to use online."""
+        """List the caller's ongoing campaigns that have texts or arguments for use online."""
         units = signed_in_member(session, self.caller).confirmed_path(tree)
         return Page(campaigns.list_online_campaigns(session, units), None)
 
@@ -111,7 +111,7 @@ class CampaignEntrypoints(Service):
 
     @route("PATCH", "/topics/<word>", "campaign:write", response=TopicResponse)
     def change_topic(self, session: Session, word: str, body: TopicChange) -> Topic:
-        """Retire a topic for the whole party, or offer it again. Its counts stay."""
+        """Retire or reinstate a topic for the whole party. Its statistics are kept."""
         self.authorise_unit(session, ROOT)
         return topics.retire_topic(session, word, retired=body.retired)
 

@@ -1,4 +1,4 @@
-"""Guides that explain roles and campaign methods. The programme has their first texts."""
+"""Guides that explain roles and campaign methods. The programme provides their default texts."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -19,7 +19,7 @@ from services.campaign.fields import ImpersonalText
 
 
 class Guide(Base):
-    """The party's own version of a guide. Without a row, the programme's applies."""
+    """A guide as the party has edited it. A guide without a row uses the programme's text."""
 
     __tablename__ = "guide"
 
@@ -66,7 +66,7 @@ def replace_guide(session: Session, word: str, request: GuideRequest) -> GuideRe
 
 
 def _describe(word: str, changed: Guide | None) -> GuideResponse:
-    """A language that was added after the change gets the programme's text."""
+    """Build a guide's response, using the programme's text for each unedited language."""
     first = PROGRAMME.guides[word]
     own = changed or Guide(title={}, text={})
     return GuideResponse(

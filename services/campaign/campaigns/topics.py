@@ -29,9 +29,9 @@ _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
 class Topic(Base):
-    """A topic of one or more words. A `retired` one is not offered, but is still accepted.
+    """A conversation topic. If it is `retired`, forms hide it, but reports may still use it.
 
-    One of the programme's topics has no `added_at`, and a row only if it has been retired.
+    A topic from the programme has no `added_at`, and has a row only if it has been retired.
     """
 
     __tablename__ = "topic"
@@ -107,7 +107,7 @@ def add_topics(session: Session, words: Collection[str]) -> Sequence[Topic]:
     """Add the topics that do not exist yet. Return the rows of all the given topics."""
     now = clock.now()
     others = set(words) - PROGRAMME_WORDS
-    # A topic that was retired and then removed from the programme has left a row.
+    # Delete leftover rows of topics that were retired and later removed from the programme.
     session.execute(delete(Topic).where(Topic.word.in_(others), Topic.added_at.is_(None)))
     rows = [{"word": word, "added_at": now} for word in others]
     new_words = insert_ignore(session, Topic, rows, "word")
@@ -132,7 +132,7 @@ def known_topics(session: Session, words: Iterable[str]) -> Set[str]:
 
 
 def check_topics(session: Session, words: Sequence[str], kept: Collection[str] = ()) -> None:
-    """`kept` are stored topics, which stay valid although the programme may have dropped them."""
+    """Raise Invalid unless each word is a known topic, or is among the already stored `kept`."""
     check_known_topics({*known_topics(session, words), *kept}, words)
 
 

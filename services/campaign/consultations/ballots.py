@@ -1,6 +1,7 @@
-"""Stores who has answered, and each unit's encrypted sums. Nothing links the two, or has a time.
+"""The secret ballot of a consultation: who has answered, and each unit's encrypted sums.
 
-Both are deleted when the consultation closes or is withdrawn.
+The two are stored without links or timestamps, so that nobody can tell how a member answered. Both
+are deleted when the consultation closes or is withdrawn.
 """
 
 from collections.abc import Collection
@@ -54,7 +55,7 @@ class BallotBox(Base):
 
 
 def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> None:
-    """Raises Conflict if the member has answered, also in a concurrent transaction."""
+    """Record that the member has answered. Raises Conflict on a repeat, even a concurrent one."""
     row = Respondent(consultation_id=consultation_id, member_id=member_id)
     is_repeat = has_answered(session, consultation_id, member_id)
     if is_repeat or not insert_ignore(session, Respondent, [row], "member_id"):

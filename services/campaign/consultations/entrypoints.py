@@ -130,7 +130,7 @@ class ConsultationEntrypoints(Service):
     def list_own_consultations(
         self, session: Session, tree: Tree
     ) -> Page[schemas.OwnQuestionResponse]:
-        """List the consultations that ask the caller: open, or closed in the last 30 days."""
+        """List the caller's open consultations, and those that closed in the last 30 days."""
         member = signed_in_member(session, self.caller)
         return Page(list_own_questions(session, tree, member), None)
 

@@ -56,7 +56,7 @@ class Consultation(Replayable):
 
     @property
     def opening(self) -> datetime:
-        """`opens_at`, or the time of planning if that was later."""
+        """The actual opening time: `opens_at`, or the time of creation if that was later."""
         return self.opened_at or self.opens_at
 
     def admits(self, confirmed_at: datetime | None) -> bool:

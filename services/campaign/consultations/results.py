@@ -143,7 +143,7 @@ def results_table(results: ResultsResponse) -> list[Sequence[Any]]:
 def list_own_questions(
     session: Session, tree: Tree, member: SignedInMember
 ) -> list[OwnQuestionResponse]:
-    """Return the open and recently closed consultations that ask a member, last to close first."""
+    """Return the open and recently closed consultations for a member, latest closing first."""
     now = clock.now()
     is_asked = exists().where(
         AskedUnit.consultation_id == Consultation.id,

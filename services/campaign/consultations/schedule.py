@@ -25,7 +25,7 @@ def open_or_close_one(session: Session, tree: Tree, cipher: Cipher) -> bool:
 
 
 def close_early(session: Session, tree: Tree, cipher: Cipher, consultation: Consultation) -> None:
-    """Close an open consultation now, and publish its results. A closed one stays as it is.
+    """Close an open consultation now, and publish its results. Does nothing if it is closed.
 
     The caller must hold the consultation's row lock.
     """

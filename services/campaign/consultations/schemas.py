@@ -76,7 +76,7 @@ class ConsultationAnswerRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationAnswerResponse:
-    """An empty object. No receipt shows the answer."""
+    """An empty object, so that the response cannot serve as proof of how the member answered."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,7 +105,7 @@ class QuestionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationsQuery(UnitPageQuery):
-    """`local` selects, or leaves out, the consultations that ask only units below `unit`."""
+    """Filters for consultations. A `local` consultation asks only units below `unit`."""
 
     local: QueryFlag | None = None
     status: Annotated[str | None, Word(*STATUSES)] = None
@@ -128,7 +128,7 @@ class UnitResult:
 
 @dataclass(frozen=True, kw_only=True)
 class ResultsResponse(UnitResult):
-    """`is_final` becomes true a few seconds after the close, when the counts are published."""
+    """A consultation's results. `is_final` becomes true a few seconds after it closes."""
 
     is_final: bool
     consultation_id: UUID

@@ -145,7 +145,7 @@ class ConversationEntrypoints(Service):
 
     @route("GET", "/me/conversations", "me")
     def list_own_conversations(self, session: Session, query: Paging) -> Page[OwnConversation]:
-        """List the caller's reports that count, newest day first."""
+        """List the caller's conversation reports that are not voided, newest day first."""
         member = signed_in_member(session, self.caller)
         return own_conversations.list_conversations(session, member, query)
 

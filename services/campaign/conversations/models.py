@@ -98,7 +98,7 @@ class TopicCount(Base):
     """The number of conversations about one topic in a group of reports.
 
     Reports are grouped by area assignment, conversation date and logging date. Grouping hides which
-    household raised which topic. A report without an area forms its own group.
+    topic was raised at which door. A report without an area forms its own group.
     """
 
     __tablename__ = "topic_count"

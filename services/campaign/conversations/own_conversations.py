@@ -33,7 +33,7 @@ MAX_REPORTS_PER_DAY = 200
 
 @dataclass(frozen=True, kw_only=True)
 class OwnConversationRequest:
-    """Conversations of the last 14 days. `topics` appear only in counts, from the next day."""
+    """A member's report of conversations in the last 14 days. `topics` feed only statistics."""
 
     id: NewId = field(default_factory=new_id)
     arena: Arena
@@ -62,7 +62,7 @@ class OwnVoidRequest:
 def log_conversation(
     session: Session, tree: Tree, member: SignedInMember, request: OwnConversationRequest
 ) -> tuple[OwnConversation, bool]:
-    """Log a report in the member's unit, within the limits of a member."""
+    """Log a conversation report in the member's unit, enforcing the limits for members."""
     report = ConversationRequest(
         **vars(request), unit=member.require_confirmed_unit(), logged_by=str(member.id)
     )

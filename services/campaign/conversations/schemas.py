@@ -33,7 +33,7 @@ class ConversationFields:
     count: Annotated[int, Count(1, MAX_COUNT)] = 1
     """The number of conversations."""
     campaign_id: UUID | None = None
-    """The campaign in which they count. It must be open on that day."""
+    """The campaign that the conversations count towards. It must be running on that day."""
     logged_by: Annotated[str | None, ImpersonalText(high=64)] = None
     """A reference to the volunteer, such as a member's id. Never contact details."""
     workplace: Annotated[str | None, ImpersonalText()] = None
@@ -45,7 +45,7 @@ class ConversationRequest(ConversationFields):
     """A report of conversations."""
 
     topics: Topics = field(default_factory=list)
-    """Words from `GET /topics`. They appear only in counts, from the next day."""
+    """Words from `GET /topics`. They are shown only in statistics, from the next day."""
 
 
 @dataclass(frozen=True, kw_only=True)

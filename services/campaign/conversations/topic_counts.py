@@ -96,7 +96,7 @@ def is_topic_visible() -> ColumnElement[bool]:
     """Build a filter for the rows of `TopicCount` that counted at the last midnight.
 
     Topics are counted per group of reports (see `TopicCount`). A voided report still counts until
-    its whole group is voided. Otherwise the drop in the counts would reveal one household's topics.
+    its whole group is voided. Otherwise the drop in the counts would reveal the topics of one door.
     """
     today = clock.today()
     midnight = datetime.combine(today, time(), clock.TIME_ZONE).astimezone(UTC)

@@ -59,7 +59,7 @@ class WorkplaceActivity:
 
 @dataclass(frozen=True, kw_only=True)
 class WorkplaceResponse(WorkplaceRequest):
-    """`activities` are those that have the workplace's name as their place, latest first."""
+    """A workplace, with the `activities` whose place is the workplace's name, latest first."""
 
     activities: list[WorkplaceActivity]
 
@@ -147,7 +147,7 @@ def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: s
 
 
 def delete_workplace(session: Session, workplace: Workplace) -> None:
-    """The caller must hold the workplace's row lock."""
+    """Delete a workplace without conversation reports. The caller must hold its row lock."""
     has_reports = exists().where(
         Conversation.workplace == workplace.name, Conversation.voided_at.is_(None)
     )
@@ -160,7 +160,7 @@ def delete_workplace(session: Session, workplace: Workplace) -> None:
 
 
 def _is_held_at(tree: Tree, workplace: Workplace) -> ColumnElement[bool]:
-    # Another town can have a place of the same name.
+    # Match the unit too, because another town can have a place of the same name.
     return and_(Activity.place == workplace.name, is_within(Activity.unit, tree, workplace.unit))
 
 

@@ -1,1 +1,1 @@
-"""A volunteer's evening at the doors: getting an area, visits, tallies and results."""
+"""Door-knocking during a canvass: handing out areas, and logging visits, tallies and results."""

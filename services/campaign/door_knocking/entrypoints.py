@@ -127,7 +127,8 @@ class DoorKnockingEntrypoints(Service):
         self, session: Session, tree: Tree, area_id: UUID, body: schemas.TallyRequest
     ) -> Created[schemas.LoggedTallyResponse]:
         """Log a tally: the number of doors with each outcome, for one area and day."""
-        # The phone's lock precedes the area's, so the area is not an argument.
+        # The phone must be locked before the area, so this route loads the area itself instead of
+        # receiving it as an argument.
         DailyLimits(session, self.caller, Tally, [body]).add_tally(body)
         area = get_area_summary(session, area_id, lock=True)
         self.caller.must_reach(tree, area.unit)
@@ -143,7 +144,7 @@ class DoorKnockingEntrypoints(Service):
     def void_visit(
         self, session: Session, visit_id: UUID, body: VoidRequest
     ) -> schemas.VisitResponse:
-        """Void a visit and its conversation. The household can then be visited again."""
+        """Void a visit and its conversation. The door can then be visited again."""
         visit, area = void.lock_report(session, Visit, visit_id)
         self.authorise_unit(session, area.unit)
         self._check_own(session, visit)

@@ -46,7 +46,7 @@ from services.campaign.activities.models import Activity
 MAX_DOORS = 200
 """The maximum number of doors listed for an area in `tally` mode.
 
-No volunteer visits this many doors in one evening.
+No volunteer visits this many doors in one canvass.
 """
 
 
@@ -173,7 +173,8 @@ def _lock_next_area(
     Areas in an earlier door-knocking round come first. Within a round, areas that have not been
     assigned yet come first. Remaining ties go to the area that was created first.
 
-    A whole election district has no addresses and is not exclusive. It comes last in its round.
+    An area that covers a whole election district comes last in its round. It is recognised by
+    having no entrances and not being exclusive.
     """
     in_round = exists().where(IN_CURRENT_ROUND)
     is_whole_district = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)

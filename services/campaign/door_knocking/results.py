@@ -30,7 +30,7 @@ CONVERSATIONS = "conversations"
 
 @dataclass(frozen=True, kw_only=True)
 class DoorResultsQuery(UnitQuery):
-    """`on` defaults to the latest day with a hand-out or a conversation at a door."""
+    """Selects a day's results. `on` defaults to the latest day with any door-knocking."""
 
     on: Annotated[date | None, Day(FIRST_DAY)] = None
 
@@ -49,7 +49,7 @@ class ResultArea:
 class ReporterResult:
     """What one phone or volunteer reported. `logged_by` is null for reports that name nobody.
 
-    `reported_on` has the days on which the reports arrived, as `POST /conversations/void` needs.
+    `reported_on` lists the days on which the reports arrived, for `POST /conversations/void`.
     """
 
     logged_by: str | None
@@ -67,10 +67,10 @@ class TopicResult:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorResultsResponse:
-    """One day at the doors. `earlier` and `later` are the nearest other days with any.
+    """One day's door-knocking. `earlier` and `later` are the nearest other days with results.
 
-    The doors are counted in areas only. Those reported one by one are deleted 30 days after their
-    round, but their conversations stay. Topics appear on the day after their report.
+    Only doors in areas are counted. Visits to single doors are deleted 30 days after their round,
+    but their conversations still count. Topics appear on the day after they were reported.
     """
 
     on: date
@@ -87,7 +87,7 @@ class DoorResultsResponse:
 
 @dataclass
 class _Reporter:
-    """`counts` has the doors by outcome, and the reported conversations."""
+    """One reporter's totals. `counts` holds the doors by outcome, and the conversations."""
 
     counts: Counter[str] = field(default_factory=Counter)
     areas: dict[UUID, str] = field(default_factory=dict)
@@ -160,7 +160,8 @@ def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Rep
         .join_from(Visit, AreaAssignment, AreaAssignment.id == Visit.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
         .where(is_within(AreaAssignment.unit, tree, unit), Visit.voided_at.is_(None))
-        # The assignments are far fewer than the visits, and have an index to them.
+        # Filter on the assignments for speed: they are far fewer than the visits, which are indexed
+        # by assignment.
         .where(AreaAssignment.assigned_at < end + CLOCK_TOLERANCE)
         .where(AreaAssignment.until > start - CLOCK_TOLERANCE)
         .where(Visit.visited_at >= start, Visit.visited_at < end)

@@ -1,4 +1,4 @@
-"""Deletes per-household outcomes after the retention period. Round totals are kept."""
+"""Deletes per-door outcomes after the retention period. Round totals are kept."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -12,7 +12,7 @@ from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.progress import AreaRound
 
 RETENTION = timedelta(days=30)
-"""How long per-household outcomes are kept after a round's last assignment ends."""
+"""How long per-door outcomes are kept after a round's last assignment ends."""
 
 
 def delete_outcomes(session: Session, now: datetime, limit: int) -> int:

@@ -1,4 +1,4 @@
-"""Logs visits, and derives each household's state from them in any order of arrival."""
+"""Logs visits, and derives each door's state from them in any order of arrival."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -42,12 +42,12 @@ from services.campaign.door_knocking.retention import closed_rounds
 from services.campaign.door_knocking.schemas import VisitRequest
 
 FINAL_OUTCOMES = ("declined", "conversation")
-"""Outcomes after which a household needs no more visits in the round.
+"""Outcomes after which a door needs no more visits in the round.
 
 They override other outcomes regardless of timestamps, because phone clocks can be wrong.
 """
 NEVER = (0, None, None)
-"""The round, timestamp and outcome of a household that was never visited."""
+"""The round, timestamp and outcome of a door that was never visited."""
 
 
 class DoorVisit(NamedTuple):
@@ -57,9 +57,9 @@ class DoorVisit(NamedTuple):
 
 
 class Doors:
-    """An in-memory copy of households and their visits, excluding voided visits.
+    """An in-memory copy of doors and their visits, excluding voided visits.
 
-    `save` writes the changed households to the database. The caller must have locked the areas.
+    `save` writes the changed doors to the database. The caller must have locked the areas.
     """
 
     def __init__(
@@ -76,10 +76,10 @@ class Doors:
         self._visits = _valid_visits(session, ids)
 
     def visit(self, request: VisitRequest, round_number: int) -> RoundProgress:
-        """Add a visit and return the change in progress for that canvassing round.
+        """Add a visit and return the change in progress for that door-knocking round.
 
-        A household counts once per round. A second conversation with the household in the same
-        round raises Conflict.
+        A door counts once per round. A second conversation at the same door in the same round
+        raises Conflict.
         """
         key = door_id(request.area_id, request.door)
         visit = DoorVisit(round_number, request.visited_at, request.outcome)
@@ -143,7 +143,7 @@ def _count_door(visits: Iterable[DoorVisit], round_number: int) -> tuple[bool, b
 
 
 def _rank(visit: DoorVisit) -> tuple[int, bool, datetime, str]:
-    """Return a visit's sort key. The visit that sorts last sets the household's state."""
+    """Return a visit's sort key. The visit that sorts last sets the door's state."""
     return visit.round, visit.outcome in FINAL_OUTCOMES, visit.visited_at, visit.outcome
 
 

@@ -40,7 +40,7 @@ def lock_report(
 def void_visits(
     session: Session, areas: Mapping[UUID, AreaSummary], visits: Sequence[Visit], reason: str | None
 ) -> None:
-    """Void visits and undo their effect on the households and the rounds' progress.
+    """Void visits and undo their effect on the doors and the rounds' progress.
 
     The caller must have locked the areas.
     """

@@ -1,1 +1,1 @@
-"""What follows when a member leaves, is erased or is merged, and a person's export."""
+"""Handles members' departures, erasures and merges, and exports a person's data."""

@@ -109,7 +109,7 @@ def follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> Non
     The join event can arrive late. If the member has been erased since joining, the sign-ups are
     anonymised instead. If the member has left, they are cancelled.
     """
-    # Exclusive, so that attendance that is recorded meanwhile is not missed.
+    # Take the lock exclusively, so that attendance that is recorded concurrently is not missed.
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None:

@@ -1,4 +1,4 @@
-"""A person's export and history, as far as campaign knows them."""
+"""The campaign service's part of a person's data export and history."""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -23,7 +23,7 @@ from services.campaign.proposals.policy_inputs import PolicyInput
 from services.campaign.annual_plans.calendars import CalendarToken
 from services.campaign.annual_plans.own_calendars import MemberCalendar
 
-# Officers outside the board can export a member.
+# Hide the titles of board meetings, because officers outside the board can export a member.
 _TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")
 _ACTIVITIES = select(Activity.held_on, _TITLE, Activity.unit)
 
@@ -50,7 +50,7 @@ SECTIONS = {
     "offer_to_lead": Section(
         select(LeaderOffer.member_id, LeaderOffer.topics), LeaderOffer.member_id
     ),
-    # Without topics and areas, which are about the voters.
+    # Topics and areas are left out, because they describe the voters and not the member.
     "conversations": Section(
         select(
             Conversation.held_on,
@@ -79,7 +79,7 @@ SECTIONS = {
         Respondent.member_id,
         is_secret=True,
     ),
-    # Officers read the texts, but never who proposed them.
+    # Officers can read proposals, but must never learn who wrote them.
     "proposals": Section(
         select(
             PolicyInput.received_at,
@@ -109,7 +109,7 @@ SECTIONS = {
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
-    """Return the activities that the person came to or signed up for. Open ones have no unit."""
+    """Return the activities that the person attended or signed up for, as history entries."""
     came = union(
         select(Attendance.activity_id).where(Attendance.member_id.in_(ids)),
         select(ProspectAttendance.activity_id).where(ProspectAttendance.prospect_id.in_(ids)),

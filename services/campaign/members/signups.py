@@ -99,7 +99,7 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def announce_unmerged(session: Session, member_id: UUID) -> None:
-    """Publish the seats that a member lost in a voided merge. They stay with the survivor."""
+    """After a voided merge, tell the restored member that the surviving member keeps the seats."""
     with one_change(session):
         for activity, signups in _lock_upcoming(session, Signup.merged_from == member_id):
             for signup in signups:
@@ -108,7 +108,7 @@ def announce_unmerged(session: Session, member_id: UUID) -> None:
 
 
 def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
-    """Store the boards' changes, and publish who lost or got back a seat in a board meeting."""
+    """Store changes to units' boards, and publish who lost or regained a seat in their meetings."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
     is_for_board = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))

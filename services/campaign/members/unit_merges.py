@@ -1,7 +1,7 @@
-"""Gives a merged unit's coming meetings, workplaces and proposals to its successor.
+"""Moves a merged unit's upcoming activities, workplaces and proposals to its successor.
 
-Areas with their election districts, campaigns and consultations stay with the closed unit, since
-their results count there.
+Areas, election districts, campaigns and consultations remain with the closed unit, because their
+results count there.
 """
 
 from sqlalchemy import select, update
@@ -30,7 +30,8 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
     with one_change(session):
         for activity in session.scalars(coming.order_by(Activity.id).with_for_update()).all():
             if activity.board_only:
-                # That board has ended, and the successor's must not read its agenda.
+                # The merged unit's board no longer exists, and the successor's board must not read
+                # its agenda.
                 cancel_activity(session, activity, "other")
             else:
                 activity.unit, activity.areas, activity.campaign_id = merge.into, [], None

@@ -23,7 +23,10 @@ from services.campaign.proposals.policy_inputs import STATUSES, PolicyInput
 
 
 class Support(Base):
-    """Neither a merge nor an erasure changes the count, since that would show who supports."""
+    """A member's secret support for a proposal.
+
+    Merges and erasures leave the count unchanged, because a change would reveal who supports it.
+    """
 
     __tablename__ = "policy_input_support"
 
@@ -38,7 +41,7 @@ class ConsentRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceRequest:
-    """`unit` is the input's own unit or one above it. Null hides the input."""
+    """Selects whose members see a proposal: its own unit or an ancestor. Null hides it."""
 
     unit: UnitCode | None
 
@@ -50,7 +53,7 @@ class SupportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PublishedProposal(SupportRequest):
-    """A proposal as other members see it. The time that it was sent could identify its author."""
+    """A proposal as other members see it, without the time, which could identify its author."""
 
     id: UUID
     topic: str
@@ -66,7 +69,7 @@ class PublishedProposal(SupportRequest):
 def set_consent(
     session: Session, member_id: UUID, input_id: UUID, *, may_show: bool
 ) -> PolicyInput:
-    """A withdrawal hides the proposal, and deletes its support."""
+    """Set whether the author lets a proposal be shown. False hides it and deletes its support."""
     proposal = session.get(PolicyInput, input_id, with_for_update=True)
     if proposal is None or proposal.member_id not in own_ids(session, member_id):
         raise NotFound("You have no such proposal. Choose one from your list.")

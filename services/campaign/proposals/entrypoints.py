@@ -57,9 +57,10 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_involved],
         body: PassRequest,
     ) -> PolicyInputResponse:
-        """Let another unit answer a policy input.
+        """Pass a proposal to another unit, which is then to answer it.
 
-        A unit can take back what it passed upwards, until the other unit has taken it up.
+        A unit can take back a proposal that it passed upwards, until the other unit starts to
+        consider it.
         """
         policy_inputs.pass_input(tree, self.caller, policy_input, body.to_unit)
         return describe_input(tree, policy_input)
@@ -72,7 +73,7 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_addressed],
         body: TakeUpRequest,
     ) -> PolicyInputResponse:
-        """Mark a policy input as under consideration. The token must reach its `to_unit`."""
+        """Mark a proposal as under consideration. The token must cover its `to_unit`."""
         policy_input.take_up()
         return describe_input(tree, policy_input)
 
@@ -84,7 +85,7 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_addressed],
         body: PolicyAnswerRequest,
     ) -> PolicyInputResponse:
-        """Answer a policy input. The token must reach its `to_unit`."""
+        """Answer a proposal. The token must cover its `to_unit`."""
         policy_inputs.answer_input(session, policy_input, body.text, body.answered_on)
         return describe_input(tree, policy_input)
 
@@ -96,9 +97,9 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_involved],
         body: AudienceRequest,
     ) -> PolicyInputResponse:
-        """Show a policy input and its answer to a unit's confirmed members, or hide it.
+        """Show a proposal and its answer to a unit's confirmed members, or hide it.
 
-        A member's proposal needs their consent. The token must reach the old and the new unit.
+        A member's proposal needs their consent. The token must cover the old and the new unit.
         """
         debate.set_audience(tree, self.caller, policy_input, body.unit)
         return describe_input(tree, policy_input)
@@ -107,7 +108,7 @@ class ProposalEntrypoints(Service):
     def list_policy_inputs(
         self, session: Session, tree: Tree, query: PolicyInputsQuery
     ) -> Page[PolicyInputResponse]:
-        """List the policy inputs of a unit and the units below it, newest first."""
+        """List the proposals of a unit and the units below it, newest first."""
         page = policy_inputs.list_inputs(session, tree, query)
         return Page([describe_input(tree, each) for each in page.items], page.next)
 
@@ -154,7 +155,7 @@ class ProposalEntrypoints(Service):
     def list_published_proposals(
         self, session: Session, tree: Tree, query: Paging
     ) -> Page[PublishedProposal]:
-        """List the proposals that the caller's unit and those above it show, the latest first."""
+        """List the proposals that the caller's unit and its ancestors show, latest first."""
         return debate.list_published(session, tree, signed_in_member(session, self.caller), query)
 
     @route(

@@ -41,9 +41,9 @@ input_values = attrgetter("unit", "topic", "text", "origin")
 class PolicyInput(Replayable):
     """A proposal or an opinion from a unit, and the answer to it.
 
-    `to_unit` is the unit that is to answer. `member_id` is the member who proposed it on their own
-    pages, and no officer sees it. `may_show` is the author's consent, and `shown_to` the unit whose
-    members see the input. `supporters` still counts erased members.
+    `to_unit` is the unit that must answer. `member_id` is the member who wrote the proposal on
+    their own pages, and is hidden from officers. `may_show` is the author's consent, and `shown_to`
+    the unit whose members see the proposal. `supporters` still counts erased members.
     """
 
     __tablename__ = "policy_input"
@@ -74,7 +74,7 @@ class PolicyInput(Replayable):
         self.taken_up_at = self.taken_up_at or clock.now()
 
     def pass_to(self, unit: str) -> None:
-        """Let another unit answer. It has not taken the input up yet."""
+        """Make another unit responsible for the answer, and clear `taken_up_at`."""
         if self.answered_on is not None:
             raise Conflict(
                 "proposal_answered", "The input is answered. Submit a new one to the other unit."
@@ -131,14 +131,14 @@ class InputText:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnInputRequest(InputText):
-    """With `may_show`, officers can show the proposal to members, without the author's name."""
+    """A member's proposal. With `may_show`, officers may show it to members anonymously."""
 
     may_show: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyInputRequest(InputText):
-    """`to_unit` is to answer. It is `unit`, which is the default, or a unit above."""
+    """A unit's proposal. `to_unit` must answer it, and is `unit` (the default) or an ancestor."""
 
     unit: UnitCode
     to_unit: UnitCode | None = None
@@ -179,7 +179,7 @@ class PolicyAnswerRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyInputsQuery(UnitPageQuery):
-    """`waiting` selects the inputs that `unit` itself has yet to answer."""
+    """Filters for proposals. `waiting` selects those that `unit` itself has yet to answer."""
 
     waiting: QueryFlag | None = None
     status: Annotated[str | None, Word(*STATUSES)] = None
@@ -204,7 +204,8 @@ def receive_input(
             _check_daily_limit(session, member_id)
 
     values = vars(request) | {"to_unit": to_unit, "member_id": member_id, "supporters": 0}
-    # A unit is the author of what it has heard, but it cannot consent for a member.
+    # A unit may show what it has heard from others, but a member's proposal needs that member's
+    # consent.
     values["may_show"] = may_show or request.origin != "member"
     policy_input, is_new = create_one(
         session,
@@ -234,7 +235,7 @@ def _check_daily_limit(session: Session, member_id: UUID) -> None:
 def receive_own_input(
     session: Session, tree: Tree, request: OwnInputRequest, member_id: UUID, unit: str
 ) -> tuple[PolicyInput, bool]:
-    """Store a member's proposal. It comes from their branch, since an association can be tiny."""
+    """Store a member's proposal under their branch, as a small association could identify them."""
     branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
     of_branch = PolicyInputRequest(
         id=request.id,
@@ -247,7 +248,7 @@ def receive_own_input(
 
 
 def pass_input(tree: Tree, caller: Caller, policy_input: PolicyInput, to_unit: str) -> None:
-    """Pass an input on, or take it back from a unit above that has not taken it up."""
+    """Pass a proposal to another unit, or take it back before that unit starts to consider it."""
     if not caller.reaches(tree, policy_input.to_unit):
         caller.must_reach(tree, policy_input.unit)
         if to_unit != policy_input.to_unit:
@@ -279,7 +280,7 @@ def check_topic(session: Session, topic: str) -> None:
 
 
 def list_inputs(session: Session, tree: Tree, query: PolicyInputsQuery) -> Page[PolicyInput]:
-    """Return the policy inputs from or to a unit and the units below it, newest first."""
+    """Return the proposals from or to a unit and the units below it, newest first."""
     is_waiting = (PolicyInput.to_unit == query.unit) & PolicyInput.answered_on.is_(None)
     statement = select(PolicyInput).where(
         is_within(PolicyInput.unit, tree, query.unit) | (PolicyInput.to_unit == query.unit),
@@ -316,5 +317,6 @@ def describe_input(tree: Tree, policy_input: PolicyInput) -> PolicyInputResponse
 
 def erase_proposers(session: Session, member_ids: Collection[UUID]) -> None:
     theirs = update(PolicyInput).where(PolicyInput.member_id.in_(member_ids))
-    # Anybody can replay a row whose sender is null, and would so learn that its author was erased.
+    # Use an empty sender, not null. Anybody can replay a row whose sender is null, and would then
+    # learn that its author was erased.
     session.execute(theirs.values(member_id=None, sender=b""))

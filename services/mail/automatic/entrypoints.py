@@ -32,7 +32,7 @@ from services.mail.messages.kinds import TO_FORMER_ADDRESSES
 class AutomaticMailEntrypoints(MailBase):
     @internal("mail:secrets")
     def internal_send_secret(self, body: SecretMessage) -> Accepted:
-        """Send a sign-in code or an invitation to a post, ahead of all other mail."""
+        """Send a sign-in code or an invitation to a role, ahead of all other mail."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             queue_secret(session, Cipher(self.settings.secrets.data_keys), body)
@@ -147,7 +147,7 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             change = event.data
             if change.had_address:
-                # Not under the member's id, whose mail a merge moves and an erasure stops.
+                # Use the change's id: mail to a member's id follows merges and stops at erasure.
                 kind = TO_FORMER_ADDRESSES.get(change.cause, "address_changed")
                 queue_notice(session, event, kind, [change.change_id])
 

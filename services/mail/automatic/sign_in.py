@@ -12,9 +12,9 @@ from services.mail.messages.models import Message, new_message
 
 
 def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
-    """Queue a message, unless its id is known.
+    """Queue a sign-in code or an invitation, unless a message with its id exists.
 
-    A code goes to an invented id, so that it is in no member's log or export.
+    A code is addressed to an invented person id, so that it is in no member's access log or export.
     """
     owner = request.owner or AddressOwner(member_id=uuid4(), address_id=uuid4())
     stored = StoredSecret(

@@ -35,7 +35,7 @@ OccasionData = ActivityData | SessionData
 
 WELCOME_PERIOD = timedelta(days=30)
 WEEKS = UUID("7c0e5f1a-3b52-4d86-9a47-e1d20c6b8f35")
-"""The namespace of the ids of Monday's messages."""
+"""The UUID namespace for the ids of the weekly mail that officers get on Mondays."""
 
 
 def new_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Data]]:
@@ -45,10 +45,10 @@ def new_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Da
 
 
 def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> None:
-    """Queue a welcome for each recent join, once per membership.
+    """Queue one welcome for each membership that began recently.
 
-    A first join with a revision is a correction. A real rejoin has the member's earlier revision.
-    Imported members are skipped, since the other register may have welcomed them.
+    An event with a revision but no earlier departure is a correction, and is skipped. Imported
+    members are skipped too, since the previous system may have welcomed them.
     """
     for event in new_events(session, events):
         join = event.data
@@ -63,24 +63,24 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
 def notify_participant(
     session: Session, event: Event[OccasionData], kind: str, person_id: UUID | None
 ) -> None:
-    """Queue a message to one participant of a meeting or course session."""
+    """Queue a message to one participant of an activity or course session."""
     message, data = _occasion_message(event, kind), event.data
     if person_id is None or message is None:
         return
     if isinstance(data, ActivityReleaseData | SessionReleaseData):
-        # A restored service handles a leave again, and publishes the release with a new id.
+        # Derive the id, because a restored service publishes the release again with a new event id.
         message.id = automatic_id(person_id, f"released {message.about_id} {data.seat_changes}")
     _queue(session, message, person_id)
 
 
 def notify_participants(session: Session, event: Event[OccasionData], kind: str) -> None:
-    """Queue a message to all participants of a meeting or course session."""
+    """Queue a message to all participants of an activity or course session."""
     if message := _occasion_message(event, kind):
         insert_ignore(session, Message, [message])
 
 
 def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
-    """One change of a series has an event for each date. The first gives the message for all."""
+    """Build the message for an event. In a series, only the first date's event gives a message."""
     data = event.data
     if isinstance(data, SessionData):
         about_id, about_ids = data.session_id, []

@@ -37,7 +37,7 @@ class ChoiceEntrypoints(Service):
 
     @route("POST", "/unsubscribe", None)
     def unsubscribe(self, session: Session, query: LinkTokenRequest) -> ChoicesResponse:
-        """Turn off the group of the message that has this key, as in RFC 8058.
+        """Unsubscribe from the group of mail that the token's message belongs to (RFC 8058).
 
         Mail programs send a form as the body. It is ignored, in any encoding.
         """
@@ -45,17 +45,17 @@ class ChoiceEntrypoints(Service):
 
     @route("GET", "/unsubscribe", None)
     def open_unsubscribe_page(self, parameters: Mapping[str, str]) -> Raw:
-        """Redirect to the page. This changes nothing, because mail scanners follow links."""
+        """Redirect to the unsubscribe page. Nothing changes, because mail scanners follow links."""
         token = quote(parameters.get("token", "")[:100], safe="")
         location = f"{ADDRESSES['unsubscribe']}#k={token}"
         return Raw(b"", "text/plain", 303, headers={"Location": location})
 
     @route("POST", "/choices/lookup", None, writes=False)
     def get_choices(self, session: Session, body: LinkTokenRequest) -> ChoicesResponse:
-        """Get the choices of the person who got the message with this key."""
+        """Get the choices of the person who received this unsubscribe token."""
         return unsubscribe_links.get_choices(session, body.token)
 
     @route("PATCH", "/choices", None)
     def update_choices(self, session: Session, body: ChoicesRequest) -> ChoicesResponse:
-        """Change the choices of the person who got the message with this key."""
+        """Change the choices of the person who received this unsubscribe token."""
         return unsubscribe_links.update_choices(session, body)

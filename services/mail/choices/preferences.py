@@ -85,7 +85,7 @@ def unsubscribed(session: Session, name: str | None, person_ids: Collection[UUID
 
 
 def lock_choices(session: Session) -> None:
-    """Serialise changes, merges and erasures. Call this before you look up whose choices change."""
+    """Serialise choice changes with merges and erasures. Call this before resolving person ids."""
     advisory_lock(session, AdvisoryLock.MAIL_CHOICES)
 
 

@@ -1,4 +1,4 @@
-"""Lets a recipient change their choices with the key in a message's unsubscribe link."""
+"""Lets a recipient change their choices with the token in a message's unsubscribe link."""
 
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal, NamedTuple
@@ -34,7 +34,7 @@ URL_SAFE = Regexp(r"^[A-Za-z0-9_-]+$", error="Use the token exactly as it is in 
 
 @dataclass(frozen=True, kw_only=True)
 class LinkTokenRequest:
-    """`token` is the key in a message's unsubscribe link."""
+    """The token from a message's unsubscribe link."""
 
     token: Annotated[str, Text(1, 100), URL_SAFE]
 
@@ -46,7 +46,7 @@ class ChoicesRequest(ChoicesPatch, LinkTokenRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ChoicesResponse(Choices):
-    """The recipient's choices. `group` is the choice that turns off the key's message, if any.
+    """The recipient's choices. `group` is the choice, if any, that covers the token's message.
 
     A recipient who `is_prospect` withdraws their consent by unsubscribing, and is then erased.
     """
@@ -57,14 +57,14 @@ class ChoicesResponse(Choices):
 
 @dataclass(frozen=True, kw_only=True)
 class ConsentWithdrawn(MailFact, subject="prospect/{prospect_id}"):
-    """A prospect unsubscribed from a message that went to the address with this id."""
+    """A prospect unsubscribed from a message that went to the e-mail address `address_id`."""
 
     prospect_id: UUID
     address_id: UUID
 
 
 class TokenOwner(NamedTuple):
-    """`person_id` is the recipient's current id. A prospect who has joined since is a member."""
+    """The recipient of an unsubscribe token. `person_id` is their id after any merge or joining."""
 
     person_id: UUID
     delivery: Delivery
@@ -73,12 +73,12 @@ class TokenOwner(NamedTuple):
 
 
 def get_choices(session: Session, token: str) -> ChoicesResponse:
-    """Return the choices of the key's recipient. Raises NotFound for an unknown key."""
+    """Return the choices of the token's recipient. Raises NotFound for an unknown token."""
     return _describe(session, _find_owner(session, token))
 
 
 def unsubscribe(session: Session, token: str) -> ChoicesResponse:
-    """Turn off the group of the key's message. A message that is always sent changes nothing."""
+    """Turn off the group of mail that the token's message belongs to, if it can be turned off."""
     lock_choices(session)
     owner = _find_owner(session, token)
     if owner.is_prospect and (address_id := owner.delivery.address_id):
@@ -103,7 +103,7 @@ def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse
 
 
 def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
-    """Turn off mailings for the others at the address of a mailing's copy, or one would still come.
+    """Turn off mailings for the rest of the household, or a copy would still reach their mailbox.
 
     The caller holds `lock_choices`.
     """

@@ -44,9 +44,10 @@ def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
 def count_audience(
     database: Database, lookups: Lookups, audience: AudienceRequest
 ) -> dict[str, int]:
-    """Count the members who would get a mailing, and the others by their obstacle.
+    """Count the members who would get a mailing, and the others by the reason why they would not.
 
-    Far fewer people have unsubscribed than are on a large list, so only their ids are sent.
+    Only the ids of unsubscribed people are sent to membership, since they are far fewer than a
+    list.
     """
     counts = lookups.audience_counts(audience)
     query = select(Choice.person_id).where(Choice.name == KINDS["mailing"].choice, ~Choice.wanted)

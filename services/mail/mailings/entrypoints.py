@@ -46,7 +46,7 @@ class MailingEntrypoints(MailBase):
 
     @route("POST", "/mailings/test", "mail:send", max_body=schemas.MAX_BODY)
     def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.SentTestResponse:
-        """Send a mailing at once to the address of the person who has signed in, as a test."""
+        """Send a test of a mailing at once, to the person who has signed in."""
         tree.check_active_on(body.unit, clock.today())
         with self.database.read_only() as session:
             templates = {each: template_for(session, "mailing", each) for each in LANGUAGES}
@@ -79,12 +79,12 @@ class MailingEntrypoints(MailBase):
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
     ) -> Created[schemas.MessageResponse]:
-        """Invite members to a meeting, a course or a consultation.
+        """Invite members to an activity, a course or a consultation.
 
-        To invite a whole list, the token also needs `mail:send`. It must reach the unit of a
-        consultation, and of an occasion that is not open. An invitation to a course counts as an
-        offer once it is sent. Membership invites to a panel wave, when it draws the sample.
-        `send_at` needs `mail:send` too, which lists and stops a waiting message.
+        Inviting a whole list or setting `send_at` also needs the scope `mail:send`. The token must
+        cover the unit of a consultation, or of an activity or course session that is not open. An
+        invitation to a course counts as an offer once it is sent. Invitations to a panel wave are
+        sent automatically when its sample is drawn.
         """
         if body.member_ids is None or body.send_at:
             self.caller.require("mail:send")
@@ -125,10 +125,10 @@ class MailingEntrypoints(MailBase):
     def list_missed_members(
         self, message: OfficersMessage, query: Paging
     ) -> Page[missed.MissedMember]:
-        """List the members who did not get a message, and why. Membership has their names.
+        """List the ids of the members who did not get a message, with the reasons.
 
-        Members who have left the party, the unit or the post are only in the message's counts.
-        So are all recipients of a consultation or a panel wave.
+        Members who have left the party, the unit or the role appear only in the message's counts,
+        and so do all recipients of a consultation or a panel wave.
         """
         return missed.list_missed(self.database, self.lookups(), message, query)
 
@@ -136,9 +136,9 @@ class MailingEntrypoints(MailBase):
     def resend_message(
         self, tree: Tree, message_id: UUID, body: schemas.ResendRequest
     ) -> missed.ResendResponse:
-        """Send a message again, only to those who did not get it and can be reached now.
+        """Send a message again, only to the members who did not get it and can be reached now.
 
-        A delivery that is `unknown` is never repeated. A stopped message goes on.
+        A delivery in the state `unknown` is never repeated. A stopped message is resumed.
         """
         with self.database.read_only() as session:
             message = get_row(session, Message, message_id)

@@ -72,14 +72,14 @@ def read_files(requests: Sequence[FileRequest]) -> list[File]:
 
 
 def _refusal(index: int, cause: str) -> Invalid:
-    """A file's name can be personal data, so the page adds it."""
+    """Build the error for a rejected file. It omits the file's name, which can be personal data."""
     problem = invalid(f"files.{index}", REMEDIES[cause])
     problem.more["file"] = {"index": index, "cause": cause}
     return problem
 
 
 def _safe_name(name: str) -> str:
-    """Replace what could name a folder, encode another name, or reverse the text's direction."""
+    """Replace the path separators, reserved characters and control characters in a file name."""
     letters = unicodedata.normalize("NFC", name.strip())
     return "".join(e if e.isprintable() and e not in '\\/:*?"<>|' else "_" for e in letters)
 
@@ -102,13 +102,13 @@ def _find_fault(media_type: str, content: bytes) -> str | None:
 
 
 def _read_package(content: bytes) -> tuple[str, str]:
-    """Return the names of an office document's parts, a line each, and what states its type."""
+    """Return an office document's part names, one per line, and the text of its type manifest."""
     try:
         with ZipFile(BytesIO(content)) as package:
             names = package.namelist()
             info = package.getinfo("mimetype" if "mimetype" in names else "[Content_Types].xml")
             if info.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
-                # Python unpacks the other methods without a limit.
+                # Python decompresses the other methods without a size limit.
                 return "", ""
             with package.open(info) as part:
                 return "\n".join(names), part.read(MAX_MANIFEST_BYTES).decode(errors="replace")

@@ -1,4 +1,4 @@
-"""The members whom a mailing or an invitation missed, and the two ways to reach them still."""
+"""Lists the members who did not get a message, and reaches them by resending it or by letter."""
 
 from dataclasses import dataclass, replace
 from typing import Annotated
@@ -35,7 +35,10 @@ ADDRESS_FAULTS = (
     *("no_address", "bounced_before"),
     *("no_such_address", "returned", "unsupported_address"),
 )
-"""The reasons that earn a letter. An officer cannot cause them, and so cannot read any address."""
+"""The reasons for which a missed member may get a letter instead.
+
+An officer cannot cause any of them, and so cannot use letters to read anybody's postal address.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,7 +60,7 @@ class ResendResponse:
 def list_missed(
     database: Database, lookups: Lookups, message: Message, paging: Paging
 ) -> Page[MissedMember]:
-    """Leave out those who have left or moved, since the unit's officers no longer see them."""
+    """List the members who did not get a message, except those who have since left its audience."""
     if message.kind in QUESTIONS:
         raise Conflict(
             "recipients_secret", "It is secret who was asked a question. Use the message's counts."
@@ -80,7 +83,7 @@ def list_missed(
 
 
 def resend(database: Database, lookups: Lookups, message: Message) -> int:
-    """Queue the message for those whom it missed and can reach now. Returns their number."""
+    """Queue the message for the missed members who are now reachable. Returns their number."""
     if _is_outdated(lookups, message):
         raise Conflict(
             "occasion_over",
@@ -97,13 +100,13 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
         ids = []
         for chunk in in_chunks(reachable, MAX_IDS):
             willing = {*chunk} - unsubscribed(session, KINDS[message.kind].choice, chunk)
-            # A new delivery has a new return address, so a late report cannot undo it.
+            # A new delivery has a new return address, so a late bounce notice cannot affect it.
             replaced = delete(Delivery).where(is_missed, Delivery.person_id.in_(willing))
             ids += filter(None, session.scalars(replaced.returning(Delivery.person_id)))
         if ids:
             _reopen(session, message)
             add_deliveries(session, message, {*ids} - bounced)
-            # As first attempts, dead addresses in a row would look like a relay that refuses.
+            # Count these as retries, or several dead addresses would look like a relay fault.
             add_deliveries(session, message, {*ids} & bounced, attempts=1)
     return len(ids)
 
@@ -118,7 +121,7 @@ def _is_outdated(lookups: Lookups, message: Message) -> bool:
 
 
 def _reopen(session: Session, message: Message) -> None:
-    """Make the message due now. Deliveries from before a restore must not start again with it."""
+    """Make the message due now, without resuming deliveries that were waiting before a restore."""
     if (outcome := outcome_for_all(message, restored_at(session))) and outcome != EXPIRED:
         settle_waiting(session, Delivery.message_id == message.id, outcome.state, outcome.reason)
     if message.stopped_at:
@@ -138,7 +141,7 @@ def count_letters(message: Message, counts: Counts) -> int:
 
 
 def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> PaperCopy | None:
-    """Return None unless the message is an officer's, and still worth printing."""
+    """Return the data for printing an officer's message as a letter, or None if none is due."""
     with database.read_only() as session:
         message = session.get(Message, message_id)
         if not message or not message.unit or not _has_letters(message):

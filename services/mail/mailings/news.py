@@ -21,7 +21,7 @@ FILTERS = ("role", "interest", "competence", "member_ids")
 
 @dataclass(frozen=True, kw_only=True)
 class OwnMailing:
-    """`file_names` are those of the attachments, which only the e-mail has."""
+    """A mailing as a member sees it. Attachments are only named, since only the e-mail has them."""
 
     id: UUID
     unit_name: str

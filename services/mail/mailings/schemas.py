@@ -18,7 +18,7 @@ MAX_TEXT_LENGTH = 20_000
 MAX_FILES = 20
 
 MAX_BODY = 8_000_000
-"""Files of 5 MB grow by a third in base64. The gateway's limit for mail must be higher."""
+"""The body limit: 5 MB of files grow by a third in base64. The gateway's limit must be higher."""
 
 Role = Annotated[str | None, Word(*PROGRAMME.roles)]
 Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
@@ -54,7 +54,7 @@ class AudienceResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class FileRequest:
-    """`content` is in base64. The files of a message have at most 5 MB in all."""
+    """An attachment, with its `content` in base64. A message can have at most 5 MB of files."""
 
     name: str
     content: Annotated[str, fields.String()]
@@ -65,7 +65,7 @@ Files = Annotated[list[FileRequest], Length(max=MAX_FILES)]
 
 @dataclass(frozen=True, kw_only=True)
 class FileResponse:
-    """`size` is in bytes."""
+    """An attachment's name, and its `size` in bytes."""
 
     name: str
     size: int
@@ -83,7 +83,10 @@ class PreviewResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class Draft:
-    """The text is Markdown with bold, italics, headings, lists and links. It is not a template."""
+    """A mailing's content. The text is Markdown with bold, italics, headings, lists and links.
+
+    It is not a template, so it cannot have variables.
+    """
 
     unit: UnitCode
     subject: str
@@ -109,10 +112,10 @@ class SentTestResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationRequest(Addressees):
-    """`about_id` is an activity, a course session or a consultation, as `kind` says.
+    """An invitation to the activity, course session or consultation `about_id`, as `kind` says.
 
-    The invitation goes to the members in `unit` and below who match all the filters.
-    `text` adds the sender's own words. It, `files` and `send_at` are as in a mailing.
+    It goes to the members in `unit` and below who match all the filters. `text` adds the sender's
+    own words. `text`, `files` and `send_at` work as in a mailing.
 
     A consultation goes to whole units, since a sender who picks the voters could infer a vote.
     """
@@ -144,11 +147,11 @@ class DeliveryCount:
 class MessageResponse:
     """A mailing or an invitation. The `subject` of an invitation is the title of its occasion.
 
-    Nothing is sent before `due_at`. `deliveries` grows until `is_prepared`. `is_finished` is true
-    once nothing waits; a bounce can still come later. `member_list` is null for chosen members.
-    `GET /transport` says why deliveries wait.
-    `creator` is the member who sent it, and null for another system.
-    `without_address` counts the members who can get it only as a letter.
+    Nothing is sent before `due_at`. The counts in `deliveries` grow until `is_prepared` is true.
+    `is_finished` is true once no delivery waits, although a bounce can still come later. `GET
+    /transport` says why deliveries wait. `member_list` is null if the recipients were chosen by id.
+    `creator` is the member who sent the message, or null if another system did. `without_address`
+    counts the members who can get it only as a letter.
     """
 
     id: UUID

@@ -49,7 +49,7 @@ TEST_TIMEOUT_SECONDS = 10.0
 
 
 def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
-    """Raise NotFound for automatic mail and another board's, and Forbidden for another unit's."""
+    """Raise NotFound for automatic or another board's mail, or Forbidden for another unit."""
     is_hidden = message.board_only and message.unit not in boards_of_caller(caller)
     if message.kind not in SENT_BY_OFFICERS or message.unit is None or is_hidden:
         raise NotFound("There is no such message.")
@@ -96,7 +96,7 @@ def stop_message(session: Session, message: Message) -> None:
 def hand_over(session: Session, merge: UnitMergeData) -> None:
     """Give a merged unit's scheduled mail to its successor, which now has its members.
 
-    Its board has ended and its consultations stay behind, so mail to or about those is stopped.
+    Mail to the unit's board or about its consultations is stopped, because neither is transferred.
     """
     query = select(Message).where(
         Message.unit == merge.code, Message.kind.in_(SENT_BY_OFFICERS), ~Message.is_prepared

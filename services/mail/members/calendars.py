@@ -1,4 +1,4 @@
-"""The feed with which a calendar app follows a member's own meetings and courses."""
+"""The iCalendar feed with which a calendar app follows a member's own activities and courses."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -17,13 +17,16 @@ from services.mail.texts.phrases import PHRASES
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCalendarQuery:
-    """The calendar's key, for callers without a token."""
+    """The calendar's link token, for callers without an access token."""
 
     token: Annotated[str | None, Text(20, 100)] = None
 
 
 def fetch_own_occasions(lookups: Lookups, request: OwnActivitiesRequest) -> list[OccasionDetails]:
-    """Raises Unavailable if a service is down, since a calendar app deletes what is left out."""
+    """Return a member's activities and course sessions.
+
+    Raises Unavailable if either service is down, because a calendar app deletes what is left out.
+    """
     activities = lookups.own_activities(request)
     courses = lookups.own_courses(activities.member_id, clock.today() - HISTORY_PERIOD)
     return activities.items + courses

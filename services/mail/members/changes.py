@@ -1,4 +1,4 @@
-"""Applies merges, erasures and joins of prospects to choices and waiting mail."""
+"""Updates choices and waiting mail when members are merged or erased, or prospects join."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -44,7 +44,7 @@ def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
 
 
 def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
-    """Give members the choices that they made as prospects. The keys are the prospects' ids."""
+    """Give members the choices that they made as prospects. `member_ids` is by prospect id."""
     if member_ids:
         lock_choices(session)
         rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
@@ -59,14 +59,14 @@ def _transfer(session: Session, old_ids: set[UUID]) -> None:
 
 
 def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """A choice that either id turned off stays off."""
+    """Turn off, for each new id, the choices that were turned off for the old id."""
     query = select(Choice.person_id, Choice.name).where(Choice.person_id.in_(new_ids))
     for old_id, name in session.execute(query.where(~Choice.wanted)).all():
         save_choices(session, new_ids[old_id], {name: False})
 
 
 def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Sign-ups move to the new id, so the messages about them that still wait must follow."""
+    """Move waiting notices about sign-ups to the new ids, since the sign-ups move there too."""
     query = select(Delivery, Message).join(Message).where(Delivery.person_id.in_(new_ids))
     notices = query.where(Message.audience.is_(None), Message.about_id.is_not(None))
     for delivery, message in session.execute(notices.with_for_update(of=Delivery)).all():
@@ -76,7 +76,7 @@ def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> No
 
 
 def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
-    """Erase the members, also under their earlier ids. Deliveries stay, for the counts."""
+    """Erase the members, also under their earlier ids. Deliveries are anonymised, not deleted."""
     lock_choices(session)
     ids = _with_earlier_ids(session, member_ids)
     _remove_from_audiences(session, {str(each) for each in ids})

@@ -1,4 +1,4 @@
-"""Mail's part of a person's export and history. Codes, invitations and keys are left out."""
+"""Mail's part of a person's export and history. Codes, invitations and tokens are left out."""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -32,7 +32,7 @@ _IS_NOTICE = Message.kind.in_([name for name, kind in KINDS.items() if kind.is_s
 SECTIONS = {
     "deliveries": Section(_DELIVERIES.where(~_IS_NOTICE), Delivery.person_id),
     "notices": Section(_DELIVERIES.where(_IS_NOTICE), Delivery.person_id, is_secret=True),
-    # An officer could invent a member, and learn whether anybody in the party has that address.
+    # Secret, or an officer could invent a member to learn whether an e-mail address is in use.
     "shared_copies": Section(
         select(Delivery.sent_at).join_from(SharedCopy, Delivery),
         SharedCopy.person_id,
@@ -48,7 +48,7 @@ SECTIONS = {
 
 
 VISIBLE_KINDS = ("welcome", "activity", "course", "mailing")
-"""The others repeat a sign-up, concern signing in, or would reveal who is in the panel."""
+"""The kinds shown in a history. Others repeat a sign-up, concern sign-in or reveal the panel."""
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:

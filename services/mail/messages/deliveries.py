@@ -33,7 +33,7 @@ REASONS = {
     ),
     "failed": ("refused", "expired", "unsupported_address", "error"),
 }
-"""Why a delivery is in each state. A waiting or sent delivery usually has no reason."""
+"""The possible reasons for each state. A waiting or sent delivery usually has no reason."""
 
 
 class StoredSecret(TypedDict):
@@ -48,10 +48,10 @@ class StoredSecret(TypedDict):
 class Delivery(Base):
     """One message to one member or prospect.
 
-    The id is random, because it is the return address. `person_id` is None after an erasure.
-    `due_at` is the earliest time of the next attempt. `offered_id` is the course session that the
-    message offered. `token_digest` is the hash of the key in the message's unsubscribe link.
-    `restarts` counts the relay's pauses that another message ended while this one waited.
+    The id is random, because it is part of the return address. `person_id` is None after an
+    erasure. `due_at` is the earliest time of the next attempt. `offered_id` is the course session
+    that the message offered. `token_digest` is the hash of the token in the unsubscribe link.
+    `restarts` counts how often another message got through a pause while this delivery waited.
 
     `secret` is an encrypted code or invitation. It is deleted when the delivery stops waiting, and
     never sent after `expires_at`.
@@ -95,7 +95,7 @@ SETTLED = Counter("samtal_mail_deliveries_total", "Deliveries that reached a sta
 WAITING = Gauge("samtal_mail_waiting", "Deliveries that wait for their first attempt")
 WAIT = Gauge("samtal_mail_wait_seconds", "Age of the oldest message that waits")
 
-# A series that begins at 1 would hide its first increase from the alerts.
+# Create each series at 0, because alerts would miss the first increase of a new series.
 for state in STATES:
     SETTLED.labels(state)
 
@@ -174,9 +174,9 @@ def release(session: Session, ids: Collection[UUID]) -> None:
 
 
 def begin(session: Session, delivery_id: UUID, address_id: UUID | None, token_digest: bytes) -> bool:
-    """Record that the message is about to leave. Returns False if it has ended or expired.
+    """Record that the message is about to be sent. Returns False if it is expired or not waiting.
 
-    Commit this before sending: a crash then leaves a delivery that is never repeated.
+    Commit this before sending, so that a crash cannot cause the message to be sent twice.
     """
     waiting = update(Delivery).where(Delivery.id == delivery_id, Delivery.state == "waiting")
     waiting = waiting.where(or_(Delivery.expires_at.is_(None), Delivery.expires_at > clock.now()))
@@ -186,7 +186,7 @@ def begin(session: Session, delivery_id: UUID, address_id: UUID | None, token_di
 
 
 def mark_sent(session: Session, delivery_id: UUID, reason: str | None) -> bool:
-    """Returns False if a bounce or an erasure has changed the delivery's state."""
+    """Mark a delivery as sent. Returns False if a bounce or an erasure has changed its state."""
     begun = update(Delivery).where(Delivery.id == delivery_id, Delivery.state.in_(BEGUN))
     sent = begun.values(state="sent", reason=reason, secret=None, sent_at=clock.now())
     priority = session.connection().scalar(sent.returning(Delivery.priority))
@@ -212,7 +212,7 @@ def settle(session: Session, delivery: Delivery, state: str, reason: str | None)
 def settle_waiting(
     session: Session, where: ColumnElement[bool], state: str, reason: str | None
 ) -> None:
-    """End waiting deliveries without sending them."""
+    """Give the waiting deliveries that match `where` a final state, without sending them."""
     statement = update(Delivery).where(Delivery.state == "waiting", where)
     ended = statement.values(state=state, reason=reason, secret=None).returning(Delivery.priority)
     SETTLED.labels(state).inc(sum(each != CODE for each in session.connection().scalars(ended)))

@@ -1,4 +1,4 @@
-"""Gives members who share an address one copy of a mailing. Other messages are personal."""
+"""Sends only one copy of a mailing to members who share an e-mail address."""
 
 from datetime import timedelta
 from uuid import UUID
@@ -15,7 +15,7 @@ CHECK_INTERVAL = timedelta(seconds=2)
 
 
 class SharedCopy(Base):
-    """Another member at the address that a delivery went to, on the mailing's list or not."""
+    """Records that another member shares the e-mail address to which a mailing was delivered."""
 
     __tablename__ = "shared_copy"
 
@@ -26,10 +26,11 @@ class SharedCopy(Base):
 
 
 def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> bool:
-    """Return whether this delivery carries the household's copy. Begin it in the same transaction.
+    """Return whether this delivery sends the household's copy.
 
-    The first delivery that is about to leave carries it. The others wait for its outcome, and
-    count as sent with it. So nobody depends on another member's choices.
+    The first delivery that is ready sends the copy, so that nobody depends on another member's
+    choices. The others wait for its outcome, and then count as sent too. If the result is true,
+    call `begin` in the same transaction.
     """
     if not recipient.housemate_ids:
         return True
@@ -55,7 +56,10 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
 
 
 def _may_have_left(delivery: Delivery) -> bool:
-    """Without a key, an unknown delivery only shares a copy, which a late reply can refuse."""
+    """Whether the household's copy may already have been sent, judging by this delivery.
+
+    An unknown delivery without a token only mirrors the real one, which may yet be refused.
+    """
     is_carrier = delivery.state == "unknown" and delivery.token_digest is not None
     return is_carrier or delivery.state in ("sent", SENDING)
 
@@ -65,7 +69,7 @@ def housemates_of(session: Session, delivery_id: UUID) -> list[UUID]:
 
 
 def share_bounce(session: Session, delivery: Delivery) -> list[Delivery]:
-    """Give a bounce to the other deliveries of the household's copy, and return those."""
+    """Copy a bounce to the household's other deliveries of the message, and return them."""
     shared = update(Delivery).where(
         Delivery.message_id == delivery.message_id,
         Delivery.person_id.in_(housemates_of(session, delivery.id)),

@@ -7,10 +7,10 @@ CODE, INVITATION, URGENT, TIMELY, BULK = range(5)
 
 
 class Kind(NamedTuple):
-    """A lower `priority` is sent first. `choice` turns the kind off, if anything does.
+    """How a kind of message is sent. A lower `priority` goes first, and `choice` can turn it off.
 
-    A message that `is_security` has a fixed text and no link to the choices, and is sent also to
-    an address that has bounced. Its own bounce counts for a mark only if it `flags_address`.
+    A message that `is_security` has a fixed text and no unsubscribe link, and is sent even to an
+    e-mail address with a bounce flag. A bounce counts towards that flag only if `flags_address`.
     """
 
     priority: int
@@ -20,7 +20,7 @@ class Kind(NamedTuple):
 
 
 KINDS = {
-    # Anyone can request a code, and a mark would reveal that the address is a member's.
+    # Anyone can request a code, and a bounce flag would reveal that the address is a member's.
     "sign_in_code": Kind(CODE, is_security=True, flags_address=False),
     # A bot can request these, so they must not delay sign-in codes.
     "joining": Kind(INVITATION, is_security=True, flags_address=False),
@@ -33,7 +33,7 @@ KINDS = {
     "member_merged": Kind(URGENT, is_security=True, flags_address=False),
     "merge_voided": Kind(URGENT, is_security=True, flags_address=False),
     "passkey_registered": Kind(URGENT, is_security=True),
-    # Officers see marks, and must not learn that a report has arrived.
+    # Officers see bounce flags, and must not learn that a harassment report has arrived.
     "report_waiting": Kind(URGENT, is_security=True, flags_address=False),
     "recipient_reset": Kind(URGENT, is_security=True),
     "large_read": Kind(URGENT, is_security=True),
@@ -53,7 +53,7 @@ KINDS = {
     "consultation": Kind(BULK, "questions"),
     "panel": Kind(BULK, "questions"),
     "mailing": Kind(BULK, "mailings"),
-    # A signer has no choices, but a link that deletes their address.
+    # A signer has no choices to turn off, but gets a link that deletes their e-mail address.
     "petition_outcome": Kind(BULK, is_security=True, flags_address=False),
 }
 
@@ -64,10 +64,10 @@ TO_FORMER_ADDRESSES = {
     "number_added": "number_changed",
     "number_changed": "number_changed",
 }
-"""The notice for each way of changing an address."""
+"""The kind of notice that the former e-mail address gets, by the cause of the change."""
 
 CANCELLATIONS = ("cancelled", "released")
-"""These remove a calendar entry, so a member who has left gets them too."""
+"""The kinds that remove a calendar entry, which are therefore also sent to former members."""
 
 TO_APPLICANTS = ("joining", "joining_declined")
 TO_SIGNERS = ("signature_code", "petition_outcome")

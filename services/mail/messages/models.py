@@ -14,18 +14,18 @@ from infra.events.feed_table import FeedHead
 
 
 class Message(Replayable):
-    """A message to an audience. It stores no address.
+    """A message to an audience. It stores no e-mail address.
 
-    The id of an automatic message follows from its cause, so one cause gives one message. `source`
-    is the service that knows the occasion or question `about_id`. A message about several dates of
-    a series has all their ids in `about_ids`.
+    The id of an automatic message is derived from its cause, so one cause gives one message.
+    `source` is the service that owns the occasion or question `about_id`. A message about several
+    dates of a series has all their ids in `about_ids`.
 
-    `audience` is the request for the next page of recipients. Without one, a message goes to the
+    `audience` is the request for the next page of recipients. Without it, a message goes to the
     participants of its occasion. `is_prepared` is true once every recipient has a delivery.
 
-    `unit`, `subject` and `text` are an officer's. `digest` is a hash of the officer's request.
-    In a message about security, `subject` is the post or the day that it concerns.
-    `creator` is the officer's member id. A board's message to itself is `board_only`.
+    An officer's message has `unit`, `subject`, `text`, the request's hash in `digest`, and the
+    officer's member id in `creator`. In a security notice, `subject` is the role or the day that it
+    concerns. `board_only` is true for a message from a unit's board to itself.
 
     `send_at` is the time that the officer chose. `files` has the name and size of each file, and
     `encoded_files` their MIME parts. `correlation_id` names the request behind it in the log.
@@ -77,7 +77,7 @@ def new_message(audience: AudienceRequest | None = None, **values: Any) -> Messa
 
 
 def automatic_id(about_id: UUID, cause: str) -> UUID:
-    """Derive a message's id from its cause. It is predictable, so callers may not use version 3."""
+    """Derive a message's id from its cause, as a UUID of version 3, which callers may not use."""
     return uuid3(about_id, cause)
 
 

@@ -1,4 +1,4 @@
-"""Records mail that came back, and judges its address over time."""
+"""Records bounces, and has an e-mail address flagged when it keeps bouncing."""
 
 import re
 from dataclasses import dataclass
@@ -15,29 +15,35 @@ from services.mail.messages.deliveries import CourseOfferBounced, Delivery, publ
 from services.mail.messages.households import share_bounce
 
 OCCASIONS = 3
-"""Two would not do: large providers have denied their own users' addresses for two days."""
+"""The number of bounces in a row, at least a day apart, that flag an e-mail address.
+
+Two would be too few, because large providers have rejected valid addresses for two days.
+"""
 
 MANY_RETURNS = 5
-"""So many returns of one message point at the relay, if they are most of what was sent."""
+"""The number of bounces of one message at which the SMTP relay is blamed, not the recipients.
+
+This applies only if more of the message's deliveries have bounced than arrived.
+"""
 
 OCCASION_INTERVAL = timedelta(days=1)
 EVIDENCE_RETENTION = timedelta(days=365)
 
 NO_SUCH_ADDRESS = re.compile(r"5\.(1\.(1|2|3|6|10)|4\.4)")
-"""No such mailbox or domain, a malformed address, or a mailbox that has moved."""
+"""Status codes for an unknown mailbox or domain, a malformed address, or a moved mailbox."""
 
 BLOCKED = re.compile(r"[45]\.(6\.\d+|7\.(?!13$)\d+|1\.[78]|2\.3|3\.4|4\.5)")
-"""The sender's reputation, address or quota, or the message's content or size.
+"""Status codes that blame the sender's reputation, address or quota, or the message itself.
 
-5.7.13 is a disabled account.
+5.7.13 is left out, because it means that the recipient's account is disabled.
 """
 
 
 @dataclass(frozen=True, kw_only=True)
 class AddressBounced(MailFact, subject="person/{person_id}"):
-    """Mail to a member or prospect came back on three occasions in a row, the first at `since`.
+    """Mail to a member or prospect bounced on three occasions in a row, the first at `since`.
 
-    `address_id` tells membership which address it was, and means nothing to others.
+    `address_id` tells membership which e-mail address it was, and means nothing to others.
     """
 
     person_id: UUID
@@ -61,7 +67,7 @@ def record_return(session: Session, delivery: Delivery, reason: str) -> None:
 
 
 def _judge_address(session: Session, delivery: Delivery) -> None:
-    """Have the address of a bounced delivery marked, if this was the last of enough occasions."""
+    """Publish `AddressBounced` if the delivery's e-mail address has now bounced often enough."""
     if not (delivery.person_id and delivery.address_id) or delivery.reason == "blocked":
         return
     run = _find_run(session, delivery)
@@ -82,7 +88,7 @@ def _judge_address(session: Session, delivery: Delivery) -> None:
 
 
 def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
-    """Those who got the message earlier count too, so sending it again hides no dead address."""
+    """Whether most of a message's deliveries have bounced, counting those before any resend."""
     count = select(func.count()).where(Delivery.message_id == message_id)
     returned = session.scalar(count.where(Delivery.state == "bounced")) or 0
     if returned < MANY_RETURNS:
@@ -91,10 +97,10 @@ def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
 
 
 def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime]]:
-    """Return the message and time of each return in a row around the delivery, newest first.
+    """Return (message id, time) for the consecutive bounces around this delivery, newest first.
 
-    A message that did not come back breaks the run. A blocked one says nothing about the address:
-    one wrong DNS record would otherwise mark all of a provider's users.
+    A delivered message breaks the sequence. A blocked message is ignored, because one wrong DNS
+    record would otherwise flag the e-mail addresses of all of a provider's users.
     """
     session.flush()
     # A delivery that the relay refused was never sent.

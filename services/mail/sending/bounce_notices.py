@@ -1,7 +1,7 @@
-"""Tells what a message in the bounce mailbox is. It is untrusted input.
+"""Classifies the messages in the bounce mailbox, which are untrusted input.
 
-The return address names the delivery, so a report counts without being understood. The work here
-is to recognise what is no failure: a delay warning, a receipt or an auto-reply.
+The return address identifies the delivery, so even an unreadable notice counts as a bounce. The
+work here is to recognise what is not a bounce: a delay warning, a receipt or an auto-reply.
 """
 
 import re
@@ -43,7 +43,7 @@ DELAY_TEXT = re.compile(
 
 
 class BounceNotice(NamedTuple):
-    """A failure has a `status`, such as `5.1.1`, if the report gives one."""
+    """The meaning of a message in the bounce mailbox. `status` is a code such as `5.1.1`."""
 
     kind: Literal["failure", "complaint", "other"]
     status: str | None = None
@@ -55,7 +55,7 @@ def parse_headers(raw: bytes) -> Message:
 
 
 def read_bounce_notice(raw: bytes) -> BounceNotice:
-    """Read a standard report (RFC 3464, RFC 5965) by its fields, and any other by its wording."""
+    """Classify a standard notice (RFC 3464, RFC 5965) by its fields, and others by wording."""
     parts = list(_own_parts(raw))
     text = RETURNED_HEADER.split("\n".join(text for _, text in parts), maxsplit=1)[0]
     for content_type, fields in parts:
@@ -85,16 +85,19 @@ def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
 
 
 def _failure(text: str) -> BounceNotice:
-    """Exim always reports 5.0.0. The remote server's reply can then have the real status.
+    """Return a failure with the text's first specific status code. Exim's 5.0.0 says nothing.
 
-    A reply without one that names a blocklist is about the sender, as 5.7.1 is.
+    A text that has no such code but names a blocklist gets 5.7.1, which blames the sender.
     """
     statuses = (status for status in STATUS.findall(text) if not status.endswith(".0.0"))
     return BounceNotice("failure", next(statuses, "5.7.1" if BLOCKLIST.search(text) else None))
 
 
 def _is_reply(message: Message) -> bool:
-    """Mail systems give their reports the same headers as auto-replies, so the sender decides."""
+    """Whether the message is a reply or an auto-reply, rather than a bounce.
+
+    The sender is checked first, because mail systems give bounces the same headers as auto-replies.
+    """
     if "X-Failed-Recipients" in message or MAIL_SYSTEM.search(str(message["From"])):
         return False
     return (

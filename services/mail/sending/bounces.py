@@ -1,6 +1,6 @@
-"""Applies the reports in the bounce mailbox to their deliveries.
+"""Applies the notices in the bounce mailbox to their deliveries.
 
-Only the relay and the recipient see a delivery's random id, so nobody else can forge a report.
+Only the SMTP relay and the recipient see a delivery's random id, so nobody else can forge a notice.
 """
 
 import re
@@ -46,7 +46,7 @@ def find_delivery_id(raw: bytes, notice: BounceNotice, bounce_address: Address) 
 def record_notifications(
     database: Database, bounce_address: Address, messages: Mapping[int, bytes]
 ) -> list[int]:
-    """Record and commit the reports. Returns the UIDs of all messages that name a delivery."""
+    """Record and commit the notices. Returns the UIDs of all messages that name a delivery."""
     handled, kinds = [], Counter[str]()
     for [(uid, raw)] in in_chunks(messages.items(), 1):
         notice = read_bounce_notice(raw)
@@ -71,16 +71,16 @@ def record_notifications(
 
 
 def record_failure(session: Session, delivery_id: UUID, status: str | None) -> None:
-    """Does nothing if the delivery is unknown, has bounced already, or never left."""
+    """Record a bounce, unless the delivery is missing, has bounced already or was never sent."""
     delivery = session.get(Delivery, delivery_id, with_for_update=True)
     if delivery is not None and delivery.state in (SENDING, "sent", "unknown"):
         record_return(session, delivery, reason_of(status))
 
 
 def record_complaint(session: Session, delivery_id: UUID) -> None:
-    """Turn off the household's mailings, and the group of the message that they called spam.
+    """Handle a spam complaint: turn off mailings and the message's group for the whole household.
 
-    A choice that they made after the message stays, so a repeated complaint cannot undo it.
+    A choice made after the message was sent is kept, so a repeated complaint cannot undo it.
     """
     lock_choices(session)
     delivery = session.get(Delivery, delivery_id)

@@ -36,7 +36,7 @@ HTML = (
 HTML_FOOTER = '<hr>\n<p style="font-size:small">{origin} <a href="{choices}">{choose}</a>.</p>\n'
 
 BOUNDARY = "=_files"
-"""Neither base64 nor quoted-printable can contain `=_`."""
+"""The MIME boundary. It is safe because neither base64 nor quoted-printable can contain `=_`."""
 
 OWN_WORDS = "\0"
 """Stands for the officer's text while the template is rendered. No other value can contain it."""
@@ -72,9 +72,9 @@ class Composer:
     is_to_prospects: bool = False
 
     def compose(self, delivery_id: UUID, address: str, token: str, content: Content) -> Envelope:
-        """Build one e-mail. `token` opens the recipient's choices.
+        """Build one e-mail, whose unsubscribe link has the given token.
 
-        Raises UnicodeError if the address cannot be written safely.
+        Raises UnicodeError if the e-mail address cannot be encoded safely.
         """
         sender, address = self.settings.mail.sender, _with_ascii_domain(address)
         words = format_text(content.values.get("text", ""))
@@ -135,7 +135,7 @@ class Composer:
 
 
 def _encode_subject(subject: str) -> str:
-    """EmailMessage's own folding loses spaces between words with å, ä or ö."""
+    """Encode the subject header. EmailMessage would lose spaces between words with å, ä or ö."""
     # Mail programs decode what looks like an encoded word, and that can hold a line break.
     return Header(subject.replace("=?", "= ?"), header_name="Subject").encode()
 
@@ -153,11 +153,11 @@ def _as_html(paragraph: str) -> str:
 
 
 _as_cached_html = lru_cache(maxsize=256)(_as_html)
-"""Most paragraphs of a mailing are the same for all recipients."""
+"""Cached, because most paragraphs of a mailing are the same for all recipients."""
 
 
 def _set_security_body(email: EmailMessage, language: Language, text: str) -> None:
-    """The text can hold a secret, which must not stay in a cache."""
+    """Set the body of a security message without the paragraph cache, as it can hold a secret."""
     email.set_content(f"{text}\n", cte="quoted-printable")
     paragraphs = "\n".join(f"<p>{_as_html(each)}</p>" for each in text.split("\n\n"))
     html = HTML.format(language=language, text=paragraphs, footer="")

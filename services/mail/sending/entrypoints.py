@@ -83,7 +83,7 @@ class SendingEntrypoints(MailBase):
 
     @internal("mail:secrets")
     def internal_get_code_status(self, body: MailStatusRequest) -> MailStatus:
-        """Say whether codes have to wait."""
+        """Say whether an outage or a pause currently stops mailed codes."""
         mail = self.settings.mail
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
@@ -107,17 +107,17 @@ class SendingEntrypoints(MailBase):
 
     @job(1)
     def send_secrets(self) -> bool:
-        """A user is waiting for the code, so secrets have a connection of their own."""
+        """Send codes and invitations over their own connection, because a user is waiting."""
         return self._send(CODE, INVITATION)
 
     @job(1)
     def send_urgent_mail(self) -> bool:
-        """Urgent mail has a connection of its own, so it never waits for a mailing's batch."""
+        """Send urgent mail over its own connection, so that it never waits for a mailing."""
         return self._send(URGENT)
 
     @job(1, concurrency=4)
     def send_other_mail(self) -> bool:
-        """One sender builds a message while the others wait for the server's replies."""
+        """Send the remaining mail. Several senders run, since each mostly waits for the server."""
         return self._send(TIMELY, BULK)
 
     @job(5)
@@ -133,7 +133,7 @@ class SendingEntrypoints(MailBase):
 
     @job(5)
     def delete_expired_secrets(self) -> bool:
-        """This also runs while the mail server is down."""
+        """Fail the deliveries whose secret has expired, even while the mail server is down."""
         with self.database.read_only() as session:
             ids = deliveries.expired_ids(session)
         if ids:
@@ -163,7 +163,7 @@ class SendingEntrypoints(MailBase):
         deliveries.WAIT.set(seconds)
 
     def _lookups(self) -> Lookups:
-        """The jobs share one backoff for each failing service. Requests do not."""
+        """Return lookups that share one backoff per failing service among all the jobs."""
         return replace(self.lookups(), backoff_until=_backoff_until)
 
     def _send(self, *priorities: int) -> bool:

@@ -132,7 +132,7 @@ def _checked(response: tuple[str, list[Any]]) -> list[Any]:
 
 @contextmanager
 def _step(name: str) -> Iterator[None]:
-    """Replace the server's error text, which can quote an address or a password."""
+    """Wrap an IMAP command to hide the server's error text, which can quote a password."""
     try:
         yield
     except OSError:

@@ -26,7 +26,7 @@ AnyText = Annotated[str, fields.String()]
 
 @dataclass(frozen=True, kw_only=True)
 class MailboxQuery(Paging):
-    """`search` is a part of the recipient's address or of the subject."""
+    """Filters the mailbox by a part of the recipient's e-mail address or of the subject."""
 
     search: Annotated[str, Text(0, 100)] = ""
 
@@ -46,7 +46,7 @@ class MailboxMessage:
 
 @dataclass(frozen=True, kw_only=True)
 class MailboxPage:
-    """`total` counts the matching messages on all pages."""
+    """One page of the mailbox. `total` counts the matching messages on all pages."""
 
     items: list[MailboxMessage]
     next: str | None

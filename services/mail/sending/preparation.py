@@ -21,7 +21,7 @@ MAX_MESSAGES = 20
 
 
 def prepare_messages(database: Database, lookups: Lookups) -> bool:
-    """Prepare the next page of each due message, newest first. Returns whether any page was."""
+    """Add the next page of deliveries to each due message. Returns whether any was added."""
     query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
     with database.read_only() as session:
         messages = session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
@@ -64,7 +64,7 @@ def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
 
 
 def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
-    """Two replicas may add the same page. A person still gets one delivery."""
+    """Add the deliveries for one page of recipients. Adding the same page twice is harmless."""
     with database.transaction() as session:
         message = session.get_one(Message, message_id, with_for_update=True)
         if message.is_prepared:
@@ -82,7 +82,7 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
 
 
 def _supersede(session: Session, message: Message) -> None:
-    """Suppress waiting messages of the same kind whose occasions this one covers."""
+    """Suppress other waiting messages of the same kind that concern only the same occasions."""
     covered = set(message.occasion_ids)
     is_same = Message.about_id.in_(covered) & (Message.kind == message.kind)
     others = session.scalars(select(Message).where(is_same, Message.id != message.id))

@@ -1,6 +1,6 @@
-"""Asks the relay whether it takes mail, for the pages that wait for a code.
+"""Tests whether the SMTP relay accepts mail, so that pages can say why a code does not arrive.
 
-A refused code cannot tell them: only a member's is sent, so that would reveal the member.
+The outcome of a real code cannot be used, because it would reveal who is a member.
 """
 
 import time
@@ -18,13 +18,13 @@ WAIT_SECONDS = 2
 
 
 class SmtpRelayProbe:
-    """Shared by the workers of a process, so that requests cannot flood the relay."""
+    """Caches the test's result in a process, so that requests cannot flood the SMTP relay."""
 
     def __init__(self) -> None:
         self._due_at = 0.0
 
     def is_refused(self, settings: Config) -> bool:
-        """Returns False while a slow relay has not answered."""
+        """Whether the SMTP relay is down or refuses mail. False while it has not yet answered."""
         if time.monotonic() >= self._due_at:
             self._due_at = time.monotonic() + CACHE_SECONDS
             self._attempt = eventlet.spawn(_is_refused, settings)
@@ -34,7 +34,7 @@ class SmtpRelayProbe:
 
 
 def _is_refused(settings: Config) -> bool:
-    """Offer a message to our own address, and withdraw it before its content."""
+    """Test the SMTP relay by starting a message to our own sender, and aborting before DATA."""
     own = settings.mail.sender.addr_spec
     try:
         with open_transport(settings, PROBE_TIMEOUT_SECONDS) as transport:

@@ -1,4 +1,4 @@
-"""Keeps all replicas together within the messages that the relay allows in a period."""
+"""Keeps all replicas together within the SMTP relay's quota of messages per period."""
 
 from datetime import datetime
 from uuid import UUID, uuid4
@@ -12,11 +12,11 @@ from infra.mail_settings import Quota
 from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY, URGENT
 
 PERCENT = {CODE: 100, INVITATION: 90, URGENT: 90, TIMELY: 80, BULK: 80}
-"""How much of the quota may be used before a priority waits. The rest is for those above it."""
+"""The percentage of the quota at which each priority waits, leaving the rest to higher ones."""
 
 
 class QuotaUse(Base):
-    """The messages of one batch. They count from the claim, so a crash cannot exceed the quota."""
+    """The quota that one batch uses. It is reserved before sending, so a crash cannot exceed it."""
 
     __tablename__ = "quota_use"
 
@@ -33,7 +33,7 @@ def count_remaining(session: Session, quota: Quota, priority: int) -> int:
 
 
 def find_renewal(session: Session, quota: Quota) -> datetime | None:
-    """Return when the first use stops counting. A sign-in code's time would reveal a member."""
+    """Return when quota is next freed. Sign-in codes are ignored, as their times reveal members."""
     query = select(func.min(QuotaUse.used_at)).where(QuotaUse.priority != CODE)
     first = session.scalar(query.where(QuotaUse.used_at > clock.now() - quota.period))
     return first + quota.period if first else None

@@ -1,4 +1,4 @@
-"""What a refusal hints at. `relay.py` draws the conclusions, from several refusals."""
+"""Interprets a single SMTP refusal. `relay.py` decides from several refusals who is at fault."""
 
 import re
 from typing import NamedTuple
@@ -15,9 +15,10 @@ FULL_MAILBOX = re.compile(r"\b[45]\.2\.[123]\b|mailbox|size", re.IGNORECASE)
 
 
 class Refusal(NamedTuple):
-    """The message has not left. `is_of_sender` if the relay had not been told the recipient.
+    """The SMTP relay's refusal of a message, which was therefore not sent.
 
-    `is_of_content` if it had accepted the recipient.
+    `is_of_sender` means that it refused the sender, and `is_of_content` that it refused the
+    content.
     """
 
     reply: str
@@ -30,7 +31,7 @@ class Refusal(NamedTuple):
 
     @property
     def is_permanent(self) -> bool:
-        """A limit passes, whatever its code."""
+        """Whether a retry is futile: a 5xx reply that is not about the sender or a rate limit."""
         return self.reply.startswith("5") and not (self.is_of_sender or self.names_limit)
 
     @property

@@ -1,7 +1,7 @@
-"""Decides over time whether refusals are the relay's fault, and holds mail back while they are.
+"""Decides whether refusals are the SMTP relay's fault, and pauses sending while they are.
 
-A run is the deliveries that were refused since a message last got through. Sign-in codes are in
-no run, since a change of the pause would reveal that an address is a member's.
+A run is the set of deliveries that were refused since a message last got through. Sign-in codes are
+never part of a run, because their effect on a pause would reveal who is a member.
 """
 
 from collections.abc import Collection
@@ -25,22 +25,25 @@ from services.mail.sending.quota import count_remaining, find_renewal
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
 
 SUSPICIOUS_RUN = 5
-"""So many recipients in a row point at the relay."""
+"""After this many refused recipients in a row, the SMTP relay is considered to be at fault."""
 
 LONG_RUN = 12
-"""So many do even if the replies blame the addresses."""
+"""Like SUSPICIOUS_RUN, for replies that blame the recipients' e-mail addresses."""
 
 MAX_RESTARTS = 2
-"""If other messages get through so often while a delivery does not, its refusals are its own."""
+"""How many times a refused delivery's attempts are reset at the end of a pause.
+
+If other messages get through more often than this, the fault lies with the delivery itself.
+"""
 
 MAX_PAUSE_SECONDS = 120
 PROBE_INTERVAL = timedelta(seconds=1)
 
 
 class SmtpRelay(Base):
-    """The one row exists during a run. `refusals` counts its attempts, repeated ones too.
+    """The current run of refusals, in one row. `refusals` counts all attempts, including retries.
 
-    `paused_until` is set while the fault is the relay's. One delivery at a time is then tried.
+    `paused_until` is set while the SMTP relay is at fault. One delivery at a time is then tried.
     """
 
     __tablename__ = "smtp_relay"
@@ -59,16 +62,19 @@ class SmtpRelay(Base):
 
 
 def _is_in_doubt() -> ColumnElement[bool]:
-    """The delivery ended by refusals that may yet prove the relay's. Its secret would be gone."""
+    """Match the deliveries that failed by refusal, and are requeued if the relay proves at fault.
+
+    Codes and invitations are left out, because their secret was deleted when they failed.
+    """
     is_refused = Delivery.reason.in_(("refused", "returned")) & Delivery.sent_at.is_(None)
     return is_refused & Delivery.expires_at.is_(None)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Pause:
-    """The relay is `down` or keeps `refusing`, or the `quota` in SAMTAL_MAIL_RATE is used up.
+    """Why mail waits: the SMTP relay is `down` or keeps `refusing`, or the `quota` is used up.
 
-    `reply` is the last refusal, without addresses. Sending is tried again from `until`.
+    `reply` is the last refusal, without e-mail addresses. Sending is tried again from `until`.
     """
 
     reason: Literal["down", "refusing", "quota"]
@@ -96,13 +102,13 @@ def read_relay(session: Session) -> SmtpRelay | None:
 
 
 def lock_relay(session: Session) -> SmtpRelay | None:
-    """Lock the run and the quota. Take this lock before any delivery's."""
+    """Lock the run and the quota, and return the run. Call this before locking any delivery."""
     advisory_lock(session, AdvisoryLock.MAIL_RELAY)
     return read_relay(session)
 
 
 def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
-    """A pause holds back no secret, and each new message gets one attempt."""
+    """Match the deliveries to try now. In a pause, those are secrets and new, untried messages."""
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
         is_new = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
@@ -123,7 +129,7 @@ def claim_probe(
     session: Session, relay: SmtpRelay, priorities: Collection[int]
 ) -> dict[UUID, list[Delivery]]:
     """Claim the one delivery that shows whether a refusing relay works again."""
-    # An untried address gets past dead ones, and a tried one gets past greylisting.
+    # Alternate untried deliveries, to get past dead addresses, with retries, for greylisting.
     is_retry = relay.refusals > LONG_RUN and relay.refusals % 2
     attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
     order = (attempts, Delivery.due_at.desc())
@@ -137,7 +143,7 @@ def claim_probe(
 def record_refusal(
     session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
 ) -> bool:
-    """Defer or end a locked delivery. Returns whether the relay is at fault."""
+    """Defer or fail a locked delivery that was refused. Returns whether the relay is at fault."""
     if delivery.priority == CODE:
         deliveries.settle(session, delivery, "waiting", "deferred")
         return False
@@ -156,7 +162,7 @@ def record_refusal(
 
 
 def end_run(session: Session, message_id: UUID) -> None:
-    """A delivery of this message got through. Those that waited for the relay start afresh."""
+    """End the run, as a message got through. After a long pause, retry the refused deliveries."""
     if relay := lock_relay(session):
         if relay.paused_until and relay.refusals > LONG_RUN:
             refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")
@@ -185,7 +191,7 @@ def _extend_run(
         # The first ten pauses are shorter than a second, since they may be for dead addresses.
         seconds = min(1.5 ** min(relay.refusals - 10, 100), MAX_PAUSE_SECONDS)
         relay.paused_until = now + timedelta(seconds=seconds)
-        # On a quiet day, the first of the run ended before the others were tried.
+        # Requeue the run's earlier deliveries, which failed before the relay was found at fault.
         ended = update(Delivery).where(relay.is_in_run(), _is_in_doubt())
         session.execute(ended.values(state="waiting", reason="deferred", due_at=now))
     return relay

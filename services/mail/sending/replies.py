@@ -14,7 +14,7 @@ from services.mail.texts.templates import VARIABLES
 
 
 def find_sending_unit(lookups: Lookups, message: Message) -> str | None:
-    """Return the unit that wrote or organises. None means each recipient's own, as in a welcome."""
+    """Return the unit that gets the replies, or None for each recipient's own, as in a welcome."""
     if message.unit is None and message.source and message.about_id:
         with suppress(NotFound):
             return lookups.occasion(message.source, message.about_id).unit
@@ -26,7 +26,7 @@ def read_reply_values(
 ) -> dict[UUID, dict[str, str]]:
     """Return each recipient's `contact_address`, `unit_address` and `withdraw_link`.
 
-    Each may be empty. Replies go to the first. A notice about security only names the second.
+    Each may be empty. Replies go to `contact_address`. Security notices only name `unit_address`.
     """
     # A reply would quote a secret link to the unit, or reveal a notice about security.
     takes_replies = not KINDS[message.kind].is_security and message.kind not in QUESTIONS

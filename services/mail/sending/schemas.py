@@ -7,7 +7,7 @@ from services.mail.sending.relay import Pause
 
 @dataclass(frozen=True, kw_only=True)
 class StatusResponse:
-    """`mailbox` is the Maildir that gets all messages, or null if they go to a mail server.
+    """The state of sending. `mailbox` is the local Maildir, or null if mail goes to a server.
 
     `problem` says why sending fails at present. `waiting` counts the deliveries that await a first
     attempt, and `wait_seconds` is the age of the oldest message among them. `bounce_problem` says

@@ -62,7 +62,10 @@ def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome |
 def screen(
     reader: ContentReader, message: Message, person_ids: Sequence[UUID], unsubscribed: set[UUID]
 ) -> Screening:
-    """Fetch the current addresses and contents. Raises Unavailable if a service is down."""
+    """Decide who still gets the message, and fetch their e-mail addresses and contents.
+
+    Raises Unavailable if a service is down.
+    """
     if message.kind == "address_code" and message.about_id is not None:
         return _screen_address_code(reader, message.about_id, person_ids)
     if message.kind in TO_APPLICANTS:
@@ -183,7 +186,7 @@ def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> Rec
             purpose,
             despite_bounce=KINDS[message.kind].is_security,
             despite_departure=message.kind in (*CANCELLATIONS, "recipient_reset"),
-            # Otherwise a chair could end the membership for the time of the reset.
+            # Otherwise a chair could suppress the notice by recording a death during the reset.
             despite_death=message.kind == "recipient_reset",
             sending_unit=find_sending_unit(lookups, message),
         )
@@ -211,7 +214,7 @@ def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[
 def _find_in_audience(
     reader: ContentReader, message: Message, recipients: Sequence[Recipient]
 ) -> Collection[UUID]:
-    """Return those who are still within the sender's reach, hold the post, or are prospects."""
+    """Return the ids of the recipients who are still in the audience's units, role or list."""
     audience, ids = message.audience, {each.person_id for each in recipients}
     if audience is None:
         return ids

@@ -43,7 +43,7 @@ MAX_PAUSE_SECONDS = 30.0
 
 
 class RateLimiter:
-    """Shared by the senders of a process. `rate` is in messages a second; 0 holds all mail."""
+    """Limits all senders of a process to `rate` messages a second. A rate of 0 holds all mail."""
 
     def __init__(self, rate: int) -> None:
         self._interval_seconds = 1 / rate if rate else math.inf
@@ -62,7 +62,7 @@ class RateLimiter:
         return math.isinf(self._interval_seconds) or time.monotonic() < paused_until
 
     def pause(self, priority: int) -> None:
-        """Back off while the relay is down. A mailing's backoff does not delay a sign-in code."""
+        """Back off while the SMTP relay is down. Each priority has a backoff of its own."""
         _, seconds = self._backoffs.get(priority, (0, 0))
         seconds = min(seconds * 2 or 0.5, MAX_PAUSE_SECONDS)
         self._backoffs[priority] = time.monotonic() + seconds, seconds
@@ -84,7 +84,7 @@ Unsent deliveries are released and screened again. Twice this must fit in a grac
 
 @dataclass
 class Batch:
-    """`use_id` is its reservation in the quota. `used` counts the messages that may have left.
+    """The state of one batch. `use_id` is its quota reservation, of which it has spent `used`.
 
     `outcomes` counts the deliveries of the current message, for the log.
     """

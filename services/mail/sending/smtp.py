@@ -146,7 +146,7 @@ class Smtp:
         try:
             code, reply = self._client.rcpt(envelope.recipient)
         except OSError:
-            # As an outage, this would keep the recipient first in the queue, ahead of all others.
+            # Treat it as a refusal, because an outage would keep this recipient first in the queue.
             return CONNECTION_LOST
         if code == LOGIN_REQUIRED:
             raise ServerDown(f"The server answered {code}.")

@@ -46,7 +46,7 @@ FOR_WAITING = ("waiting_list", "confirmation", "moved", "cancelled")
 
 @dataclass(frozen=True)
 class ContentReader:
-    """`site` is the address at which people open the pages, and `party` the party's name."""
+    """Fetches the contents of messages. `site` is the site's URL, and `party` the party's name."""
 
     lookups: Lookups
     tree: Tree
@@ -160,7 +160,7 @@ class ContentReader:
         }
 
     def _current_occasions(self, message: Message, source: str) -> list[OccasionDetails]:
-        """Return the message's occasions for which it is not outdated, earliest first."""
+        """Return the occasions that the message is still relevant for, earliest first."""
         occasions = [self.lookups.occasion(source, each) for each in message.occasion_ids]
         occasions = [skip_cancelled_date(message.kind, each) for each in occasions]
         current = [each for each in occasions if not is_outdated(message.kind, each)]
@@ -225,7 +225,7 @@ class ContentReader:
     def _participant_content(
         self, kind: str, source: str, dates: list[OccasionDetails], seats: list[OccasionDetails]
     ) -> Content:
-        """`seats` are the dates that get a calendar file. The person waits for the others."""
+        """Build the content for a participant, who waits for any `dates` not in `seats`."""
         if not seats:
             # The link to an online meeting is only for participants with a seat.
             values = self._occasion_values(source, replace(dates[0], link=None))
@@ -264,7 +264,7 @@ class ContentReader:
     def _invitation_values(
         self, occasion: OccasionDetails, source: str = "campaign", leader: str | None = None
     ) -> dict[str, str]:
-        """Describe a meeting or course for an invitation. Omit the online meeting link."""
+        """Describe an activity or course for an invitation. Omit the online meeting link."""
         values = self._occasion_values(source, replace(occasion, link=None), leader)
         return values | {"signup_link": f"{self.site}/me/calendar"}
 
@@ -290,7 +290,7 @@ class ContentReader:
 
 
 def skip_cancelled_date(kind: str, occasion: OccasionDetails) -> OccasionDetails:
-    """An invitation to a series whose first date is cancelled still invites to the coming ones."""
+    """For an invitation to a series whose first date is cancelled, return the next date instead."""
     coming = [each for each in occasion.later_dates if each.ends_at > clock.now()]
     if kind != "activity" or not occasion.is_cancelled or not coming:
         return occasion

@@ -24,7 +24,7 @@ DIVIDER = re.compile(r"^ *(?=(?:[-*+] +){2,}[-*+] *$)", re.MULTILINE)
 """A line such as `- - - -`, which would be lists within lists."""
 
 MAX_LEVEL = 18
-"""Deeper lists lose text, and deeper emphasis can overflow the stack."""
+"""The maximum nesting depth. Deeper lists lose text, and deeper emphasis can overflow the stack."""
 
 
 class Formatted(NamedTuple):
@@ -37,7 +37,7 @@ class _Markdown(MarkdownIt):
         return bool(re.match("(?i)(https?://|mailto:|tel:).", url))
 
     def normalizeLinkText(self, link: str) -> str:  # noqa: N802
-        """A URL that is shown with `%20` decoded would break in the plain text."""
+        """Keep a link's text unchanged, because decoding `%20` would break it in plain text."""
         return link
 
 

@@ -23,11 +23,11 @@ PAGES = {
     "talk": "/doors/reports?",
     "teach": "/courses?",
 }
-"""The other things have their button on the overview."""
+"""The page that each suggested action links to. Other actions link to the overview."""
 
 
 def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:
-    """Give each of the first three things its reason, and a link if the reader can do it."""
+    """Format the first three actions, each with its reason, and a link if the reader may do it."""
     texts, paragraphs = TEXTS[phrases.language], []
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.kind

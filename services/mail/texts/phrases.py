@@ -1,4 +1,4 @@
-"""Formats units, days, times and the details of meetings and courses in each language."""
+"""Formats units, days, times and the details of activities and courses in each language."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from infra.domain.texts import CATALOGUES
 
 @dataclass(frozen=True, kw_only=True)
 class Phrases:
-    """One language. The names of weekdays and months are separated by spaces."""
+    """The phrases of one language. The names of weekdays and months are separated by spaces."""
 
     language: Language
     weekdays: str
@@ -41,12 +41,12 @@ class Phrases:
 
     @property
     def roles(self) -> Mapping[str, str]:
-        """The names of the posts, by key."""
+        """The names of the roles, by key."""
         names = {key: role.name.get(self.language, key) for key, role in PROGRAMME.roles.items()}
         return names | {"harassment_recipient": self.harassment_recipient}
 
     def format_unit(self, party: str, unit: Node | None) -> str:
-        """Name a unit as a sender. A district or a branch has only the name of its place."""
+        """Return a unit's name as a sender. A district or a branch gets the party's name first."""
         if unit is None or unit.kind == "party":
             return party
         is_place = unit.kind in ("district", "branch")

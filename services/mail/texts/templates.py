@@ -61,7 +61,7 @@ VARIABLES = {
 """The variables of each kind's template. Security messages are left out."""
 
 REPLACEABLE = tuple(kind for kind, names in VARIABLES.items() if "answer_link" not in names)
-"""The others stay fixed, since a template could send a secret elsewhere, or hide a warning."""
+"""The kinds whose template the party may replace. Others could leak a secret or hide a warning."""
 
 
 class Template(Base):

@@ -11,12 +11,12 @@ from services.mail.this_week.rules import UndoneResponse, WeekResponse, sort_for
 class WeekEntrypoints(MailBase):
     @route("GET", "/week", "membership:read")
     def get_week(self, tree: Tree, query: UnitQuery) -> WeekResponse:
-        """Get what a unit should do this week. What the caller's posts can do comes first."""
+        """Get what a unit should do this week. Actions that the caller's roles allow come first."""
         person = self.caller.person
         week = read_week(self.lookups(), tree, query.unit)
         return replace(week, things=sort_for_roles(week.things, person.roles if person else ()))
 
     @route("GET", "/week/undone", "membership:read")
     def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:
-        """Get what stays undone in a unit, and in each open unit directly below it."""
+        """Get the overdue actions of a unit, and of each open unit directly below it."""
         return read_undone(self.lookups(), tree, query.unit)

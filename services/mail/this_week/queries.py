@@ -49,7 +49,10 @@ def read_week(lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
-    """Training and metrics are not called, since seats and goals never make a thing undone."""
+    """Return the overdue actions of a unit and of its children.
+
+    Training and metrics are not called, because free seats and goals never make an action overdue.
+    """
     request = WeekRequest(unit=unit, children=True)
     responses = _fetch_all(lookups, request, ["membership", "campaign"])
     items = []

@@ -37,12 +37,12 @@ Source = Literal["membership", "campaign", "training", "metrics"]
 class Thing:
     """A suggested action, with the figures behind it.
 
-    `count` is a number of people. For `support_branches` it counts `branches`, and for `catch_up`
-    it is what is needed each week. `day` is since when the first person has waited, the first
+    `count` is a number of people, except that it counts `branches` for `support_branches`, and is
+    the number needed each week for `catch_up`. `day` is when the longest wait began, the first
     deadline for a course, or the day of the last activity. `remedy` is how to catch up on `goal`.
 
-    A thing `is_undone` once it has waited for more than a week, or is past its deadline.
-    `may_act` says whether one of the reader's posts can do it.
+    `is_undone` is true once the action has waited for more than a week, or is past its deadline.
+    `may_act` says whether one of the reader's roles allows it.
     """
 
     kind: Kind
@@ -59,9 +59,9 @@ class Thing:
 
 @dataclass(frozen=True, kw_only=True)
 class WeekResponse:
-    """The most urgent thing comes first. The services in `missing` did not answer.
+    """A unit's suggested actions, the most urgent first. The services in `missing` did not answer.
 
-    A unit without members is `not_started`.
+    `not_started` is true for a unit without members.
     """
 
     things: list[Thing]
@@ -77,7 +77,7 @@ class UndoneOfUnit:
 
 @dataclass(frozen=True, kw_only=True)
 class UndoneResponse:
-    """The unit comes first, then its children by code. The services in `missing` did not answer."""
+    """Overdue actions, for the unit and then its children. Services in `missing` did not answer."""
 
     items: list[UndoneOfUnit]
     missing: list[Source]
@@ -92,7 +92,7 @@ BEHIND_SHARE = 0.9
 """A goal is falling behind when it has less than this share of what it should have today."""
 
 MIN_WEEKS_TO_CATCH_UP = 4
-"""Later in the year, the advice would be to do the work of months in days."""
+"""With fewer weeks left of the year, catching up is unrealistic and is not suggested."""
 
 RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "call_newcomers": ("welcome",),
@@ -109,7 +109,7 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "plan": ("activities", "union"),
     "teach": ("training",),
 }
-"""The areas that can do each kind of thing. For `catch_up`, its remedy decides."""
+"""The responsibilities that allow each kind of action. For `catch_up`, the remedy is looked up."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -133,7 +133,7 @@ class Facts:
 
 
 def call_newcomers(facts: Facts) -> Thing | None:
-    """New members wait for their welcome call."""
+    """Suggest calling the new members who wait for their welcome call."""
     if not facts.people or not (waiting := facts.people.newcomers):
         return None
     is_undone = waiting.first_on + WEEK < facts.today
@@ -143,7 +143,7 @@ def call_newcomers(facts: Facts) -> Thing | None:
 
 
 def call_prospects(facts: Facts) -> Thing | None:
-    """Curious people have been in touch, and nobody has called them since."""
+    """Suggest calling the prospects whom nobody has called since they got in touch."""
     if not facts.people or not (waiting := facts.people.prospects):
         return None
     is_undone = waiting.first_on + WEEK < facts.today
@@ -153,7 +153,7 @@ def call_prospects(facts: Facts) -> Thing | None:
 
 
 def offer_course(facts: Facts) -> Thing | None:
-    """Members are owed member education, and seats are free nearby or a deadline is near."""
+    """Suggest offering member education, if seats are free nearby or a deadline is near."""
     if not facts.people or not (owed := facts.people.owed):
         return None
     is_late = owed.first_on < facts.today
@@ -166,7 +166,7 @@ def offer_course(facts: Facts) -> Thing | None:
 
 
 def fill_role(facts: Facts) -> Thing | None:
-    """A post is vacant, and members have said that they want a task."""
+    """Suggest filling a vacant role, if members have offered to take a task."""
     people = facts.people
     if not people or not people.vacancies or not people.willing:
         return None
@@ -176,7 +176,7 @@ def fill_role(facts: Facts) -> Thing | None:
 
 
 def plan_activity(facts: Facts) -> Thing | None:
-    """Nothing is planned for the next 30 days."""
+    """Suggest planning an activity, if nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
         return None
     is_undone = _is_quiet(facts.calendar, facts)
@@ -184,7 +184,7 @@ def plan_activity(facts: Facts) -> Thing | None:
 
 
 def support_branches(facts: Facts) -> Thing | None:
-    """Branches below have members, but nothing planned and nothing held in the last week."""
+    """Suggest supporting the branches that have members, but no planned or recent activity."""
     empty = [each for each in facts.branches if _is_empty(each, facts.today)]
     quiet = [each.unit for each in empty if _is_quiet(each, facts)]
     if not quiet:
@@ -193,7 +193,7 @@ def support_branches(facts: Facts) -> Thing | None:
 
 
 def catch_up(facts: Facts) -> Thing | None:
-    """The main goal that is furthest behind, with the number needed in each remaining week."""
+    """Suggest a weekly number with which to catch up on the main goal that is furthest behind."""
     behind = [goal for goal in facts.goals if goal.value < goal.expected * BEHIND_SHARE]
     weeks_left = (date(facts.today.year, 12, 31) - facts.today) / WEEK
     if not behind or weeks_left < MIN_WEEKS_TO_CATCH_UP:
@@ -212,17 +212,17 @@ RULES = (
     support_branches,
     catch_up,
 )
-"""The most urgent comes first."""
+"""The rules, the most urgent first."""
 
 
 def things_to_do(facts: Facts) -> list[Thing]:
-    """A unit that has not started gets no advice, but somebody must still call the curious."""
+    """Return a unit's suggested actions. A unit without members is only told to call prospects."""
     rules = (call_prospects,) if facts.not_started else RULES
     return [thing for rule in rules if (thing := rule(facts))]
 
 
 def sort_for_roles(things: Sequence[Thing], roles: Collection[str]) -> list[Thing]:
-    """Mark the things that a holder of these posts can do, and put them first."""
+    """Set `may_act` on the actions that these roles allow, and put those actions first."""
     responsibilities = {responsibility for role in roles for responsibility in PROGRAMME.responsibilities_of(role)}
     marked = []
     for thing in things:

@@ -29,7 +29,7 @@ from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder
 
 MIN_PREVIEW_ROWS = 50
 PREVIEW_SECONDS = 0.3
-"""How long a preview's transaction should take. A changed row takes ten times as long as others."""
+"""The target duration of a preview's transaction. A changed row is ten times slower than others."""
 
 RIGHTS_ENDED = "The uploader's role or token has ended. Upload the file again to import the rest."
 INTERNAL = "An unexpected error occurred. Upload the file again, and report the time if it recurs."
@@ -37,7 +37,7 @@ INTERNAL = "An unexpected error occurred. Upload the file again, and report the 
 
 @dataclass(frozen=True)
 class ImportRunner:
-    """Replicas may work on the same import. Its row lock and `rows_done` prevent repeated rows."""
+    """Runs imports in steps. A row lock and `rows_done` keep replicas from repeating rows."""
 
     database: Database
     vaults: Vaults
@@ -107,7 +107,7 @@ class ImportRunner:
                 chunk.finish_preview()
 
     def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
-        """Preview the rows that follow the first `before`. Returns False if the import changed."""
+        """Preview `rows`, which follow `before` earlier rows. Returns False if it must stop."""
         with self._open_chunk(upload) as chunk:
             if chunk and (new := rows[chunk.upload.rows_done - before :]):
                 chunk.preview(new)
@@ -145,7 +145,7 @@ class ImportRunner:
 
     @contextmanager
     def _open_chunk(self, snapshot: Import, changes_tree: bool = False) -> Iterator[Chunk | None]:
-        """Open a transaction as the uploader. Yields None if the import or their rights changed."""
+        """Open a transaction as the uploader. Yields None if the import or its rights changed."""
         vault = self._open_vault(snapshot)
         with self.database.transaction() as session:
             tree = lock_tree(session) if changes_tree else self.tree.get(session, lock=True)
@@ -173,7 +173,7 @@ class ImportRunner:
 
     @contextmanager
     def _fail_on_error(self, snapshot: Import) -> Iterator[None]:
-        """Mark the import as failed after a permanent error, so that it blocks no other."""
+        """Mark the import as failed after a permanent error, so that later imports can run."""
         try:
             yield
         except (Unavailable, *DATABASE_ERRORS):

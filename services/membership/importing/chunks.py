@@ -42,13 +42,13 @@ from services.membership.roles.holders import APPOINT_SCOPE
 
 CHUNK_WEIGHT = 400
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
-"""The work of applying a row, by its status in the preview. Other rows are not applied."""
+"""The relative cost of applying a row, by its previewed status. Other rows are not applied."""
 
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
-"""The causes of the rejections that do not name their own."""
+"""The finding's cause to report for each kind of error that has no `cause` attribute."""
 
 READINGS = ("similar_unit", "related_unit", "paid_year")
-"""These are not asked again about a row that, read in this way, equals the register."""
+"""Questions about how to read a cell. They are dropped if the row then changes nothing."""
 
 WRONG_FEES = ("older_fee", "distant_fee")
 
@@ -91,7 +91,7 @@ def _started_roles(findings: Iterable[Finding]) -> set[str]:
 
 @dataclass(frozen=True)
 class Chunk:
-    """One transaction's work. The caller must hold `lock_identities`, and the import's row lock."""
+    """Previews or applies rows in one transaction. Hold `lock_identities` and the import's lock."""
 
     session: Session
     tree: Tree
@@ -145,7 +145,7 @@ class Chunk:
         upload.has_leftovers |= upload.is_file_erased
 
     def _with_units(self, planned: dict[str, dict[str, str]]) -> "Chunk":
-        """Add associations for a preview, without the events and locks of real ones."""
+        """Return a chunk whose tree has the planned associations. No events are published."""
         common = {
             "kind": "association",
             "population": None,
@@ -165,7 +165,7 @@ class Chunk:
     def create_units(self) -> None:
         """Create the previewed associations. The tree must come from `lock_tree`.
 
-        If one can no longer be created, its rows report the unit.
+        If an association can no longer be created, its rows get an error about their unit.
         """
         caller = self.upload.uploader
         for code, unit in self._details["new_units"].items():
@@ -188,7 +188,7 @@ class Chunk:
         contents = [row.read_content(self.vault) for row in rows]
         counts = Counter[str]()
         counts.subtract(row.status for row in rows)
-        # Otherwise each savepoint that is rolled back would expire them.
+        # Detach the rows, because each savepoint that is rolled back would expire them.
         for row in rows:
             self.session.expunge(row)
         results = self._apply_as_previewed(rows, contents)
@@ -233,7 +233,7 @@ class Chunk:
     def _next_rows(self) -> list[ImportRow]:
         is_next = self.upload.has_row() & (ImportRow.position > self.upload.rows_done)
         query = select(ImportRow).where(is_next, ImportRow.status.in_(WEIGHTS))
-        # The lock keeps an erasure from being overwritten.
+        # Lock the rows, so that our update cannot restore a row that is being erased.
         query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()
         rows = self.session.scalars(query).all()
         totals = accumulate(WEIGHTS[row.status] for row in rows)
@@ -310,7 +310,7 @@ class Chunk:
 def _with_result(content: RowContent, result: Result) -> RowContent:
     findings = content["findings"]
     if result.status == "rejected" and not content["problem"]:
-        # Only another unit can still bring the row in.
+        # Keep only the questions about units, because another answer may get the row accepted.
         findings = [each for each in findings if each["subject"] and each["field"] != "roles"]
     elif result.status == "unchanged":
         findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]

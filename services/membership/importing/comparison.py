@@ -1,4 +1,4 @@
-"""Compares an applied file with the register: who is missing, and what the fee system now has."""
+"""Compares an applied file with the register, to find missing members and unsent changes."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -30,12 +30,12 @@ SETTLE_BATCH_SIZE = 200
 
 
 def _rows_of(upload: Import) -> ColumnElement[bool]:
-    """Like `has_row`, but SQLite then looks a member up, and does not read all of the rows."""
+    """Filter like `has_row`, in a form that makes SQLite use the index on the member id."""
     return (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
 
 
 def _is_absent(upload: Import) -> ColumnElement[bool]:
-    """A rejected row counts too, so that a wrong cell puts nobody among the missing."""
+    """SQL condition: the file has no row for the member, not even a rejected row."""
     other = aliased(Member)
     rejected = select(ImportRow).where(upload.has_row(), ImportRow.status == "rejected").subquery()
     named: CompoundSelect[Any] = union(
@@ -52,7 +52,7 @@ def _is_absent(upload: Import) -> ColumnElement[bool]:
 
 
 def _is_missing(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    """Leave out those who have joined, returned or moved here without the fee system's knowing."""
+    """SQL condition: the file lacks a current member whom the fee system should know about."""
     fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
     has_arrived = exists().where(
         UnsentChange.member_id == Member.id,
@@ -107,7 +107,7 @@ class Comparison:
         return False
 
     def _assume_departures(self) -> None:
-        """The fee system has learnt of a leave if it no longer lists the member."""
+        """Assume that the fee system knows of a sent departure if its file omits the member."""
         is_reached = is_within(Member.unit, self.tree, self.upload.unit)
         gone = select(Member.id).where(is_reached, Member.status == "left", _is_absent(self.upload))
         self.session.execute(
@@ -137,7 +137,10 @@ class Comparison:
         return len(rows) == SETTLE_BATCH_SIZE
 
     def _settle(self, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
-        """Forget the changes that the row has. List again those that it should have had."""
+        """Update the member's unsent changes from their row in the fee system's file.
+
+        Changes that the row reflects are deleted. Sent changes that it lacks are listed again.
+        """
         personal = self.vault.decrypt(member.personal)
         if self.upload.is_fees_only:
             stated = {"paid_until", "member_number"}.intersection(fields)

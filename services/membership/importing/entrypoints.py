@@ -68,10 +68,11 @@ class ImportingEntrypoints(EntrypointsBase):
     def create_import(
         self, session: Session, tree: Tree, vault: Vault, body: schemas.ImportRequest
     ) -> Created[ImportResponse]:
-        """Announce a file of members, and then upload its parts. A file over 30 MB gets 413.
+        """Create an import, whose file is then uploaded in parts. A file over 30 MB gets 413.
 
-        Unless it `is_fees_only`, it needs `membership:write` and `membership:personal` too. Only
-        its uploader, and such tokens for the same unit, see it. The demo accepts only the sample.
+        Unless `is_fees_only` is set, the caller also needs `membership:write` and
+        `membership:personal`. The import is visible to its uploader, and to tokens with these
+        scopes for the uploader's unit. The demo accepts only the sample file.
         """
         if not body.is_fees_only:
             require_register_scopes(self.caller)
@@ -132,8 +133,8 @@ class ImportingEntrypoints(EntrypointsBase):
     ) -> ImportResponse:
         """Start to apply the rows that the preview lists as created, changed or ended.
 
-        A person must have just confirmed who they are. The import acts with the uploader's rights,
-        and stops if they end.
+        An officer must have confirmed their identity recently. The import runs with the uploader's
+        permissions, and stops if the uploader loses the role.
         """
         member_import.continue_as(self.caller)
         self.caller.require_confirmation()
@@ -210,7 +211,7 @@ class ImportingEntrypoints(EntrypointsBase):
 
     @route("GET", "/imports/sample.csv", FEES_SCOPE)
     def export_import_sample(self) -> Raw:
-        """Download a file of invented people that shows the columns. The demo imports no other."""
+        """Download a sample file of invented people. It is the only file the demo imports."""
         return Raw(sample.CONTENT, csv.CONTENT_TYPE)
 
     @job(1)

@@ -32,7 +32,7 @@ def index_row(
 ) -> dict[str, bytes | None]:
     """Compute a row's blind indexes from its values, which may be invalid.
 
-    Those of a row that was accepted are `known`, and then the name is not needed.
+    For an accepted row, `known` already has the indexes, and no index of the name is needed.
     """
     if known and any(known[name] for name in IDENTIFYING_INDEXES):
         return {name: known.get(name) for name in ROW_INDEXES}
@@ -55,10 +55,10 @@ def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
 
 
 def erase_from_imports(session: Session, member_id: UUID) -> None:
-    """Delete the files that can have the member, and empty their rows.
+    """Delete the uploaded files that may contain the member, and empty the member's rows.
 
-    Other units' uploads are not searched, since an emptied row would reveal the membership.
-    The caller must hold `lock_identities`.
+    Other units' uploads are not searched, since an emptied row would reveal the membership. The
+    caller must hold `lock_identities`.
     """
     member = session.get_one(Member, member_id)
     tree, top = load_tree(session), caller_unit()
@@ -73,14 +73,14 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
         for name, blind_index in identifying_indexes(member).items()
         if blind_index
     ]
-    # The name may be all that is right in a rejected row.
+    # In a rejected row, the name may be the only correct value.
     if name_index := _combine(session.scalars(select(NameWord.blind_index).filter_by(member_id=member_id))):
         matches.append(is_rejected & (ImportRow.name_index == name_index))
     if top and (author := member.identified_by):
-        # The record could be invented, with the number of another unit's member.
+        # Limit the search, since a unit could invent a member with another member's number.
         units = [each for each in units if tree.within(each, top) or tree.within(each, author)]
     is_searched = ImportRow.import_id.in_(select(Import.id).where(Import.who_unit.in_(units)))
-    # The rows stay, so that the figures still equal the lists.
+    # Empty the rows instead of deleting them, so that the counts still match the row lists.
     rows = update(ImportRow).where(is_found | (is_searched & or_(False, *matches)))
     session.execute(
         rows.values(member_id=None, content=b"", finding_ids="", **dict.fromkeys(ROW_INDEXES))

@@ -14,7 +14,7 @@ from services.membership.member_details.vault import Vault
 
 MAX_DETAILS = 300
 MAX_UNKNOWN_UNITS = 20
-"""Beyond this, the column is wrong, and no list of questions would help."""
+"""The most unknown units to ask about. More of them suggest that the wrong column was chosen."""
 
 MAX_EXAMPLES = 3
 MIN_WRONG_ROWS = 3
@@ -32,7 +32,7 @@ WRONG_COLUMN = (
 
 
 class Total(TypedDict):
-    """The first finding with a key, its rows, and how many of them have each detail."""
+    """The totals for one finding key: the first finding, the row count and a count per detail."""
 
     first: dict[str, Any]
     rows: int
@@ -60,13 +60,13 @@ def add_row(totals: Totals, findings: Iterable[Finding], sign: int = 1) -> None:
 
 
 def without_cells(totals: Totals) -> Totals:
-    """Keep only what quotes no cell, because an erasure would not find it."""
+    """Return the totals without text from the file's cells, which an erasure would not find."""
     kept = {key: total for key, total in totals.items() if not total["first"]["subject"]}
     return {key: Total(first=t["first"], rows=t["rows"], details={}) for key, t in kept.items()}
 
 
 def id_of(vault: Vault, key: str) -> str:
-    """A key can quote a cell, so URLs and plain columns have this instead."""
+    """Return an opaque id for a finding's key, which can quote a cell and must stay out of URLs."""
     return vault.index("import.finding", key).hex()[:12]
 
 
@@ -84,7 +84,7 @@ def describe_finding(
     rows: int,
     language: str,
 ) -> schemas.ImportFinding:
-    """`rows` is the number of rows in the file, and `columns` has each field's header.
+    """Describe a finding in `language`. The file has `rows` rows; `columns` has its headers.
 
     `planned` has the names of the associations that the import will create, by code.
     """

@@ -1,4 +1,4 @@
-"""Remembers a unit's columns and answers for its next file."""
+"""Remembers a unit's column mapping and answers, in order to propose them for its next import."""
 
 from collections.abc import Mapping
 from typing import TypedDict
@@ -12,7 +12,7 @@ from services.membership.importing.files.findings import SKIP
 from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = ("more_roles", "doubtful_roles", "departures", "paid_mark", "union")
-"""These answers give rights, or are true of only one file."""
+"""Answers that are never remembered, because they grant permissions or apply to only one file."""
 
 
 class Memory(TypedDict):
@@ -21,7 +21,7 @@ class Memory(TypedDict):
 
 
 class ImportMemory(Base):
-    """An encrypted Memory. The id is derived from the uploader's unit."""
+    """A unit's remembered columns and answers, encrypted. The id is derived from the unit."""
 
     __tablename__ = "import_memory"
 
@@ -41,9 +41,10 @@ def remember(
     columns: Mapping[str, str],
     answers: Mapping[str, str],
 ) -> None:
-    """An erasure does not search the memory, so it keeps no cell that may name a person.
+    """Store the column mapping and the answers for the unit's next import.
 
-    A skipped cell may. One that the uploader mapped to a unit or a post names that.
+    Answers about skipped cells are dropped: such a cell may name a person, and no erasure looks
+    here.
     """
     memory = recall(session, vault, unit)
     memory["columns"] |= columns

@@ -29,7 +29,7 @@ MANY_MISSING_RATIO = 5
 """A file seems incomplete if it lacks more than one in this many of the unit's members."""
 
 WRONG_YEAR_RATIO, MIN_WRONG_FEES = 10, 3
-"""A file seems to be for another year if one row in this many has an older or a distant fee."""
+"""A file seems to be for another year if a tenth of its fees, and 3 or more, are old or distant."""
 
 FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
 
@@ -43,12 +43,12 @@ REMEDIES = {
 
 
 class Details(TypedDict, total=False):
-    """An import's encrypted details. Even a file's name can name a person.
+    """An import's details, which are encrypted because even a file name can name a person.
 
     `layout` and `choices` are the uploader's requests, and `table` is the reader's result.
-    `is_screened` says that the file was replaced by a copy without its protected rows.
-    `is_final` says that it was deleted because of the `problem`. `new_units` has the name and
-    parent of each association that the previewed rows need, by code, until it is created.
+    `is_screened` says that the file was replaced by a copy without its protected rows. `is_final`
+    says that the file was deleted because of the `problem`. `new_units` has the name and parent of
+    each association that the previewed rows need, by code, until it is created.
     """
 
     name: str
@@ -115,7 +115,10 @@ class Import(Acted, Replayable):
 
     @classmethod
     def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
-        """Build a filter. It excludes higher units, since a file holds more than the register."""
+        """SQL condition: the caller is the uploader, or reads personal data in the same unit.
+
+        Higher units are excluded, because a file can hold more data than the register.
+        """
         is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
         is_own = (cls.who == caller.subject) & is_reached
         if PERSONAL_SCOPE not in caller.scopes:
@@ -129,7 +132,7 @@ class Import(Acted, Replayable):
 
     @property
     def memory_key(self) -> str:
-        """A treasurer's choices must not become a registrar's."""
+        """The key of the remembered choices. Fee imports and full imports have separate keys."""
         return f"{self.who_unit}/fees" if self.is_fees_only else self.who_unit or ""
 
     @property
@@ -152,7 +155,7 @@ class Import(Acted, Replayable):
 
     @property
     def uploader(self) -> Caller:
-        """The uploader as a caller. They count as confirmed, because applying required it."""
+        """The uploader as a Caller, with the identity confirmation that applying required."""
         person = None
         if claim := self.rights["person"]:
             person = Person.from_claim(self.who, claim | {"verified_at": clock.now().isoformat()})
@@ -189,7 +192,11 @@ class Import(Acted, Replayable):
         self.missing = self.wrong_fees = 0
 
     def erase_file(self, *, may_stop: bool) -> None:
-        """Give up the file: at once, or after its preview. A finished preview can be applied."""
+        """Have the file deleted, because it may contain an erased member.
+
+        A finished preview can still be applied. An import without one fails if `may_stop`, and
+        otherwise keeps the file until its preview is done.
+        """
         if not self.needs_file:
             return
         if self.status != "previewed":
@@ -225,7 +232,7 @@ class PieceContent(TypedDict):
 
 
 class ImportPiece(Base):
-    """An encrypted piece of a file, from the byte `start`. It is small, for key rotation."""
+    """An encrypted piece of a file, from the byte `start`. Small pieces are quick to re-encrypt."""
 
     __tablename__ = "import_piece"
 
@@ -239,8 +246,8 @@ class ImportRow(Base):
     """A row of the file, with its previewed or applied result.
 
     `position` counts the rows from 1, and `number` is the row's number in the spreadsheet.
-    `content` is an encrypted RowContent, and is empty once the member is erased. The marks
-    are blind indexes, by which an erasure finds a row without a `member_id`.
+    `content` is an encrypted RowContent, and is empty once the member is erased. The blind indexes
+    let an erasure find a row that has no `member_id`.
     """
 
     __tablename__ = "import_row"

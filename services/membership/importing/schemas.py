@@ -47,7 +47,7 @@ class ImportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class FilePartRequest:
-    """`part_bytes` bytes of the file from `offset`, or the rest of the file, in Base64."""
+    """One part of the file in Base64: `part_bytes` bytes from `offset`, or fewer at the end."""
 
     offset: int
     content: Annotated[str, Text(high=PART_BYTES * 4 // 3)]
@@ -64,10 +64,11 @@ class LayoutRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PreviewRequest:
-    """`fields` maps each column to a member field, in order. Null leaves a column out.
+    """The column mapping and answers for a preview.
 
-    `answers` has a choice for a finding's `key`. Other questions get the answer that the unit gave
-    for its last file, or else the proposed one.
+    `fields` has a member field for each column, in order, or null to skip the column. `answers`
+    maps a finding's `key` to a choice. Other questions get the unit's last answer, or else the
+    proposed answer.
     """
 
     fields: Annotated[list[str | None], Length(max=MAX_COLUMNS)]
@@ -78,11 +79,11 @@ class PreviewRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplyRequest:
-    """If the import `ends_many`, `ended` must repeat how many memberships it ends.
+    """The confirmations that are needed to apply an import.
 
-    An import that `is_wrong_year` needs `is_year_checked`. The members whom a file that
-    `is_complete` lacks are listed as missing. By default, a file is complete unless it `lacks_many`
-    or `is_wrong_year`.
+    If the import has `ends_many`, send the number of memberships that it ends as `ended`. If it has
+    `is_wrong_year`, send `is_year_checked`. With `is_complete`, members who are not in the file are
+    listed as missing. It defaults to true unless the import has `lacks_many` or `is_wrong_year`.
     """
 
     ended: int | None = None
@@ -113,15 +114,15 @@ class ImportProblem:
 class ImportResponse:
     """An import. Poll it while it is `reading`, `previewing` or `applying`.
 
-    While previewing and applying, `rows_done` of `rows` are done. `counts` are the preview's, and
-    each applied row then counts by its real result. If an import is cancelled or fails while it is
-    applied, its first `rows_done` rows stay applied, and only they are counted and listed.
+    While previewing and applying, `rows_done` of `rows` are done. `counts` start as the preview's,
+    and are updated with each applied row's real result. If an import is cancelled or fails while it
+    is applied, its first `rows_done` rows stay applied, and only they are counted and listed.
 
-    `members` is how many members the unit had at the preview. `ends_many` is true if the file ends
-    at least a tenth of them. `is_mine` is true for the uploader, who alone can continue.
-    The file lacks `missing` members whom the fee system should have, and `lacks_many` if that is
-    over a fifth. It `is_wrong_year` if a tenth of its fees are older than Samtal's, or years ahead.
-    The import is deleted at `expires_at`, with its file and rows.
+    `members` is the unit's size at the preview, and `ends_many` is true if the file ends at least a
+    tenth of those memberships. `missing` counts the members whom the fee system should know but the
+    file lacks, and `lacks_many` is true if they are over a fifth. `is_wrong_year` is true if a
+    tenth of the fees are older than Samtal's, or years ahead. `is_mine` is true for the uploader,
+    who alone can continue. The import, its file and its rows are deleted at `expires_at`.
     """
 
     id: UUID
@@ -196,11 +197,12 @@ class ImportChoice:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportFinding:
-    """One cause, and how many `rows` have it. `id` lists those rows, and `key` takes an answer.
+    """A question, warning or rejection, with the number of `rows` that it applies to.
 
-    A question's `answer` is one of its `choices`. A warning's cells are left out, and its people
-    are imported. `examples` are the most common values, while the file is kept.
-    `is_wrong_column` says that most rows have the fault, so a column probably has the wrong field.
+    Use `id` to list those rows, and `key` to answer a question with one of its `choices`. After a
+    warning, the row is imported without the cell. `examples` are the most common values, while the
+    file is kept. `is_wrong_column` says that most rows have the fault, so a column is probably
+    mapped to the wrong field.
     """
 
     id: str

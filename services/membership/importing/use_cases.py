@@ -93,7 +93,7 @@ def store_part(
 
 
 def replace_file(session: Session, vault: Vault, upload: Import, copy: str) -> None:
-    """Keep only the reader's copy, which lacks the protected rows."""
+    """Replace the uploaded file with the reader's copy, which lacks the protected rows."""
     session.execute(delete(ImportPiece).filter_by(import_id=upload.id))
     _store_pieces(session, vault, upload, 0, b64encode(copy.encode()).decode())
     upload.update_details(vault, is_screened=True)
@@ -147,7 +147,10 @@ def start_preview(
 
 
 def _check_questions(keys: Iterable[str]) -> None:
-    """Only the preview shows which questions a file raises, so any known question is accepted."""
+    """Raise Invalid unless each key names a known kind of question.
+
+    Any known question is accepted, because only the preview shows which questions the file raises.
+    """
     for key in keys:
         cause, _, subject = key.partition(":")
         texts = TEXTS["import"].get(cause, {})
@@ -160,7 +163,7 @@ def _check_fields(columns: Mapping[str, str], fields: list[str]) -> None:
     try:
         check_columns(columns, fields)
     except TableError:
-        # The error names columns, and a wrong header row has personal data in their names.
+        # Hide the original error: it quotes headers, which are personal data if the row is wrong.
         text = "Use the table's `fields`, each at most once, and either `name` or its two parts."
         raise invalid("fields", text) from None
     if set(columns.values()).isdisjoint(KEY_COLUMNS):
@@ -195,7 +198,10 @@ def start_applying(
 
 
 def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
-    """Remember only the corrected columns. A wrong header row would have personal data."""
+    """Remember the uploader's answers and corrected columns for the unit's next import.
+
+    Other headers are not stored, because a wrongly chosen header row would hold personal data.
+    """
     details = upload.read_details(vault)
     proposed = {column["name"]: column["field"] or "" for column in details["table"]["columns"]}
     corrected = dict(chosen_columns(details).items() - proposed.items())
@@ -222,7 +228,7 @@ def fail_import(
     *,
     can_retry: bool = False,
 ) -> None:
-    """Keep the file only if another layout may help. An unread one can have protected rows."""
+    """Fail the import. Its file may have protected rows, so it is deleted unless `can_retry`."""
     stop_import(session, upload, "failed")
     upload.is_file_erased |= not can_retry
     if kind == "encoding":
@@ -268,7 +274,7 @@ def _delete_examples(vault: Vault, upload: Import) -> None:
     table = details.get("table")
     upload.update_details(vault, findings=without_cells(details.get("findings", {})))
     if table and upload.status in ("failed", "cancelled") and upload.applied_at is None:
-        # A wrong header row has personal data too.
+        # Delete the headers too, since a wrongly chosen header row holds personal data.
         upload.update_details(vault, table=NO_TABLE, choices=None, findings={}, new_units={})
     elif table and any(column["examples"] for column in table["columns"]):
         columns = [column | {"examples": []} for column in table["columns"]]
@@ -278,7 +284,10 @@ def _delete_examples(vault: Vault, upload: Import) -> None:
 def export_import_rows(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
-    """Leave out the cells of rejected rows. They can be another person's, with a wrong number."""
+    """Return the member's imported rows for their export.
+
+    A rejected row's cells are left out, because a wrong number may have matched another person.
+    """
     query = (
         select(ImportRow, Import.created_at).join(Import).where(ImportRow.member_id == member_id)
     )

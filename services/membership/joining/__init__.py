@@ -1,1 +1,1 @@
-"""People on their way in: prospects, and the public forms for interest and for joining."""
+"""People who may become members: prospects, petitions and the public interest and joining forms."""

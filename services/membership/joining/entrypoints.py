@@ -136,7 +136,7 @@ class JoiningEntrypoints(EntrypointsBase):
         if provided_fields(body).keys() & PERSONAL_FIELDS:
             log(members=[prospect.id], what="patch")
         if body.email or body.phone:
-            # The prospect leaves the list if these are a member's, which reveals the member.
+            # Prospects with a member's contact details are not listed, which reveals the member.
             same = members_like(session, self.unit_tree(session), prospect)
             log(members=same, what="duplicate")
         revision = prospect_revision(prospect)
@@ -163,7 +163,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def void_prospect_ask(
         self, session: Session, ask: RecruitmentContact, body: VoidRequest
     ) -> Prospect:
-        """Void an ask that was recorded by mistake. A prospect who declined in it is reopened."""
+        """Void a mistaken record of asking a prospect to join. This also undoes a "declined"."""
         prospect = get_prospect(session, ask.prospect_id, lock=True)
         void_ask(session, prospect, ask)
         return prospect
@@ -174,8 +174,9 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> interest_form.InterestResponse:
         """Ask to be contacted by an officer of the unit.
 
-        After a unit's 200 requests in 24 hours, a client that has sent it three gets status 429.
-        A mailbox is signed up five times a day. Its further requests only reach the officers.
+        Once a unit has had 200 requests in 24 hours, a client that sent three of them gets status
+        429. After five sign-ups in a day, a mailbox's requests reach the officers but sign nobody
+        up.
         """
         client = context.current().client
         interest_form.register_interest(
@@ -189,7 +190,7 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> interest_form.InterestResponse:
         """Sign a prospect up for an open activity, by the link in their invitation.
 
-        A repeat replaces the sign-up. After five in 24 hours, the link gets status 429.
+        A repeated request replaces the sign-up. After five requests in 24 hours, the link gets 429.
         """
         interest_form.sign_up_invited(session, vault, body)
         return interest_form.InterestResponse()
@@ -198,7 +199,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def withdraw_interest(
         self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
-        """Withdraw the form request that was sent with this key. Other requests are kept."""
+        """Withdraw the form request that was sent with this token. Other requests are kept."""
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
@@ -216,18 +217,18 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @route("GET", "/me/link", "me")
     def get_my_link(self, session: Session, vault: Vault) -> personal_links.PersonalLink:
-        """Get the key for the links that the member who has signed in shares with friends."""
+        """Get the token of the signed-in member's personal link, for recruiting friends."""
         return personal_links.get_link(vault, get_own_member(session).id)
 
     @route("POST", "/joining", None, max_body=MAX_BODY)
     def submit_joining_form(
         self, session: Session, vault: Vault, body: JoiningRequest
     ) -> JoiningResponse:
-        """Ask to join, and get a code of twelve digits by mail. It works for 30 minutes.
+        """Ask to join. A code of twelve digits is sent by mail, and is valid for 30 minutes.
 
-        The response is the same for a member, whose mail has no code. A mailbox gets six mails a
-        day, three for one client. A client may leave 100 forms unconfirmed in a day, or 3 if the
-        unit has 500; more get status 429.
+        An existing member gets the same response, but a mail without a code. A mailbox gets at most
+        six mails a day, and three from one client. A client gets status 429 after 100 unconfirmed
+        forms in a day, or after 3 if the unit already has 500.
         """
         client = context.current().client
         tree = self.unit_tree(session)
@@ -238,9 +239,9 @@ class JoiningEntrypoints(EntrypointsBase):
     def confirm_joining_form(self, vault: Vault, body: ConfirmationRequest) -> ApplicationStatus:
         """Confirm a form with a code. The person joins, or waits for a registrar.
 
-        Every code that went to the address in the last 30 minutes works.
+        Any code that was sent to the e-mail address in the last 30 minutes is accepted.
         """
-        # A transaction of its own: anybody can send guesses, and they must not lock the register.
+        # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
             application = forms.try_joining_code(session, vault, body)
         if application is None:
@@ -270,7 +271,7 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> settings.JoiningRule:
         """Set the fee, and whether new members need approval. Needs a party-wide token.
 
-        Applications that already wait go on waiting.
+        Applications that are already waiting still need a decision.
         """
         self.authorise_unit(session, ROOT)
         settings.set_rule(session, body)
@@ -318,7 +319,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_applicant_letter(self, body: ApplicantRequest) -> ApplicantLetter:
-        """Read an applicant's address and code."""
+        """Get the e-mail address and the code that are needed to mail an applicant."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
@@ -326,7 +327,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:
-        """Tell once which unconfirmed member the form with this key has just made."""
+        """Return the member whom the form with this token just created. It works only once."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return Joiner(member_id=forms.use_sign_in(session, body.token))

@@ -1,6 +1,6 @@
 """The public form on which people register their interest in the party.
 
-All requests from one person belong to one prospect, and each has its own withdrawal key. No
+All requests from one person belong to one prospect, and each has its own withdrawal token. No
 response or rate limit reveals whether a person is registered.
 """
 
@@ -43,20 +43,21 @@ from services.membership.member_details.formats import Email, Phone, fold_name
 from services.membership.member_details.vault import Vault
 
 LinkToken = Annotated[str, Text(22, 100)]
-"""A random withdrawal key that the web page generates."""
+"""A random token that the web page generates, and later uses to withdraw or confirm its form."""
 
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""A full unit stays open to clients with few forms, so that a robot cannot close it to others."""
+"""The limit per client once a unit has reached its own limit, so a bot cannot block everybody."""
 
 MAX_DAILY_SIGNUPS_PER_MAILBOX = 5
-"""Anybody can type an address. This limits sign-ups for activities, and for the list for mail."""
+"""Limits sign-ups for activities and for mailings, since anybody can type an e-mail address."""
 
 MAX_PROSPECTS_PER_NUMBER = 5
 """The maximum number of prospects in one unit with the same phone number or e-mail address.
 
-Several are allowed because a family can share a phone. One more can have the number and no address.
+Several are allowed because a family can share a phone. One extra prospect may have the phone number
+if they have no e-mail address.
 """
 
 
@@ -69,10 +70,10 @@ class InterestRequest:
 
     `token` lets the person withdraw the request later. `activity_id` is an activity that they plan to
     attend, and `series` includes its later dates. `conversation_id` is the conversation with a
-    volunteer that led to the request. `via` is the key in a member's personal link.
+    volunteer that led to the request. `via` is the token in a member's personal link.
 
-    A request without an activity includes invitations and mailings. A guest asks for those with
-    `wants_mail`.
+    A request without an activity also subscribes the person to invitations and mailings. With an
+    activity, it does so only if `wants_mail` is true.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -98,7 +99,7 @@ class InterestRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitedSignupRequest:
-    """`invitation_token` is in the link of a prospect's invitation. The rest is as in the form."""
+    """A prospect's sign-up for an activity. `invitation_token` comes from their invitation's link."""
 
     invitation_token: Annotated[str, Text(high=100)]
     activity_id: UUID
@@ -196,7 +197,7 @@ def register_interest(
         activity_id=request.activity_id,
         series=request.series,
     )
-    # An error would tell a stranger that the address has been used here.
+    # Over the limit, skip silently: an error would reveal that the e-mail address is known.
     if request.activity_id and _use_signup_attempt(session, vault, "signup", request.email):
         _sign_up(session, stored, earlier)
     wants_mail = request.wants_mail or not request.activity_id
@@ -294,7 +295,7 @@ def _prospect(request: InterestRequest, recruiter: str | None) -> ProspectReques
 
 
 def withdraw_interest(session: Session, token: str) -> None:
-    """Delete the form request with this key, if it still exists.
+    """Delete the form request with this token, if it still exists.
 
     The request is already gone if the person has joined the party.
     """
@@ -366,10 +367,10 @@ def _too_many(field: str, subject: str) -> TooManyRequests:
 
 
 def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
-    """Lock and return a prospect to reuse, if the request's address or only number is full.
+    """Lock and return a prospect to reuse, if too many prospects have the same contact details.
 
-    An error would reveal that it is registered. The prospect has the request's address, or none,
-    so that mail never goes to somebody else and never depends on who else uses the number.
+    An error would reveal that the details are registered. The reused prospect has the request's
+    e-mail address, or none, so that mail never goes to somebody else.
     """
     prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
     if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
@@ -380,7 +381,7 @@ def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) 
 def without_full_number(
     session: Session, vault: Vault, request: InterestRequest
 ) -> InterestRequest:
-    """Leave out a number that is full, if the person can be reached by mail."""
+    """Drop the request's phone number if too many prospects share it and there is an e-mail."""
     if request.phone is None or request.email is None:
         return request
     is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER
@@ -407,7 +408,7 @@ def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[Intere
 
 
 def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
-    """Return the prospects that have got a request with other details, by `prospect_to_reuse`."""
+    """Return the ids of the prospects that `prospect_to_reuse` has given another's request."""
     query = select(InterestToken.prospect_id).where(InterestToken.prospect_id.in_(prospect_ids))
     has_several = func.count(InterestToken.person_index.distinct()) > 1
     return set(session.scalars(query.group_by(InterestToken.prospect_id).having(has_several)))

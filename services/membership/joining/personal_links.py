@@ -1,6 +1,6 @@
-"""Personal links: a member's, which recruits friends, and the one in a prospect's invitation.
+"""The tokens in a member's link for recruiting friends, and in a prospect's invitation.
 
-A link's key is the person's id, encrypted. So nothing is stored, and the key reveals nothing.
+A token is the person's id, encrypted, so nothing is stored and the token reveals nothing.
 """
 
 from contextlib import suppress
@@ -22,12 +22,15 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 Via = Annotated[str | None, Text(high=64)]
-"""The key in the personal link that the person followed. An unknown key is ignored."""
+"""The token in the personal link that the person followed. An unknown token is ignored."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class PersonalLink:
-    """Add `#v=` and the key to a public page's address. The page sends it as `via`."""
+    """A member's token for recruiting friends.
+
+    Append `#v=` and the token to the URL of a public page, which then sends it as `via`.
+    """
 
     token: str
 
@@ -38,7 +41,7 @@ def get_link(vault: Vault, member_id: UUID) -> PersonalLink:
 
 
 def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | None:
-    """Return the id of the current member whose key this is, after any merges."""
+    """Return the id of the current member who owns the token `via`, following any merges."""
     try:
         member_id = UUID(bytes=aes_key_unwrap(_secret(vault), bytes.fromhex(via or "")))
     except (InvalidUnwrap, ValueError):
@@ -48,14 +51,14 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
 
 
 def create_invitation_token(vault: Vault, prospect_id: UUID, email_index: bytes) -> str:
-    """Return the key with which a prospect signs up. It works while they have this address."""
+    """Return a prospect's sign-up token, which is valid while their e-mail address is unchanged."""
     return aes_key_wrap(
         vault.index("secret", "invitation"), prospect_id.bytes + email_index[:8]
     ).hex()
 
 
 def lock_invited(session: Session, vault: Vault, token: str) -> Prospect:
-    """Return the open prospect whose invitation has this key, or raise NotFound."""
+    """Lock and return the open prospect whose invitation has this token, or raise NotFound."""
     with suppress(InvalidUnwrap, ValueError):
         content = aes_key_unwrap(vault.index("secret", "invitation"), bytes.fromhex(token))
         prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)
@@ -66,7 +69,7 @@ def lock_invited(session: Session, vault: Vault, token: str) -> Prospect:
 
 
 def recruiter_of(session: Session, member: Member) -> UUID | None:
-    """Return the id of the member's recruiter after any merges, if the reference is a member's."""
+    """Return the id of the member who recruited this member, following any merges, or None."""
     try:
         recruiter = _after_merges(session, UUID(member.recruited_by or member.invited_by or ""))
     except ValueError:
@@ -84,7 +87,7 @@ def _after_merges(session: Session, member_id: UUID) -> Member | None:
 def register_confirmed_prospect(
     session: Session, tree: Tree, vault: Vault, *, unit: str, name: str, email: str, via: str | None
 ) -> Prospect:
-    """Register a person who has confirmed their address, and agreed to be contacted.
+    """Register a person who has confirmed their e-mail address, and agreed to be contacted.
 
     The unit's open prospect for the same person is reused, and keeps an earlier recruiter.
     """

@@ -30,7 +30,7 @@ ACCESS_KINDS = (
 
 
 WITHHELD = "withheld"
-"""The kind of an entry that its member is not shown, since it would reveal another member."""
+"""The kind of a log entry that is hidden from its member, because it would reveal a duplicate."""
 
 COUNTED_KINDS = ("read", "list", "search")
 """The kinds that show people's details, and so count towards a reader's daily limit."""
@@ -39,10 +39,11 @@ MAX_PEOPLE_A_DAY = 500
 
 
 class Acted:
-    """Mixin for rows that say who acted.
+    """Mixin for rows that record who performed an action.
 
-    `who` and `who_unit` are the subject and the unit of the token. For a person, `who` is the
-    member id, and `who_roles` has the token's posts with spaces between. For others it is None.
+    `who` and `who_unit` are the subject and the unit of the access token. For a person, `who` is
+    the member id, and `who_roles` has the token's roles, separated by spaces. For a system it is
+    None.
     """
 
     who: Mapped[str] = mapped_column(Text)
@@ -70,7 +71,7 @@ def acting_as(who: str) -> dict[str, str | None]:
 class Access(Acted, Base):
     """An entry in the access log.
 
-    `what` is one of ACCESS_KINDS. `counted_on` is the day, if it counts towards the reader's limit.
+    `what` is one of ACCESS_KINDS. `counted_on` is set if the entry counts towards a daily limit.
     """
 
     __tablename__ = "access_log"
@@ -84,9 +85,9 @@ class Access(Acted, Base):
 
 
 class UncheckedReading(Base):
-    """A request whose reader has not yet been checked against the day's limit.
+    """A queue entry that tells a job to check whether a reader has passed the daily limit.
 
-    The row is committed with the entries. So no entry is missed, in whatever order they commit.
+    It is committed with the access log entries, so the job misses none, whatever the commit order.
     """
 
     __tablename__ = "unchecked_reading"
@@ -107,7 +108,7 @@ def log_access(
         return
     now = clock.now()
     common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **acting_as(who)}
-    # The export of a list has a report of its own.
+    # An exported list does not count here, because it is reported to the chairs separately.
     shows_details = what in COUNTED_KINDS or (what == "export" and len(members) == 1)
     if is_counted := shows_details and not who.startswith("service:"):
         common["counted_on"] = clock.day_of(now)

@@ -13,9 +13,9 @@ PERIOD = timedelta(days=1)
 
 
 class FormAttempt(Base):
-    """`blind_index` is a blind index of the limit's name, and of a mailbox, a client or a unit.
+    """One attempt under a daily limit. `blind_index` is a blind index of the limit and whom it limits.
 
-    A prospect who withdraws their consent leaves a row with their `mailbox_index`, for longer.
+    A prospect who withdraws their consent leaves a longer-lived row with their `mailbox_index`.
     """
 
     __tablename__ = "form_attempt"
@@ -26,7 +26,7 @@ class FormAttempt(Base):
 
 
 def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
-    """Count an attempt, or return False if the key has used its limit in the last 24 hours."""
+    """Count an attempt by `key`, or return False if it has reached `limit` in the last 24 hours."""
     blind_index, now = vault.index(f"attempt.{name}", key), clock.now()
     used = select(func.count()).where(FormAttempt.blind_index == blind_index, FormAttempt.expires_at > now)
     if session.scalars(used).one() >= limit:
@@ -40,6 +40,6 @@ def delete_expired_attempts(session: Session) -> None:
 
 
 def mailbox_of(email: str) -> str:
-    """Many providers ignore dots and a `+tag`, so those spellings count as one mailbox."""
+    """Normalise an e-mail address by removing dots and any `+tag`, which many providers ignore."""
     name, _, domain = email.casefold().rpartition("@")
     return f"{name.partition('+')[0].replace('.', '')}@{domain}"

@@ -1,4 +1,4 @@
-"""Records who appointed, invited, changed an address, merged, exported, erased or read much."""
+"""The audit log, which records sensitive actions such as appointments, exports and erasures."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -52,9 +52,9 @@ KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
 
 
 class AuditEntry(Acted, Base):
-    """Something that the chairs of `unit` and above can read about. It is never changed.
+    """An immutable entry in the audit log, which the chairs of `unit` and above can read.
 
-    `member_id` is whom it was done to.
+    `member_id` is the member whom the action concerned.
     """
 
     __tablename__ = "audit_entry"
@@ -108,7 +108,7 @@ def record(
     member_ids: Iterable[UUID | None],
     role: str | None = None,
 ) -> None:
-    """Record what the current request's caller did to each of these members. None is a list."""
+    """Add an audit entry for each member. Pass `[None]` if the action names no single member."""
     actor = acting_as(context.current().caller or "service:membership")
     session.add_all(
         AuditEntry(
@@ -119,7 +119,7 @@ def record(
 
 
 def record_roles(session: Session, kind: str, *held_roles: Held) -> None:
-    """Record a change to those of the assignments that give rights."""
+    """Add an audit entry for each of these roles that grants permissions."""
     for each in held_roles:
         if each.role in OFFICER_ROLES:
             record(session, kind, each.unit, [each.member_id], each.role)
@@ -156,7 +156,7 @@ def _record_event(
 
 
 def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return what was done to the member and by the member, without the other person."""
+    """Return the audit entries about or by the member, without naming the other person."""
     query = select(AuditEntry).where(
         or_(AuditEntry.member_id == member_id, AuditEntry.who == str(member_id))
     )

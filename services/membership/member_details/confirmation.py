@@ -1,6 +1,6 @@
 """Confirms members who joined by themselves, unless a likely match waits for a registrar.
 
-A match tells that somebody else is or was a member. So no page, log or export shows it to the
+A match reveals that somebody else is or was a member, so no page, log or export shows it to the
 person who joined.
 """
 
@@ -43,14 +43,14 @@ class LikelyMatch(Base):
 
     @classmethod
     def is_undecided(cls) -> ColumnElement[bool]:
-        """A merge decides a match, and voiding the merge opens it again."""
+        """SQL condition: the match is not dismissed, and its earlier record is not merged."""
         earlier = aliased(Member)
         remains = exists().where(earlier.id == cls.earlier_id, earlier.status != "merged")
         return ~cls.is_dismissed & remains
 
 
 class UndecidedMatch(Conflict):
-    """Log the access to `member_ids` before sending this error to a caller."""
+    """Raised if a likely match awaits a registrar. Log access to `member_ids` before sending it."""
 
     def __init__(self, member_ids: Collection[UUID]) -> None:
         super().__init__(
@@ -76,7 +76,7 @@ def check_matches_decided(session: Session, member: Member) -> None:
 def confirm_member(session: Session, member: Member) -> bool:
     """Confirm a current member, who must be locked. Return whether that changed anything.
 
-    With an undecided match, the confirmation is held until the decision.
+    If the member has an undecided likely match, the confirmation is postponed until the decision.
     """
     if member.confirmed_at is not None or member.status != "member":
         return False
@@ -94,7 +94,7 @@ def confirm_member(session: Session, member: Member) -> bool:
 
 
 def release_confirmation(session: Session, member: Member) -> bool:
-    """Confirm a locked member whose confirmation was held, if no match is left to decide."""
+    """Carry out a locked member's postponed confirmation, if no likely match is left to decide."""
     held = exists().where(LikelyMatch.member_id == member.id, LikelyMatch.holds_confirmation)
     return bool(session.scalar(select(held))) and confirm_member(session, member)
 
@@ -102,7 +102,7 @@ def release_confirmation(session: Session, member: Member) -> bool:
 def log_comparison(
     session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
 ) -> None:
-    """Log that members were read as possible duplicates. The unconfirmed ones are not told."""
+    """Log that members were read as possible duplicates. Unconfirmed members cannot see this."""
     query = select(Member.id).where(Member.id.in_(members), Member.confirmed_at.is_(None))
     unconfirmed = set(session.scalars(query))
     log_access(session, who=who, members=unconfirmed, purpose=purpose, what=WITHHELD)
@@ -110,7 +110,10 @@ def log_comparison(
 
 
 def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Give a merge's target the duplicate's matches. The duplicate keeps its own, for a void."""
+    """Copy a duplicate's likely matches to the merge's target.
+
+    The duplicate keeps its own matches, in case the merge is undone.
+    """
     is_confirmed = session.get_one(Member, into_id).confirmed_at is not None
     of_target = session.scalars(select(LikelyMatch).where(_concerns(into_id)))
     known = {into_id, *(one for each in of_target for one in (each.member_id, each.earlier_id))}
@@ -126,7 +129,7 @@ def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 def erase_matches(session: Session, member_id: UUID) -> None:
-    """Delete the member's matches, and confirm those who waited only for them."""
+    """Delete the member's likely matches, and carry out the confirmations that they postponed."""
     held = select(LikelyMatch.member_id).filter_by(earlier_id=member_id, holds_confirmation=True)
     waiting = select(Member).where(Member.id.in_(held)).order_by(Member.id)
     members = session.scalars(waiting.with_for_update()).all()

@@ -1,4 +1,4 @@
-"""What mail has learnt about reaching a person: bounced addresses, and "do not call"."""
+"""Contact flags that the mail service reports: bounced e-mail addresses, and "do not call"."""
 
 from collections.abc import Collection, Mapping
 from datetime import datetime
@@ -13,10 +13,10 @@ from services.membership.member_details.member import Member
 
 
 class BouncedAddress(Base):
-    """The blind index of an address at which a member or prospect could not be reached.
+    """A bounce flag: the blind index of a member's or prospect's undeliverable e-mail address.
 
-    The row counts only while it equals the person's `email_index`, so a new address clears it.
-    A removed mark keeps its row, so that only mail after `removed_at` can bring it back.
+    The flag applies only while it equals the person's `email_index`, so a new address clears it. A
+    removed flag keeps its row, so that only mail sent after `removed_at` can set it again.
     """
 
     __tablename__ = "bounced_address"
@@ -27,7 +27,7 @@ class BouncedAddress(Base):
 
 
 class CallChoice(Base):
-    """A copy of a member's or prospect's latest choice about calls. Mail owns the choice."""
+    """A member's or prospect's latest choice about being called, copied from the mail service."""
 
     __tablename__ = "call_choice"
 
@@ -52,7 +52,7 @@ def is_flagged(session: Session, member: Member) -> bool:
 
 
 def remove_bounces(session: Session, **where: UUID | bytes | None) -> None:
-    """An officer vouches for a `person_id`. A code proves an `email_index`, whoever has it."""
+    """Remove the bounce flags of one `person_id`, or of everybody with an `email_index`."""
     flagged = update(BouncedAddress).filter_by(removed_at=None, **where)
     session.execute(flagged.values(removed_at=clock.now()))
 
@@ -62,9 +62,9 @@ def refuses_calls(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]
 
 
 def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Copy bounces from people's old ids, which are the keys, to their new ids.
+    """Copy bounce flags from people's old ids, which are the dict's keys, to their new ids.
 
-    Mail carries the choice about calls to a new id itself, and publishes it.
+    "Do not call" is not copied, because the mail service moves that choice and publishes it.
     """
     rows = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id.in_(new_ids)))
     copies = [
@@ -77,7 +77,10 @@ def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
 
 
 def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """The duplicate keeps its rows, so they are right again if the merge is voided."""
+    """Copy a duplicate's bounce flags to the merge's target.
+
+    The duplicate keeps its own flags, in case the merge is undone.
+    """
     copy_bounces(session, {from_id: into_id})
 
 

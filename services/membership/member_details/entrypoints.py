@@ -31,7 +31,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
     ) -> Page[ShownMemberResponse]:
         """List the members of a unit and its descendants, newest members first.
 
-        A person who reads personal data here must have just used their passkey.
+        To read personal data here, an officer must have just used their passkey.
         """
         view = self.member_view(session, headers.purpose)
         if headers.purpose:

@@ -22,14 +22,17 @@ Subscribers should treat events with a lower revision as void.
 class MemberJoined(MembershipFact, subject="member/{member_id}"):
     """A person joined or rejoined the party.
 
-    `joined_on` is a day, a month or a year. It is omitted if it is unknown, and such a member is no
-    recruit. Only a member with an exact day is owed a welcome.
+    `joined_on` is a day, a month or a year. If it is unknown, it is omitted and the member does not
+    count as recruited. Only a member with an exact day is owed a welcome.
 
     `rejoined` is true for a former member. `was_prospect` is true if the person was a prospect
     before joining. `prospect_id` is omitted when a correction republishes this event.
-    `has_code_name` is true if a correction concerns a record that is owed no education.
-    `imported` is true if the membership came from a file. Such a member gets no welcome by mail.
+    `has_code_name` is true if a correction concerns a pseudonymised member, who is owed no
+    training.
+
+    `imported` is true if the membership came from a file, and then no welcome mail is sent.
     `imported_on` is the day on which a membership that began elsewhere entered the register.
+
     `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
     """
 

@@ -66,7 +66,7 @@ def normalise_personal_number(text: str) -> str:
 
 
 def birth_date_of(birth_date: PartialDate | None, number: str | None) -> PartialDate | None:
-    """Return the birth date, or the one in the personal number if that says more."""
+    """Return the birth date, or the date in the personal number if that is more precise."""
     in_number = PERSONAL_NUMBERS.birth_date(number) if number else None
     if not birth_date or includes(birth_date, in_number):
         return in_number
@@ -155,7 +155,7 @@ _EMAIL = (r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z", normalise_email, "Not an e-mail 
 Email = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH)]
 
 PastedEmail = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH, clean=clean_address)]
-"""An address that a code will confirm, so cleaning it cannot store a wrong one."""
+"""An e-mail address that is cleaned of stray characters, which is safe since a code verifies it."""
 
 Phone = Annotated[
     str,
@@ -175,7 +175,7 @@ PersonalNumber = Annotated[
         PERSONAL_NUMBERS.pattern, normalise_personal_number, PERSONAL_NUMBERS.advice, 25
     ),
 ]
-"""A personal number of the programme's country, in one spelling."""
+"""A personal number of the programme's country, normalised to a single format."""
 
 Gender = Annotated[str, Word("woman", "man", "other")]
 

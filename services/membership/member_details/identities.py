@@ -164,9 +164,9 @@ def blocks(tree: Tree, record: Record, unit: str) -> bool:
 
 
 def is_trusted_in(tree: Tree, identified_by: str | None, unit: str) -> bool:
-    """Whether a record's name and address can claim what is stored about such a person in `unit`.
+    """Return whether a record's identity may be used to look up a person's data in `unit`.
 
-    An officer can give a record any name and address, so it counts only within their unit.
+    An officer can give a record any name and e-mail address, so it is trusted only in their unit.
     """
     return tree.within(unit, identified_by or ROOT)
 
@@ -224,7 +224,7 @@ def update_identity_indexes(
     is_own_change = person is not None and person.member_id == member_id
     is_unverified = is_own_change or member.confirmed_at is None
     if is_unverified and indexes["name_phone_index"] != member.name_phone_index:
-        # Anybody can join under a stranger's name, and then enter the stranger's number.
+        # Do not index an unverified name and phone number, since both could be a stranger's.
         indexes["name_phone_index"] = None
     new = {
         name for name in IDENTIFYING_INDEXES if indexes[name] not in (None, getattr(member, name))
@@ -271,7 +271,7 @@ class ErasedIndex(Base):
     was_pseudonymised: Mapped[bool]
 
     def refuses(self, tree: Tree, unit: str, joined_on: date) -> bool:
-        # Refusing a protected person only in their own branch would tell which branch that is.
+        # Refusing a pseudonymised person only in their own branch would reveal that branch.
         in_any_unit = self.was_pseudonymised and tree.within(self.unit, caller_unit() or ROOT)
         return joined_on < self.new_from and (in_any_unit or blocks(tree, self, unit))
 
@@ -360,13 +360,13 @@ def blind_indexes_of_name(vault: Vault, name: str) -> set[bytes]:
 
 
 def blind_index_of_first_name(vault: Vault, name: str) -> bytes:
-    """Return the one of `blind_indexes_of_name` that tells relatives apart."""
+    """Return the blind index of the first name's prefix, which tells relatives apart."""
     first = min(words_of_name(name.partition(" ")[0]), default="")
     return vault.index("name_word", first[:LONG_PREFIX])
 
 
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:
-    """The members must have no indexed name yet."""
+    """Index the members' names for searching. Their names must not be indexed already."""
     rows = (
         {"blind_index": blind_index, "member_id": member_id}
         for member_id, name in names.items()

@@ -46,8 +46,8 @@ WELCOME, WRITE = "membership:welcome", "membership:write"
 class Joining:
     """Mixin for the start of a membership, of which the day, the month or the year may be unknown.
 
-    `joined_on` is the first day on which it may have begun, and is for comparing and sorting. Show
-    and publish only `joined`.
+    `joined_on` is the earliest day on which the membership may have begun, and is for comparing and
+    sorting. Show and publish only `joined`.
     """
 
     joined_on: Mapped[date]
@@ -84,7 +84,7 @@ class Member(Joining, Base):
     `invited_by` is the member whose personal link they followed. No response or export has it,
     since anybody can follow a link, and an id leads to a name.
 
-    A record that `has_code_name` counts in place of a person who was taken out.
+    A record that `has_code_name` counts in place of a pseudonymised member.
 
     `revision` increases with each correction. Memberships that ended on or before
     `unpublished_until` were imported from another register, and have no published events.
@@ -141,7 +141,7 @@ class Member(Joining, Base):
 
     @classmethod
     def has_lapsed_fee(cls) -> ColumnElement[bool]:
-        """SQL condition. The fee of a record with a code name is handled outside Samtal."""
+        """SQL condition: the member's fee has expired. Pseudonymised members are excluded."""
         return (cls.paid_until < clock.today()) & ~cls.has_code_name
 
     def check_no_code_name(self) -> None:
@@ -156,12 +156,12 @@ class Member(Joining, Base):
         return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
 
     def imported_since(self, joined: PartialDate | None) -> date | None:
-        """Return `imported_on`, if the membership that began then came from another register."""
+        """Return `imported_on` if the membership that began on `joined` was imported, else None."""
         is_imported = self.imported_on is not None and first_day(joined) <= self.imported_on
         return self.imported_on if is_imported else None
 
     def days_since_joined(self, day: date) -> int | None:
-        """Return None unless Samtal has followed the membership from its first day."""
+        """Return the days from joining to `day`, or None for an imported or inexact start."""
         is_followed = self.joined_precision == "day" and not self.imported_since(self.joined)
         return (day - self.joined_on).days if is_followed else None
 

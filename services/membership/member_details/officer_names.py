@@ -1,4 +1,4 @@
-"""Keeps an officer's name for the logs, so that no rename, merge or erasure hides who acted."""
+"""Keeps an officer's name for the logs, so that a rename, merge or erasure cannot hide it."""
 
 from collections.abc import Collection, Mapping
 from datetime import date, timedelta
@@ -17,7 +17,7 @@ RETENTION = timedelta(days=365)
 
 
 class OfficerName(Base):
-    """The encrypted name that the member `id` had until its first change after an appointment."""
+    """An officer's encrypted name from before its first change. `id` is the member's id."""
 
     __tablename__ = "officer_name"
 
@@ -27,7 +27,7 @@ class OfficerName(Base):
 
 
 def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
-    """Call this before a member's name is changed or removed. A name that is kept stays."""
+    """Save an officer's name before it is changed or removed. An earlier saved name is kept."""
     was_appointed = exists().where(
         AuditEntry.member_id == member.id, AuditEntry.kind.in_(("role_started", "recipient_named"))
     )

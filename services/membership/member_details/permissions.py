@@ -20,7 +20,7 @@ NAMES_SCOPE = "membership:names"
 
 EXPORT_SCOPE = "membership:export"
 CARING_SCOPES = frozenset({CONTACTS_SCOPE, "membership:welcome"})
-"""Either shows why a member left, and what they said in a call. Every post can look up a name."""
+"""The scopes that show why a member left and what they said in a call. Either one is enough."""
 
 
 Reaches = Callable[[str], bool]

@@ -103,7 +103,7 @@ class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
 
 
 def get_own_member(session: Session, *, lock: bool = False) -> Member:
-    """Return the member who has signed in. Raises Forbidden for other callers and leavers."""
+    """Return the signed-in member. Raises Forbidden for systems and for former members."""
     person = context.current().person
     if person is None:
         raise Forbidden("The token is not a person's. Sign in as a member.")

@@ -245,9 +245,9 @@ COMPARED_COLUMNS = tuple(name for name, rule in COLUMNS.items() if rule.exported
 
 
 def revision_of(member: Member) -> str:
-    """Return a hash of the member's row, so that no writer has to remember a counter.
+    """Return a hash of the member's row, which changes whenever the member does.
 
-    It includes the encrypted data, which no caller knows. So it cannot confirm a guess at a hidden
+    The hash includes the encrypted data, so a caller cannot use it to verify a guess at a hidden
     value. The column `Member.revision` is something else: it numbers corrections in events.
     """
     values = orjson.dumps([getattr(member, name) for name in COMPARED_COLUMNS])

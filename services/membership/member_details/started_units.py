@@ -1,4 +1,4 @@
-"""When a unit has started, which means that it has members in Samtal."""
+"""Finds the units that have started to use Samtal, which means that they have members in it."""
 
 from datetime import date
 
@@ -13,8 +13,8 @@ from services.membership.member_details.member import Member
 def has_members(before: date | None = None) -> Exists:
     """SQL condition: the unit itself has members. The outer query must select from `Unit`.
 
-    With `before`, only members whom Samtal had in the unit before that day count. Samtal knows
-    nothing of what a unit did until then, whatever joining days its register brought.
+    With `before`, only members who were registered in the unit before that day count. Imported
+    joining dates are ignored, because Samtal knows nothing of what a unit did before its import.
     """
     members = exists().where(Member.unit == Unit.code, Member.is_current())
     if before is None:

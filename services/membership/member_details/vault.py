@@ -93,7 +93,7 @@ class Vault:
     """Encrypts, decrypts and indexes personal data on behalf of one caller.
 
     `sender` is the subject and unit of the caller's token. It is empty for jobs and commands.
-    `single_sign_on_field` is the member's field that party accounts are matched on.
+    `single_sign_on_field` is the member field that single sign-on accounts are matched on.
     """
 
     def __init__(

@@ -150,10 +150,10 @@ class MemberView:
 
 @dataclass(frozen=True, kw_only=True)
 class OfficerResponse:
-    """A person who acted, with the posts that they used and the unit of those.
+    """A person who performed an action, with the roles that they used and the roles' unit.
 
     For a year after a rename, merge or erasure, `name` includes the earlier name. After that, an
-    erased person has none. Somebody who acted only as a member has no posts and no unit.
+    erased person has no name. Somebody who acted only as a member has no roles and no unit.
     """
 
     name: str | None
@@ -163,7 +163,7 @@ class OfficerResponse:
 
 
 class Names:
-    """The names of some members. A merged duplicate has the name of the member who remains.
+    """Looks up members' names by id. A merged duplicate gets the name of the member who remains.
 
     An officer is named to the people whom their action concerns, so these names are not logged as
     read.
@@ -186,7 +186,7 @@ class Names:
         return self._vault.decrypt(member.personal).get("name")
 
     def of_actor(self, member_id: UUID | None) -> str | None:
-        """Return the name, with an officer's earlier one in brackets or in its place."""
+        """Return the member's name, with an officer's earlier name in brackets or instead."""
         name = self.of(member_id)
         kept = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
         return f"{name} ({kept})" if name and kept and name != kept else name or kept

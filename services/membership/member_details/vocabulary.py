@@ -57,7 +57,7 @@ PROGRAMME_LABELS = {
 class VocabularyWord(Base):
     """An interest or competence in the vocabulary. `label` is its display name.
 
-    Only the words that were added to the programme's are stored.
+    The programme's own words are not stored, only the words that were added later.
     """
 
     __tablename__ = "vocabulary_word"

@@ -1,1 +1,1 @@
-"""The units, their commitments, and support for the weak ones."""
+"""The party's units, their commitments, and support for the units that need it."""

@@ -34,7 +34,7 @@ DIVIDED_GOALS = [
 ]
 """Goals for which the party splits its overall target into one target per district.
 
-A district can have a limit on leavers without that, from its own baseline.
+Departures are excluded, because a district can get that target from its own baseline.
 """
 
 
@@ -123,7 +123,7 @@ def activity_facts(events: Iterable[Event[ActivityData]]) -> Iterator[Fact]:
     """Yield the (unit, name, date) tuples to count for activities that were held."""
     for event in events:
         unit, day = event.data.unit, event.data.held_on
-        # The units above see the day of the last activity.
+        # Board meetings do not count, because higher units can see the date of the last activity.
         if event.data.kind not in BOARD_KINDS:
             yield unit, "activity", day
         yield unit, f"activity.{event.data.kind}", day

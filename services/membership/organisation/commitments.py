@@ -52,7 +52,7 @@ ROLES_OF_FACT = {
 }
 """For commitments that are fulfilled by filling a role, the roles that qualify.
 
-These commitments are checked against assignments instead of event counts.
+These commitments are checked against the roles that members hold, instead of event counts.
 """
 
 
@@ -100,7 +100,7 @@ class CommitmentResponse:
     unit must record the fulfilment manually.
 
     `own` is true if the commitment applies to the unit itself. `children` is the number of open
-    child units that have the commitment. `about_targets` is true if setting targets carries it out.
+    child units that have the commitment. `about_targets` is true if setting targets fulfils it.
     """
 
     key: str
@@ -303,7 +303,7 @@ def _held_since(roles: Sequence[str], day: date) -> ScalarSelect[date]:
 
 
 def recheck_commitments(session: Session) -> None:
-    """Queue every unit and year that has facts or roles, after the programme's rules changed."""
+    """Queue all units for a new check of their commitments, after the programme's rules changed."""
     facts = select(FactCount.unit, extract("year", FactCount.day)).distinct()
     years = {(unit, int(year)) for unit, year in session.execute(facts)}
     units = {*session.scalars(select(HeldRole.unit).distinct()), *(unit for unit, _ in years)}

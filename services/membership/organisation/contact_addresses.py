@@ -1,6 +1,6 @@
-"""The e-mail address at which a unit is reached. A unit without one inherits it from above.
+"""A unit's public e-mail address. A unit without an address inherits one from the unit above.
 
-It is shown to anybody. But it may be a person's, so it is encrypted, and is in no event or log.
+The address is public, but may be a person's, so it is encrypted and kept out of events and logs.
 """
 
 from dataclasses import dataclass, replace
@@ -20,7 +20,7 @@ from services.membership.member_details.vault import EmailData, Vault
 
 
 class ContactAddress(Base):
-    """`id` is the unit's code. `email_index` is the blind index by which an erasure finds it."""
+    """A unit's encrypted contact address. `id` is the unit's code; erasures use `email_index`."""
 
     __tablename__ = "contact_address"
 
@@ -31,7 +31,7 @@ class ContactAddress(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class ContactAddressRequest:
-    """Null removes the unit's own address."""
+    """A unit's new contact address. A null `email` removes the unit's own address."""
 
     email: Email | None
 
@@ -44,7 +44,7 @@ class ContactAddressRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ContactAddressResponse:
-    """`unit` is the unit that set the address. All fields are null if there is none."""
+    """A unit's contact address, and the `unit` that set it. Without an address, all are null."""
 
     email: Email | None = None
     unit: UnitCode | None = None
@@ -54,7 +54,7 @@ class ContactAddressResponse:
 def find_contact_address(
     session: Session, tree: Tree, vault: Vault, unit: str
 ) -> ContactAddressResponse:
-    """Return the unit's own address, or else that of the nearest unit above."""
+    """Return the unit's contact address, or else the address of the nearest unit above."""
     path = tree.path(unit)
     rows = session.scalars(select(ContactAddress).where(ContactAddress.id.in_(path)))
     nearest = min(rows, key=lambda row: path.index(row.id), default=None)
@@ -68,7 +68,7 @@ def find_contact_address(
 def add_reply_addresses(
     session: Session, tree: Tree, vault: Vault, response: RecipientsResponse, unit: str | None
 ) -> RecipientsResponse:
-    """Give each recipient the contact address of `unit`, or else of their own unit."""
+    """Set each recipient's reply address to the contact address of `unit`, or of their own unit."""
     units = {unit or each.unit for each in response.recipients}
     emails = {each: find_contact_address(session, tree, vault, each).email for each in units}
     recipients = [replace(each, reply_to=emails[unit or each.unit]) for each in response.recipients]
@@ -95,9 +95,9 @@ def delete_contact_address(session: Session, unit: str) -> None:
 
 
 def erase_contact_addresses(session: Session, member: Member, reaches: Reaches) -> None:
-    """Remove the member's address from the units that the caller reaches.
+    """Remove the member's e-mail address wherever the caller's units use it as contact address.
 
-    Otherwise an officer could remove any unit's address, by erasing an invented member.
+    Other units are skipped, or an officer could remove their address by erasing an invented member.
     """
     units = session.scalars(select(ContactAddress.id).filter_by(email_index=member.email_index))
     for unit in filter(reaches, units.all()):

@@ -101,7 +101,8 @@ class OrganisationEntrypoints(EntrypointsBase):
     def merge_unit(self, session: Session, code: str, body: UnitMergeRequest) -> Unit:
         """Merge a unit into another of its kind, from today. This cannot be undone.
 
-        Its members, prospects and child units move, and its posts end. Earlier counts stay.
+        Its members, prospects and child units move, and its roles end. Earlier counts are
+        unchanged.
         """
         tree = units.lock_tree(session)
         self.caller.must_reach(tree, units.get_unit(session, code).code)
@@ -112,14 +113,14 @@ class OrganisationEntrypoints(EntrypointsBase):
     def get_contact_address(
         self, session: Session, tree: Tree, vault: Vault, code: str
     ) -> ContactAddressResponse:
-        """Read the address at which a unit is reached: its own, or the nearest one above."""
+        """Read a unit's contact e-mail address, which may be inherited from a unit above."""
         return find_contact_address(session, tree, vault, get_unit(session, code).code)
 
     @route("PUT", "/units/<code>/contact-address", "membership:appoint")
     def set_contact_address(
         self, session: Session, tree: Tree, vault: Vault, code: str, body: ContactAddressRequest
     ) -> ContactAddressResponse:
-        """Set or remove a unit's own address. Replies to its mail go there, and anybody sees it."""
+        """Set or remove a unit's public e-mail address, which gets the replies to its mail."""
         set_contact_address(session, tree, vault, get_unit(session, code).code, body.email)
         return find_contact_address(session, tree, vault, code)
 
@@ -176,7 +177,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def list_support_agreements(
         self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
     ) -> Page[support.ListedSupportAgreement]:
-        """List the open and ended follow-ups of a unit and its descendants, latest first."""
+        """List the support agreements of a unit and its descendants, latest first."""
         return support.list_support_agreements(session, tree, query, vault)
 
     @route("POST", "/support-agreements", "membership:appoint")
@@ -192,7 +193,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def end_support_agreement(
         self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementEndRequest
     ) -> support.SupportAgreementResponse:
-        """End a follow-up."""
+        """End a support agreement."""
         agreement.end(body.ended_on)
         return support.decrypt_support_agreement(vault, agreement)
 
@@ -200,7 +201,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def reopen_support_agreement(
         self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementUndoRequest
     ) -> support.SupportAgreementResponse:
-        """Undo the end of a follow-up."""
+        """Reopen a support agreement that has ended."""
         agreement.reopen()
         return support.decrypt_support_agreement(vault, agreement)
 
@@ -208,9 +209,9 @@ class OrganisationEntrypoints(EntrypointsBase):
     def void_support_agreement(
         self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementUndoRequest
     ) -> support.SupportAgreementResponse:
-        """Void a follow-up that was a mistake, and delete its text.
+        """Void a support agreement that was a mistake, and delete its text.
 
-        If it was made from above, the caller needs access to the unit `counted_for`.
+        If the parent unit made the agreement, the caller needs access to that unit, `counted_for`.
         """
         self.authorise_unit(session, agreement.counted_for or agreement.unit)
         support.void_support_agreement(session, agreement)
@@ -226,7 +227,7 @@ class OrganisationEntrypoints(EntrypointsBase):
 
     @subscribe("campaign.activity_held.v1")
     def count_activities(self, session: Session, events: list[Event[HeldActivityData]]) -> None:
-        # A corrected attendance is no new activity.
+        # A corrected attendance belongs to an activity that is already counted.
         new = [event for event in events if not event.data.corrected]
         activity_counts.count_facts(session, activity_counts.activity_facts(new))
 

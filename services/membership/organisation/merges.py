@@ -44,7 +44,7 @@ class UnitMergeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitMerged(MembershipFact, subject="unit/{code}"):
-    """A unit was closed, and the unit `into` takes over what it has planned from `merged_on`.
+    """A unit was closed on `merged_on`, and the unit `into` takes over everything it had planned.
 
     The closing, each child unit's move and each member's transfer have their own events.
     """
@@ -79,11 +79,11 @@ def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit
 def merge_unit(session: Session, unit: Unit, into: str) -> None:
     """Move the unit's open child units, members and prospects to `into`, and close it.
 
-    Its posts, tasks and mentorships end, so that nobody gains a right. The tree must be locked.
+    Its roles, tasks and mentorships end, so nobody gains permissions. The tree must be locked.
     """
     today, tree = clock.today(), load_tree(session)
     members = _lock_members(session, unit.code)
-    # Before any post ends, since that would make its holder an ordinary member.
+    # Check permissions before any role ends, since its holder would then need no such check.
     holders = _lock_members(session, unit.code, only_holders=True)
     for holder in holders:
         check_may_change(session, holder)
@@ -114,7 +114,7 @@ def _lock_members(session: Session, unit: str, *, only_holders: bool = False) ->
 
 
 def _transfer(session: Session, tree: Tree, members: Sequence[Member], into: str, on: date) -> None:
-    # A member who has been to `into` and back today has that row, which is unique.
+    # Transfers are unique per unit and day, so skip members who already moved to `into` today.
     recorded = set(session.scalars(select(Transfer.member_id).filter_by(to_unit=into, on=on)))
     events = []
     for member in members:

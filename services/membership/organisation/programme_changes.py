@@ -1,6 +1,6 @@
-"""Applies a programme to the stored organisation, or finds why it does not fit.
+"""Applies a programme to the stored organisation, or explains why it cannot be applied.
 
-Only what changed in `units.csv` since it was last applied counts, so that a restart undoes nothing
+Only the changes to `units.csv` since it was last applied are made, so that a restart undoes nothing
 that was changed in the browser.
 """
 
@@ -45,15 +45,15 @@ class AppliedProgramme(Base):
     units: Mapped[dict[str, dict[str, Any]]] = mapped_column(JSON)
     """The rows of `units.csv`, by code."""
     roles: Mapped[dict[str, list[str]]] = mapped_column(JSON)
-    """The areas of each post."""
+    """The responsibilities of each role."""
     country: Mapped[dict[str, Any]] = mapped_column(JSON)
     commitments: Mapped[dict[str, list[Any]]] = mapped_column(JSON)
-    """The rules of each commitment that a fact fulfils."""
+    """The rules of each commitment that is fulfilled automatically."""
 
 
 @dataclass
 class UnitChanges:
-    """What a list of units changes. Parents come first, since subscribers apply them in order."""
+    """The changes that a new list of units makes. Parents come before their children."""
 
     new: list[ListedUnit] = field(default_factory=list)
     updates: dict[str, dict[str, Any]] = field(default_factory=dict)
@@ -211,7 +211,7 @@ def _commitment_faults(session: Session, programme: Programme) -> Iterator[Fault
 def _country_faults(
     session: Session, applied: AppliedProgramme, programme: Programme
 ) -> Iterator[Fault]:
-    """Stored days depend on the time zone, and blind indexes on how numbers are normalised."""
+    """Yield a fault for each changed country setting that stored dates or indexes depend on."""
     members = select(Member.id).limit(1)
     dependants = {
         "code": members,

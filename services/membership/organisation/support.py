@@ -48,7 +48,7 @@ from services.membership.roles.vacancies import vacancies_of_units
 
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 REPORTING_KINDS = ("party", "district", "branch")
-"""Other kinds of unit may do much that Samtal never hears of, so they are never silent."""
+"""The kinds of unit that can count as silent. Other kinds may be active without using Samtal."""
 
 YEAR = timedelta(days=365)
 INACTIVE_AFTER = timedelta(days=90)
@@ -68,12 +68,9 @@ class SupportAgreementText(TypedDict):
 class SupportAgreement(Base):
     """An agreement to support a unit.
 
-    The `until` column is only the planned end date. The follow-up stays open as long as `ended_on`
-    is None.
-
-    `text` is encrypted. `digest` is a hash of the create request, used to detect replays.
-
-    `counted_for` is the unit above, if the agreement was made from above.
+    The `until` column is only the planned end date. The agreement stays open as long as `ended_on`
+    is None. `text` is encrypted. `digest` is a hash of the create request, used to detect replays.
+    `counted_for` is the parent unit, if the agreement was made with access to that unit.
     """
 
     __tablename__ = "support_agreement"
@@ -121,8 +118,8 @@ class SupportAgreementRequest:
 class SupportAgreementResponse(SupportAgreementRequest):
     """An agreement to support a unit.
 
-    `counted_for` is the unit above, if the agreement was made from above. For a district, it
-    counts towards a commitment. `voided` marks a mistake. Lists omit voided agreements.
+    `counted_for` is the parent unit, if it made the agreement. For a district, that counts towards
+    a commitment. `voided` marks a mistake. Lists omit voided agreements.
     """
 
     ended_on: date | None
@@ -149,14 +146,13 @@ class SupportAgreementEndRequest:
 class NeedResponse:
     """A summary of how much support a unit needs.
 
-    `need` is 0 for a unit without members, because nobody is there to support.
-    `lacks_chair` is true if nobody holds a post that appoints, except in an association.
+    `need` is 0 for a unit without members, because nobody is there to support. `lacks_chair` is
+    true if no officer of the unit can appoint others, and is always false for an association.
 
     `heard_on` is the last day in the past year when the unit or a descendant was active. New
-    members, conversations, activities, courses, new assignments and recorded commitments all count.
-
-    `silent` is true if the unit has been inactive for more than 90 days. A unit must have had
-    members in Samtal for that long, so a newly imported one is not silent. Nor is an association.
+    members, conversations, activities, courses, new roles and recorded commitments all count.
+    `silent` is true if the unit has been inactive for more than 90 days. Associations are never
+    silent, and neither are units that have had members in Samtal for less than 90 days.
 
     `open_agreements` counts the open agreements with the unit and its descendants. `follow_up_on`
     is the earliest of their planned end dates.
@@ -177,7 +173,7 @@ class NeedResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitNeedResponse(NeedResponse):
-    """A unit's need. `children` are as in `GET /support-needs`."""
+    """A unit's need for support. `children` has its child units, as in `GET /support-needs`."""
 
     children: list[NeedResponse]
 
@@ -213,7 +209,7 @@ def create_support_agreement(
 
 
 def void_support_agreement(session: Session, agreement: SupportAgreement) -> None:
-    """Void a locked follow-up and delete its text. It no longer counts for the district."""
+    """Void a locked support agreement and delete its text. It no longer counts for the district."""
     if not agreement.voided:
         agreement.voided, agreement.text = True, None
         _count_support_agreement(session, agreement, -1)
@@ -234,7 +230,7 @@ def decrypt_support_agreement(vault: Vault, agreement: SupportAgreement) -> Supp
 def list_support_agreements(
     session: Session, tree: Tree, query: UnitPageQuery, vault: Vault
 ) -> Page[ListedSupportAgreement]:
-    """Return the open and ended follow-ups of a unit and its descendants, latest first."""
+    """Return the support agreements of a unit and its descendants, latest first."""
     statement = select(SupportAgreement).where(is_within(SupportAgreement.unit, tree, query.unit), ~SupportAgreement.voided)
     stored = page(session, statement, (SupportAgreement.agreed_on, SupportAgreement.id), query)
     items = [
@@ -315,7 +311,7 @@ def _neediest_first(need: NeedResponse) -> tuple[bool, int, float, str]:
 def _activities(
     session: Session, tree: Tree, units: list[str], since: date
 ) -> dict[str, UnitActivity]:
-    """Read each row once, also if it counts for several of the units."""
+    """Return the activity of each unit and its descendants after `since`, by unit code."""
     activities = {unit: UnitActivity() for unit in units}
     by_unit = defaultdict(list)
     for unit, activity in activities.items():
@@ -342,14 +338,14 @@ def _activities(
 
 
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
-    """Return one row per unit: its code, whether it has a chair and is established, and its days.
+    """Return one row per unit: (code, has a chair, is established, *dates).
 
-    The days are those of its last activities after `since`. New members do not count here.
+    Each date is the last sign of life of one kind after `since`. New members do not count here.
     """
     fulfilled = select(func.max(Commitment.fulfilled_on)).where(
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since
     )
-    # An assignment can start in the future.
+    # The upper bound is needed because a role can start in the future.
     appointed = select(func.max(HeldRole.started_on)).where(
         HeldRole.unit == Unit.code,
         ~HeldRole.voided,

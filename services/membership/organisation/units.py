@@ -281,7 +281,7 @@ def update_unit(session: Session, unit: Unit, day: date, **values: object) -> No
 
 
 def close_unit(session: Session, unit: Unit, day: date) -> None:
-    """Close an empty unit, and end its posts and tasks. The tree must be locked."""
+    """Close an empty unit, and end its roles and tasks. The tree must be locked."""
     update_unit(session, unit, day, open=False)
     end_roles_of_unit(session, unit.code, day)
 

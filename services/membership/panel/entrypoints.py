@@ -66,8 +66,8 @@ class PanelEntrypoints(EntrypointsBase):
     ) -> Created[schemas.InvitationsResponse]:
         """Invite a random sample of members to a survey wave.
 
-        The sample is drawn among the members whom mail reaches. The mail service sends each of
-        them a link, so the caller gets no token.
+        The sample is drawn among the members with a working e-mail address. The mail service sends
+        each of them a link, so the caller gets no token.
         """
         draw, new = invite_sample(session, tree, wave, body)
         return Created(from_attributes(schemas.InvitationsResponse, draw), new)

@@ -56,9 +56,9 @@ class Drawn(Base):
 
 
 class UsedToken(Base):
-    """The hash of a token that has answered. Unused tokens are stored nowhere.
+    """The hash of a token that has been used to answer. Unused tokens are not stored.
 
-    The rows are deleted when the wave closes, which hides which tokens answered.
+    The rows are deleted when the wave closes, which hides which tokens were used.
     """
 
     __tablename__ = "panel_used_token"

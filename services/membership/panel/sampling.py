@@ -48,11 +48,10 @@ class Draw(Base):
 def invite_sample(
     session: Session, tree: Tree, wave: Wave, request: InvitationsRequest
 ) -> tuple[Draw, bool]:
-    """Draw a random sample of the members whom mail reaches, and who are not yet invited.
+    """Draw a random sample of the uninvited members who have a working e-mail address.
 
-    Returns (draw, created). A request that repeats an earlier seed gets the earlier draw.
-
-    The wave must be locked.
+    Returns (draw, created). A request that repeats an earlier seed gets the earlier draw. The wave
+    must be locked.
     """
     earlier = session.get(Draw, (wave.id, request.seed))
     if earlier is not None:
@@ -62,7 +61,7 @@ def invite_sample(
             )
         return earlier, False
     _check(session, wave, request.size)
-    # With the caller's seed, the caller could search for one that picks certain members.
+    # Use a secret seed, or the caller could search for a seed that picks certain members.
     secret = secrets.randbits(128)
     members = draw_members(secret, request.size, _members_to_draw(session, tree, wave))
     invited = sum(map(len, members.values()))

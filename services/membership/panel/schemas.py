@@ -43,7 +43,7 @@ class WaveResponse(WaveRequest):
 class InvitationsRequest:
     """A request to invite a random sample.
 
-    `seed` names the draw, so a repeated request invites nobody else. It has no say in who is drawn.
+    `seed` identifies the request, so repeating it invites nobody else. It does not affect the draw.
     """
 
     seed: int
@@ -52,7 +52,7 @@ class InvitationsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsResponse(InvitationsRequest):
-    """The drawn sample. `invited` is below `size` if mail reaches too few members."""
+    """The drawn sample. `invited` is below `size` if too few members can be mailed."""
 
     id: UUID
     wave_id: UUID

@@ -11,7 +11,7 @@ from uuid import UUID
 from services.membership.member_details.vault import Vault
 
 TOKEN = re.compile(r"[A-Za-z0-9_-]{64}")
-"""The wave's id, a random nonce and a signature, of 16 bytes each. They have only one spelling."""
+"""A token's format: the wave's id, a nonce and a signature, 16 bytes each, in unpadded Base64."""
 
 
 def new_token(vault: Vault, wave_id: UUID, unit: str) -> str:
@@ -26,7 +26,7 @@ def claimed_wave(token: str) -> UUID | None:
 
 
 def signed_unit(vault: Vault, token: str, units: Iterable[str]) -> str | None:
-    """Return the one of `units` that a well-formed token was signed for."""
+    """Return the unit among `units` that a well-formed token was signed for, or None."""
     decoded = urlsafe_b64decode(token)
     content, signature = decoded[:32], decoded[32:]
     matches = (

@@ -45,7 +45,7 @@ def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
 def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequest) -> AnswerLinks:
     """Return a link for each of the members who was drawn, unless the wave is over.
 
-    Nothing is stored, so each call gives a member one more answer. Send only one of the links.
+    Every call creates new links that each allow an answer, so send a member only one link.
     """
     wave = get_row(session, Wave, request.question_id)
     if wave.is_over(clock.today()):

@@ -1,4 +1,4 @@
-"""Shows the audit to chairs, and notifies them when a reader passes the daily limit."""
+"""Shows the audit log to chairs, and notifies them when a reader passes the daily limit."""
 
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -35,18 +35,18 @@ ABOUT_RECORDS = (
     "member_exported",
     "member_erased",
 )
-"""The kinds whose member is named only while the caller reaches them."""
+"""The kinds of entry that show the member's name only while the member is in the caller's units."""
 
 BATCH_SIZE = 200
 
 
 @dataclass(frozen=True, kw_only=True)
 class AuditResponse:
-    """An entry in the audit.
+    """An entry in the audit log.
 
     `who` is the subject of the token. If a person acted, that is their member id, and `actor`
-    describes them. `member_id` is whom it was done to, and is null for a large read. `member_name`
-    is null if that member was erased, or if the caller may not see the name.
+    describes them. `member_id` is the member concerned, and is null if there is no single member.
+    `member_name` is null if that member was erased, or if the caller may not see the name.
     """
 
     id: UUID
@@ -85,7 +85,7 @@ def list_audit(
 
 
 def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> AuditResponse:
-    """Describe an entry. Who held a post in the caller's units is named even after moving away."""
+    """Describe an audit entry. A former officer is named even after moving to another unit."""
     name, unit = names.of(entry.member_id), tree.get(entry.unit)
     if name and entry.member_id and entry.kind in ABOUT_RECORDS:
         name = name if caller.reaches(tree, names.unit_of(entry.member_id)) else None
@@ -99,7 +99,7 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
 
 
 def check_readings(session: Session, tree: Tree) -> bool:
-    """Check the readers of some unchecked requests. Returns whether more may be waiting."""
+    """Report the queued readers who passed the daily limit. Returns whether more may be queued."""
     query = select(UncheckedReading).order_by(UncheckedReading.id).limit(BATCH_SIZE)
     unchecked = session.scalars(query.with_for_update(skip_locked=True)).all()
     for day, who in sorted({(each.day, each.who) for each in unchecked}):

@@ -126,8 +126,8 @@ class PrivacyEntrypoints(EntrypointsBase):
     def export_me(self, vault: Vault) -> Mapping[str, object]:
         """Export everything that all services store about the member who has signed in.
 
-        Only this export has their proposals and grades, unless a merge can still be undone.
-        It is logged.
+        Unlike an officer's export, it includes their proposals and grades, except while a merge of
+        their record can still be undone. The export is logged.
         """
         with self.database.read_only() as session:
             member_id = get_own_member(session).id
@@ -136,7 +136,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         others = self._export_from_others(PersonRequest(ids=ids, is_own=is_own))
         with self.database.transaction() as session:
             self._log_access(session, member_id, OWN_EXPORT, "export")
-            # A merge may have come while the other services answered.
+            # The member may have been merged while the other services answered.
             is_own = is_own and not has_voidable_merge(session, member_id)
             own = export_member(session, vault, member_id, is_own=is_own)
             return self._combine_exports(session, own, others)
@@ -203,7 +203,8 @@ class PrivacyEntrypoints(EntrypointsBase):
         member = self.get_reachable(session, Member, member_id, lock=True)
         self.caller.require_confirmation()
         if member.merged_into and member.digest:
-            # That would erase the undo and the warnings, and open the record's log to the other.
+            # Erasing a duplicate would prevent undoing the merge, delete its warnings, and show its
+            # access log to the member who remains.
             raise Conflict(
                 "member_merged", "The member has been merged. Erase the member who remains."
             )
@@ -221,7 +222,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def pseudonymise_member(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: EraseRequest
     ) -> CodeNameResponse:
-        """Erase a member with protected personal details, and count a code name in their place.
+        """Pseudonymise a protected member: erase them, and count a code name in their place.
 
         A person must have just used their passkey.
         """
@@ -270,7 +271,8 @@ class PrivacyEntrypoints(EntrypointsBase):
         with self.database.transaction() as session:
             self._log_access(session, prospect.id, headers.purpose, "history")
             entries = [*history.prospect_history(session, [prospect.id])]
-            # The rest is now a member's history, and that member may be in another unit.
+            # After joining, the other services' history belongs to a member who may be in another
+            # unit.
             has_joined = prospect.status == "joined"
             ids = [] if has_joined else without_members(session, [prospect.id])
         return self._complete_history(tree, entries, ids)
@@ -279,7 +281,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def list_audit(
         self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
     ) -> Page[AuditResponse]:
-        """List what was done with posts and personal data in a unit and below, newest first.
+        """List the audit log of a unit and its descendants, newest first.
 
         Names need the scope `membership:contacts`. They are not recorded in the access log.
         """
@@ -296,7 +298,8 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> HarassmentContacts:
         """Name the two members who receive a unit's harassment reports.
 
-        Needs a party-wide token and the passkey. They count as holders of a post in the party.
+        Needs a party-wide token and a recent use of the passkey. The recipients' records are then
+        protected like those of the party's officers.
         """
         self.authorise_unit(session, ROOT)
         self.caller.require_confirmation()
@@ -364,8 +367,8 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> Page[harassment.HarassmentReportResponse]:
         """Read the harassment reports addressed to the caller. The reading is logged.
 
-        A recipient needs a confirmation, with a passkey that opens the party's posts, since a chair
-        further down can reset any other.
+        A recipient must have just used a passkey that is valid for the whole party, because a local
+        chair can reset any other passkey.
         """
         reader, tree = self._check_recipient(session), self.unit_tree(session)
         page = harassment.list_reports(session, reader, query)
@@ -378,7 +381,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def reopen_harassment_reports(
         self, session: Session, body: harassment.ReopeningRequest
     ) -> harassment.ReopeningRequest:
-        """Agree that the other recipient reads the reports that a reset closed to them."""
+        """Restore the other recipient's access to reports, after a reset suspended it."""
         reader = self._check_recipient(session)
         report_recipients.reopen_reports(session, body.member_id, agreed_by=reader)
         return body

@@ -105,7 +105,7 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
 
 
 def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
-    """Erase a locked member and their merged duplicates. Returns whether anything was left."""
+    """Erase a locked member and their merged duplicates. Returns False if already erased."""
     members = [
         get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member.id)
     ]
@@ -114,7 +114,7 @@ def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
     not_erased = [each for each in members if each.personal or each.digest]
     keep_erased_indexes(session, member, not_erased)
     for each in not_erased:
-        # These find copies by the member's blind indexes, which `_erase` removes.
+        # Call these first, because they search by the blind indexes that `_erase` removes.
         delete_same_person(session, each.id, reaches)
         erase_applications(session, each)
         erase_signatures(session, each)

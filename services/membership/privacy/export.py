@@ -70,7 +70,7 @@ PROSPECT_SECTIONS = {
 }
 
 FORMS = {"applications": export_applications, "signatures": export_signatures}
-"""The public forms, which are found by a person's address and first name."""
+"""The exports of the public forms, which are found by a person's e-mail address and first name."""
 
 OTHER_SERVICES = tuple(name for name in SERVICES if name != "membership")
 

@@ -64,7 +64,7 @@ class OwnContacts:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContactsResponse:
-    """`is_recipient` is true if the member receives reports themselves, or did so earlier."""
+    """Where a member can report. `is_recipient` is true if they are or were a recipient."""
 
     is_recipient: bool
     units: list[OwnContacts]
@@ -116,7 +116,7 @@ class WaitingRecipient:
 
 @dataclass(frozen=True, kw_only=True)
 class HarassmentReportResponse:
-    """`content` is null while the report is closed to the caller.
+    """A harassment report. `content` is null while the caller's access to it is suspended.
 
     `waiting` is the other recipient, if they need the caller's agreement to read it again.
     """
@@ -243,7 +243,7 @@ def _are_members(session: Session, ids: Collection[UUID]) -> bool:
 
 
 class DailyHarassmentReports:
-    """Counts today's reports in this process's memory, since no sender may be stored."""
+    """Counts each member's reports today, in memory only, since senders must not be stored."""
 
     def __init__(self) -> None:
         self._day = date.min

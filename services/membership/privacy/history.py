@@ -1,4 +1,4 @@
-"""Membership's own part of a person's history. It has no reasons for leaving."""
+"""The membership service's part of a person's history. It omits the reasons for leaving."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass

@@ -1,7 +1,7 @@
-"""Takes a member with protected personal details out of Samtal, and leaves a code name.
+"""Pseudonymises a member with protected personal details, replacing them with a code name.
 
-Nothing is published about the new record. The old id's join stays counted in its place, so no goal
-moves, and no service owes the new id a welcome or a course.
+Nothing is published about the new record. The old id's membership stays counted instead, so no goal
+changes, and no service owes the new id a welcome or a course.
 """
 
 import secrets
@@ -38,7 +38,7 @@ CODE_NAMES = TEXTS["code_names"]
 
 @dataclass(frozen=True, kw_only=True)
 class CodeNameResponse:
-    """The new record. Only this response tells whose it is."""
+    """The new record with the code name. Only this response links it to the erased member."""
 
     id: UUID
     code_name: str
@@ -46,7 +46,10 @@ class CodeNameResponse:
 
 
 def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> CodeNameResponse:
-    """Erase a current member, locked as for `erase_member`. The audit gets neither id."""
+    """Pseudonymise a current member: erase them, and add a record with a code name.
+
+    The caller takes the same locks as for `erase_member`. The audit entry names neither record.
+    """
     if member.status != "member":
         raise Conflict(
             "not_current_member",
@@ -68,7 +71,10 @@ def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> 
 
 
 def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
-    """The logs lose the name, so only the chair who oversees last year's posts may decide."""
+    """Raise Forbidden if the member held a role in the last year and the caller is not above it.
+
+    Pseudonymising an officer removes their name from the logs, so a supervising chair must decide.
+    """
     about = context.current()
     if about.unit is None:
         return
@@ -89,7 +95,10 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
 
 
 def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
-    """Return the member's branch. An association or club would tell where they live or work."""
+    """Transfer the member from their association or club to its branch, and return the branch.
+
+    An association or a club would reveal where the member lives or works.
+    """
     branches = (each for each in tree.path(member.unit) if tree.check_known(each).kind == "branch")
     branch = next(branches, member.unit)
     if branch != member.unit:

@@ -1,4 +1,4 @@
-"""Shows a member's access log with the people who read."""
+"""Describes the entries of a member's access log, with the names of the readers."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
@@ -51,14 +51,14 @@ def describe_accesses(
 
 
 def is_by_officer(entry: Mapping[str, Any]) -> bool:
-    """Whether another person read by right of a post, or another system did."""
+    """Return whether the reader was an external system, or an officer other than the member."""
     if entry["reader"] is None:
         return not entry["who"].startswith("service:")
     return bool(entry["reader"]["roles"]) and entry["who"] != str(entry["member_id"])
 
 
 def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the log as the member sees it."""
+    """Return the member's access log, without the entries that are hidden from the member."""
     query = select(Access).where(Access.member_id == member_id, Access.what != WITHHELD)
     entries = session.scalars(query.order_by(Access.id)).all()
     described = describe_accesses(session, vault, load_tree(session), entries)

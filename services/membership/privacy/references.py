@@ -23,7 +23,7 @@ _COUNT = func.count().label("count")
 _NEW_MEMBERS = select(Member.joined_text(), _COUNT).group_by(Member.joined_on, Member.joined_precision)
 
 SECTIONS = {
-    # Not `invited_by`: a member could enter a stranger by their own link, and watch them join.
+    # Omit `invited_by`, or a member could register a stranger by link and see whether they join.
     "recruited": Section(_NEW_MEMBERS, Member.recruited_by),
     "registered": Section(_NEW_MEMBERS, Member.registered_by),
     "asked": Section(
@@ -71,7 +71,10 @@ SECTIONS = {
 
 
 def erase_references(session: Session, member_id: UUID) -> None:
-    """Who registered a member or changed an address stays, like the audit."""
+    """Remove an erased member's id from other people's records.
+
+    The record of who registered a member or changed an e-mail address is kept, like the audit log.
+    """
     reference = str(member_id)
     for column in (Member.recruited_by, Member.invited_by, Prospect.invited_by):
         session.execute(update(column.class_).where(column == reference).values({column: None}))

@@ -1,1 +1,1 @@
-"""Keeping the register: joins, leaves, transfers, corrections, duplicates, lists and search."""
+"""The register: new memberships, departures, transfers, corrections, merges, lists and search."""

@@ -1,6 +1,7 @@
-"""Records, audits and reports the changes that decide who can sign in as a member.
+"""Records, audits and reports the changes that affect who can sign in as a member.
 
-A merge and its undoing count as a change of both records' addresses. Nothing cancels a notice.
+A merge and its undoing count as a change of both records' e-mail addresses. The notice to the
+former address cannot be cancelled.
 """
 
 from collections.abc import Collection, Mapping
@@ -34,13 +35,13 @@ from services.membership.register.duplicates import merged_ids_of
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
 NumberCause = Literal["number_added", "number_changed"]
-"""These change the number that party accounts are matched on, and leave the address as it is."""
+"""Changes to the number that single sign-on matches on. The e-mail address is unchanged."""
 
 NoNoticeCause = Literal["registration", "joining", "details"]
-"""These open nobody's account, but can make a record pass for somebody else's."""
+"""Changes that give no access to an account, but can make a record pass for somebody else's."""
 
 UNSHARED = "unshared"
-"""The way of a row which says that another member left this member's address."""
+"""The cause of a row which records that another member stopped sharing this e-mail address."""
 
 AUDIT_KIND_OF_CAUSE = {
     "merge": "member_merged",
@@ -51,7 +52,7 @@ AUDIT_KIND_OF_CAUSE = {
 WARNING_PERIOD = timedelta(days=90)
 
 RETENTION = timedelta(days=14)
-"""How long a replaced address is kept. Mail gives up on a message after seven days."""
+"""How long a replaced e-mail address is kept. The mail service retries a notice for seven days."""
 
 
 REQUEST_RETENTION = timedelta(days=1)
@@ -68,11 +69,11 @@ class FormerAddressData(TypedDict):
 
 
 class AddressChange(Base):
-    """A change of a member's e-mail address, or of whose address it seems to be.
+    """A change of a member's e-mail address, or of the details that say who the member is.
 
     `who` is the subject of the caller's token, and `appoints_in` the unit in which they could
-    appoint. `former` holds the address to notify, encrypted, while mail may need it. For that
-    time, the row outlives an erasure, without its `member_id`.
+    appoint. `former` holds the address to notify, encrypted, while the notice may still need it. An
+    erasure during that time clears `member_id`, but keeps the row.
     """
 
     __tablename__ = "address_change"
@@ -87,7 +88,7 @@ class AddressChange(Base):
 
 
 class AddressRequest(MailedCode):
-    """A member's request for a new address. It waits for the code that is mailed there.
+    """A member's request for a new e-mail address, which waits for the code mailed to it.
 
     `wanted` holds the address, encrypted, until the member's address changes.
     """
@@ -112,11 +113,10 @@ class AddressResponse:
     """A member's e-mail address, and who last set it. Merged records count too.
 
     `is_shared` says that another current member whom the caller can see has the address too.
-    `was_shared` says that a member of a post holder's unit has changed from it, and may read it.
-
-    `set_in` is `registration` if the address has never changed, and `set_at` is then null.
-    `set_by` is the `member` themselves, another `person`, or a `system`, which includes the
-    operator. `set_by_name` is null for a system, and for a person who is erased.
+    `was_shared` says that somebody in an officer's unit used to share it, and may still read it.
+    `set_in` is `registration` if the address has never changed, and `set_at` is then null. `set_by`
+    is the `member` themselves, another `person`, or a `system`, which includes the operator.
+    `set_by_name` is null for a system, and for a person who is erased.
     """
 
     email: str | None
@@ -135,8 +135,8 @@ class AddressChanged(MembershipFact, subject="member/{member_id}"):
     """A member's e-mail address was added, replaced or removed after the registration.
 
     A merge and its undoing publish this for both records. `had_address` says that there is an
-    address to notify. The ways `number_added` and `number_changed` leave the address as it is:
-    they concern the number that party accounts are matched on.
+    address to notify. The causes `number_added` and `number_changed` leave the address as it is:
+    they concern the number that single sign-on matches on.
     """
 
     change_id: UUID
@@ -154,16 +154,16 @@ class AddressRequested(MembershipFact, subject="member/{member_id}"):
 
 
 def address_of(personal: PersonalData) -> str:
-    """Return the address in the form that is compared, or an empty string."""
+    """Return the e-mail address case-folded for comparison, or an empty string."""
     return (personal.get("email") or "").casefold()
 
 
 def record_change(
     session: Session, vault: Vault, member: Member, notified: PersonalData, cause: Cause | NumberCause
 ) -> None:
-    """Store, audit and publish a change. Mail reports it to the address in `notified`.
+    """Store, audit and publish a change, so that a notice is mailed to the person in `notified`.
 
-    A person who changes somebody else's record must have just confirmed who they are.
+    A person who changes somebody else's record must have confirmed their identity recently.
     """
     about, change = context.current(), _new_change(member.id, cause)
     if cause in AUDIT_KIND_OF_CAUSE or about.caller != str(member.id):
@@ -175,7 +175,7 @@ def record_change(
         former = FormerAddressData(email=email, language=notified.get("language"), unit=member.unit)
         change.former = vault.encrypt(former)
     session.add(change)
-    # A waiting request could take the account back for the former address's owner.
+    # Cancel pending requests, which could give the account back to the former address's owner.
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
     outbox.append(
         session,
@@ -184,9 +184,9 @@ def record_change(
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
-    """Mark the post holders who keep the former address, since it may be the family's mailbox.
+    """Flag the officers who still use the member's former e-mail address, which both may read.
 
-    Only the same unit counts. Otherwise an invented member could reveal whose an address is.
+    Only the member's unit is searched, or an invented member could reveal who owns an address.
     """
     query = select(Member.id).filter_by(unit=member.unit, email_index=vault.index("email", former))
     session.add_all(
@@ -207,7 +207,7 @@ def record_merge(session: Session, vault: Vault, member: Member, target: Member,
 
 
 def record_change_without_notice(session: Session, member_ids: Collection[UUID], cause: NoNoticeCause) -> None:
-    """Store a change only for the warning at an appointment, if any chair would get one."""
+    """Record a change without a notice, so that a chair is warned when appointing the member."""
     if _appoints_in(cause) != ROOT:
         insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])
 
@@ -224,7 +224,10 @@ def _new_change(member_id: UUID, cause: Cause | NumberCause | NoNoticeCause) -> 
 
 
 def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
-    """The operator and party-wide systems rank as the party's chair. Anybody can use the form."""
+    """Return the unit in which the caller may appoint officers, or None.
+
+    The operator and party-wide systems count as the party's chair, and the public form as nobody.
+    """
     about = context.current()
     if cause == "joining":
         return None
@@ -267,7 +270,10 @@ def export_address_requests(
 
 
 def erase_address_changes(session: Session, member_id: UUID) -> None:
-    """Keep the notices of what others did, so that an erasure cannot hide it."""
+    """Erase the member's history of e-mail addresses.
+
+    Pending notices of changes that others made are kept, so that an erasure cannot hide a takeover.
+    """
     is_notice = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
     notices = update(AddressChange).where(is_notice).filter_by(member_id=member_id)
     session.execute(notices.values(member_id=None))
@@ -276,7 +282,7 @@ def erase_address_changes(session: Session, member_id: UUID) -> None:
 
 
 def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
-    """Describe the address, and log the access to the member and to the person who set it."""
+    """Describe the e-mail address, and log the access to the member and to whoever set it."""
     is_theirs = AddressChange.member_id.in_(merged_ids_of(session, member.id))
     query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
     changes = session.scalars(query).all()
@@ -305,7 +311,7 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
 def _warnings(
     session: Session, vault: Vault, changes: Collection[AddressChange]
 ) -> list[RecordWarning]:
-    """Return each author's latest change of each way, so that no later change hides one."""
+    """Return each author's latest change of each kind, so that a later change cannot hide it."""
     peers = load_tree(session).path(context.current().unit or ROOT)
     latest = {
         (each.cause, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at

@@ -44,10 +44,10 @@ from services.membership.register.updates import update_member
 def confirm_form(
     session: Session, tree: Tree, vault: Vault, application_id: UUID, token: str
 ) -> Application:
-    """Confirm the form that `try_joining_code` returned. Only this key can then sign in.
+    """Confirm the form that `try_joining_code` returned. Only this token can then sign in.
 
-    It waits for a registrar if the party says so, if the address is or was another record's, or if
-    many have joined from the same network address.
+    The applicant joins at once, but waits for a registrar if the party requires approval, if the
+    e-mail address is or was another record's, or if many have joined from the same IP address.
     """
     lock_identities(session)
     application = get_row(session, Application, application_id, lock=True)
@@ -64,7 +64,7 @@ def confirm_form(
         session, application.client_index
     )
     if known.relation == "member" if known else not must_wait:
-        # Somebody who was erased today can join from tomorrow on.
+        # Somebody who was erased today cannot join until tomorrow, so the application waits.
         with suppress(Erased):
             approve(session, tree, vault, application, by_officer=False)
     return application
@@ -135,7 +135,7 @@ def _origin(
     own = find_recruiter(session, vault, details["via"])
     if not prospects:
         return "recruiter" if own else details["source"], own
-    # A stranger can add a later prospect with their own link, but only by the interest form.
+    # Ignore later prospects from the interest form, which a stranger could send by their own link.
     trusted = [prospects[0], *(each for each in prospects if not each.from_public_form)]
     return prospects[0].source, next(filter(None, (each.invited_by for each in trusted)), own)
 
@@ -160,7 +160,7 @@ def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
 def _readmit(
     session: Session, tree: Tree, vault: Vault, application: Application, member_id: UUID
 ) -> None:
-    """Let a former member rejoin. What the form left empty stays as it was."""
+    """Let a former member rejoin. Fields that the form left empty keep their old values."""
     details = details_of(vault, application)
     member = get_row(session, Member, member_id, lock=True)
     prospects = lock_own_prospects(session, vault, details)

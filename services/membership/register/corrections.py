@@ -1,4 +1,4 @@
-"""Voids mistaken leaves, corrects memberships, and publishes their events again."""
+"""Voids mistaken departures, corrects memberships, and publishes their events again."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -81,7 +81,7 @@ class VoidDepartureRequest(Revised):
 
 @dataclass(frozen=True, kw_only=True)
 class EndedResponse:
-    """An assignment or mentorship that could not be reopened, with the reason."""
+    """A role or mentorship that could not be reopened, with the reason."""
 
     id: UUID
     reason: str
@@ -115,8 +115,8 @@ def void_departure(
 ) -> Refusals:
     """Undo the member's departure from the party on `left_on`.
 
-    The assignments and mentorships that ended with the departure are reopened. Returns an error
-    message, by id, for each one that could not be reopened.
+    The roles and mentorships that ended with the departure are reopened. Returns an error message,
+    by id, for each one that could not be reopened.
 
     If the member has since rejoined, the old and new memberships are combined. The caller then
     needs access to the units of both.
@@ -147,12 +147,12 @@ def void_departure(
 
 
 def void_rejoin(session: Session, member: Member) -> None:
-    """Remove the latest membership of a locked member, who has then left as they had before."""
+    """Remove a locked member's latest membership, which restores their previous departure."""
     past = select(PastMembership).where(PastMembership.member_id == member.id)
     earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
     today = clock.today()
     if not member.is_published(earlier.left_on) and earlier.left_on < today:
-        # The earlier leave gets no event, and subscribers need one. Its counts are voided below.
+        # Subscribers need a departure, and the earlier one has no event. It is voided below.
         end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
     end_roles_and_mentorships(session, member.id, today)
     with corrected(session, member):
@@ -289,7 +289,7 @@ def _roles_since_joining(session: Session, member: Member) -> Sequence[HeldRole]
 
 
 def update_days_since_joined(session: Session, member: Member) -> None:
-    """Recompute `days_since_joined` on assignments after the member's join date changed."""
+    """Recompute `days_since_joined` on the member's roles after the join date changed."""
     for held_role in _roles_since_joining(session, member):
         days = member.days_since_joined(held_role.started_on)
         if days != held_role.days_since_joined:

@@ -167,7 +167,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def void_departure(
         self, session: Session, tree: Tree, member: Member, body: VoidDepartureRequest
     ) -> RestoredMemberResponse:
-        """Undo a member's mistaken departure, and reopen their assignments and mentorships."""
+        """Undo a member's mistaken departure, and reopen their roles and mentorships."""
         check_revision(member, body.revision)
         must_reach = partial(self.caller.must_reach, tree)
         refusals = corrections.void_departure(session, tree, member, body.left_on, must_reach)
@@ -202,9 +202,9 @@ class RegisterEntrypoints(EntrypointsBase):
         query: movers.MoversQuery,
         headers: RequiredPurpose,
     ) -> Page[movers.Mover]:
-        """List the officers to ask for a move to a unit that the caller does not reach.
+        """List the officers who can transfer a member to a unit outside the caller's units.
 
-        The request is recorded in their access logs.
+        The request is recorded in the officers' access logs.
         """
         view = self.member_view(session, headers.purpose)
         return Page(movers.list_movers(view, tree, member, query.to), None)
@@ -246,7 +246,7 @@ class RegisterEntrypoints(EntrypointsBase):
             purpose = headers.purpose
             if purpose is None:
                 raise invalid("X-Purpose", "Send this header with the reason for the change.")
-        # Not in `Member.before_lock`, where every write to a member would wait for imports.
+        # Lock here and not in `Member.before_lock`, or every write would wait for imports.
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
         check_revision(member, body.revision)
@@ -258,7 +258,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
     def get_member_address(self, session: Session, vault: Vault, member: Member) -> AddressResponse:
-        """Show where the invitation to a post would go, and who set that address.
+        """Show the e-mail address that an officer's invitation would go to, and who set it.
 
         The request is recorded in the member's access log.
         """
@@ -273,7 +273,7 @@ class RegisterEntrypoints(EntrypointsBase):
         The response reveals which details each pair shares, so the request is recorded in the
         members' access logs.
         """
-        # The search reads every member of the unit, so it must not hold up those who write.
+        # The search reads the whole unit, so it runs read-only in order not to block writers.
         with self.database.read_only() as session:
             page = duplicates.list_duplicates(session, tree, query)
             total = None if query.cursor else len(page.items)
@@ -301,7 +301,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def list_matches(
         self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
     ) -> likely_matches.MatchesResponse:
-        """List those who joined by themselves and may already be in the register, oldest first.
+        """List new members from the public form who may already be registered, oldest first.
 
         Both records are in the unit or its descendants.
         """
@@ -319,7 +319,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def merge_match(
         self, session: Session, tree: Tree, vault: Vault, match_id: UUID, body: EmptyRequest
     ) -> likely_matches.MatchDecision:
-        """Decide that it is one person, by the rules of a merge.
+        """Decide that a likely match is one person, and merge the two records.
 
         The earlier record remains, with the new contact details. A former member rejoins.
         """
@@ -336,7 +336,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def dismiss_match(
         self, session: Session, tree: Tree, match_id: UUID, body: EmptyRequest
     ) -> likely_matches.MatchDecision:
-        """Decide that they are two people. An earlier payment or call now confirms the new one."""
+        """Decide that a likely match is two people. A postponed confirmation takes effect."""
         lock_identities(session)
         match = get_row(session, LikelyMatch, match_id, lock=True)
         return likely_matches.dismiss_match(session, match, partial(self.caller.must_reach, tree))
@@ -350,7 +350,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("POST", "/duplicates/dismiss/void", "membership:write")
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
-        """Take back that two members are different people, so they can be listed again."""
+        """Undo the decision that two members are different people, so they are listed again."""
         must_reach = partial(self.caller.must_reach, self.unit_tree(session))
         duplicates.void_dismissal(session, body, must_reach)
         return body
@@ -363,7 +363,7 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Merge a duplicate into a target member, and return the duplicate's record.
 
-        The target's missing personal data is filled in from the duplicate. Like a change of
+        The target's missing personal data is filled in from the duplicate. Like a change of e-mail
         address, this needs `membership:personal` and a person's passkey, and is audited and mailed.
         """
         self.caller.require(PERSONAL_SCOPE)
@@ -388,7 +388,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def void_merge(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: VoidRequest
     ) -> MemberResponse:
-        """Void a mistaken merge within 30 days, by the rules of a merge. Returns the member."""
+        """Undo a mistaken merge within 30 days. This needs the same permissions as a merge."""
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Voiding a merge"
         must_reach = partial(self.caller.must_reach, tree)
@@ -436,7 +436,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @job(3600)
     def delete_former_addresses(self) -> bool:
-        """Remove the replaced and the requested addresses that mail can no longer need."""
+        """Delete the former and requested e-mail addresses that no mail needs any more."""
         with self.database.transaction() as session:
             delete_old_addresses(session)
         return False

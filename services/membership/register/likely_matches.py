@@ -1,7 +1,7 @@
 """A registrar decides whether somebody who joined by themselves is already in the register.
 
-Only a registrar who reaches both records sees the match. Any other could use the public form to
-find out who is a member of another unit.
+Only a registrar with access to both records sees the match. Otherwise a registrar could use the
+public form to find out who is a member of another unit.
 """
 
 from dataclasses import dataclass
@@ -55,7 +55,7 @@ class MatchedRecord:
 
 @dataclass(frozen=True, kw_only=True)
 class MatchResponse:
-    """The new `member` and the `earlier` record are null without an `X-Purpose` header."""
+    """A likely match between a new `member` and an `earlier` record. Both need `X-Purpose`."""
 
     id: UUID
     reasons: list[Reason]
@@ -74,7 +74,7 @@ class MatchesResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MatchDecision:
-    """`member_id` is the record that the person who joined has from now on."""
+    """The result of deciding a likely match. `member_id` is the new member's id from now on."""
 
     member_id: UUID
 
@@ -82,7 +82,7 @@ class MatchDecision:
 def list_matches(
     session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
 ) -> MatchesResponse:
-    """Return a page of the undecided matches, oldest first. Without a vault, it names nobody."""
+    """Return a page of undecided matches, oldest first. Personal details need a `vault`."""
     new, earlier = aliased(Member), aliased(Member)
     undecided = (
         select(LikelyMatch)
@@ -128,7 +128,7 @@ def _lock_pair(
 
 
 def dismiss_match(session: Session, match: LikelyMatch, must_reach: CheckReach) -> MatchDecision:
-    """Record that they are two people. An earlier payment or call now confirms the new member."""
+    """Record that a likely match is two people, and carry out any postponed confirmation."""
     member, earlier = _lock_pair(session, match, must_reach)
     if "merged" in (member.status, earlier.status):
         raise Conflict("member_merged", "One of the records has been merged. Read the list again.")
@@ -143,7 +143,7 @@ def merge_match(
 ) -> MatchDecision:
     """Merge the new record into the earlier one, which takes the new contact details.
 
-    A former member rejoins in the new record's unit. A present one stays in their own.
+    A former member rejoins in the new record's unit. A current member keeps their own unit.
     """
     member, earlier = _lock_pair(session, match, must_reach)
     if member.merged_into == earlier.id:

@@ -1,4 +1,4 @@
-"""Leaving, transfers and rejoining, with their effects on posts, mentors and consents."""
+"""Leaving, transfers and rejoining, with their effects on roles, mentors and consents."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -61,11 +61,10 @@ class RejoinRequest(Revised):
 
 
 def end_membership(session: Session, member: Member, request: DepartureRequest) -> tuple[Member, bool]:
-    """End a membership, along with the member's assignments and mentorships.
+    """End a membership, along with the member's roles and mentorships.
 
-    Returns (member, changed), where `changed` is False for a replayed request.
-
-    The member must be locked.
+    Returns (member, changed), where `changed` is False for a replayed request. The member must be
+    locked.
     """
     left_on, reason = request.left_on, request.reason
     if member.previous_left_on is not None and left_on <= member.previous_left_on:
@@ -98,7 +97,7 @@ def end_membership(session: Session, member: Member, request: DepartureRequest) 
 
 
 def end_roles_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
-    """End the open assignments and mentorships of a member who leaves the party.
+    """End the open roles and mentorships of a member who leaves the party.
 
     The date is also stored in `ended_by_departure`, so that they can be reopened if the departure is
     undone.
@@ -118,9 +117,7 @@ def transfer_member(
     """Move a member to another unit. Return (member, changed).
 
     `changed` is False for a replayed request. A transfer does not count as joining or leaving the
-    party.
-
-    The member keeps only the assignments in the new unit and its ancestors.
+    party. The member keeps only the roles in the new unit and its ancestors.
 
     The member must be locked.
     """

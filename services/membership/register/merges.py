@@ -168,12 +168,11 @@ def merge_members(
 ) -> tuple[Member, bool]:
     """Merge a duplicate member into the target member `into_id`.
 
-    Returns (duplicate member, changed). `changed` is False if the merge was already done.
-
-    Personal data that the target lacks is copied from the duplicate.
-    Raises Duplicate if the target would then match a third member. `revisions` are those that the
-    caller read, of the duplicate and of the target. If the target rejoined for this merge,
-    `rejoined_after` is the day on which they had left, and a void takes the rejoin back.
+    Returns (duplicate member, changed). `changed` is False if the merge was already done. Personal
+    data that the target lacks is copied from the duplicate. Raises Duplicate if the target would
+    then match a third member. `revisions` are the revisions of the duplicate and the target that
+    the caller read. If the target rejoined for this merge, `rejoined_after` is the day on which
+    they had left, and undoing the merge also undoes the rejoining.
     """
     lock_identities(session)
     members = lock_members(session, member_id, into_id)
@@ -199,7 +198,7 @@ def merge_members(
         end_roles_and_mentorships(session, into_id, target.left_on)
     member.status, member.merged_into = "merged", into_id
     if member.confirmed_at is not None:
-        # From now on: with the earlier time, both records could answer an open consultation.
+        # Confirm as of now: with the earlier time, both records could answer an open consultation.
         confirm_member(session, target)
     release_confirmation(session, target)
     return member, True
@@ -235,7 +234,7 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     """Copy the details that `target` lacks from the duplicate, then clear the duplicate."""
     before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
     personal = _merged_personal(before, own)
-    # The fee system has the details of the record that has its number.
+    # The fee system knows the details of whichever record has the member number.
     is_own_filed = own.get("member_number") and not before.get("member_number")
     filed = details_of(member, own) if is_own_filed else details_of(target, before)
     for each in (member, target):
@@ -261,7 +260,7 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
 def _merged_personal(target: Mapping[str, object], own: Mapping[str, object]) -> PersonalData:
     """Return the target's personal data, completed from the duplicate's `own`."""
     personal = dict(target)
-    # Parts of two postal addresses would make a third.
+    # Copy the postal address whole or not at all, so that two addresses are never mixed.
     skipped = POSTAL_ADDRESS if any(target.get(name) for name in POSTAL_ADDRESS) else ()
     for name in own.keys() - skipped:
         personal[name] = _combined(name, personal.get(name), own[name])
@@ -275,11 +274,10 @@ def _combined(name: str, kept: Any, other: Any) -> Any:
 def void_merge(
     session: Session, tree: Tree, vault: Vault, member_id: UUID, must_reach: CheckReach
 ) -> tuple[Member, bool]:
-    """Undo a merge, restoring the member's details, memberships and assignments.
+    """Undo a merge, restoring the member's details, memberships and roles.
 
-    Data added after the merge stays with the member who was the merge target.
-
-    Returns (restored member, changed). `changed` is False if there was no merge to undo.
+    Data added after the merge stays with the member who was the merge target. Returns (restored
+    member, changed). `changed` is False if there was no merge to undo.
     """
     lock_identities(session)
     into_id = get_row(session, Member, member_id).merged_into
@@ -296,7 +294,7 @@ def void_merge(
     target = members[into_id]
     _check_voidable(session, tree, member, target, must_reach)
     details = vault.decrypt_as(MergeSnapshot, merge.details)
-    # The fee system may have got the duplicate's details, and its file must not bring them back.
+    # Record the change, so that the fee system's file cannot restore the duplicate's details.
     with note_update(session, vault, target):
         _restore_details(session, vault, member, target, details)
     member.status, member.merged_into = "member" if member.left_on is None else "left", None
@@ -320,10 +318,9 @@ def void_merge(
 
 
 def _correct_roles(session: Session, tree: Tree, member: Member, target: Member) -> None:
-    """Undo the merge's changes to both members' assignments."""
+    """Undo the merge's changes to both members' roles."""
     if target.left_on is not None and member.left_on is None:
-        # The merge ended the member's assignments and mentorships, because the target member had
-        # left the party.
+        # The merge ended the member's roles and mentorships, because the target member had left.
         resume_roles(session, tree, member.id, member.unit, target.left_on)
         resume_mentorships(session, member.id, target.left_on)
     # The target may have a different join date.
@@ -400,7 +397,7 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
 def _return_references(
     session: Session, member: Member, target: Member, details: Mapping[str, Any]
 ) -> None:
-    """Move assignments, mentorships, calls and prospect records back to the restored member."""
+    """Move roles, mentorships, calls and prospect records back to the restored member."""
     for name, column in REFERENCES.items():
         ids = [UUID(each) for each in details[name]]
         query = select(column.class_).where(column.class_.id.in_(ids), column == target.id)
@@ -439,7 +436,7 @@ def store_details(
 
 
 def has_voidable_merge(session: Session, into_id: UUID) -> bool:
-    """Whether a record that was merged into this one may still prove to be somebody else's."""
+    """Return whether a merge into this member can still be undone, as it may be a mistake."""
     return bool(session.scalar(select(exists().where(MergeDetails.into_id == into_id))))
 
 

@@ -1,6 +1,6 @@
-"""Finds the officers who can move a member to a unit that the caller does not reach.
+"""Finds the officers who can transfer a member to a unit outside the caller's units.
 
-The caller may not do it, or they could place invented members in any branch.
+The caller may not make that transfer, or they could place invented members in any branch.
 """
 
 from dataclasses import dataclass
@@ -37,7 +37,7 @@ class Mover:
 def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[Mover]:
     """Return the nearest registrars above both units, or their chairs where there is none.
 
-    Only chairs can move a post holder.
+    Only chairs can transfer an officer.
     """
     tree.check_known(to, "to")
     registrars = () if has_roles(view.session, member) else PROGRAMME.roles_with("register")

@@ -107,7 +107,7 @@ def prepare_new_memberships(
     requests: Sequence[MemberRequest],
     people: Sequence[Indexes] = (),
 ) -> list[NewMembership]:
-    """Take the lock that serialises joins, and build each request's member.
+    """Take the lock that serialises new memberships, and build each request's member.
 
     `people` are the requests' blind indexes, if the caller has them already.
     """
@@ -125,7 +125,7 @@ def prepare_new_memberships(
 
 
 class NewMembershipRules:
-    """Decides who may join. The number of queries does not depend on the number of joins."""
+    """Decides who may join. The number of queries does not depend on the number of people."""
 
     def __init__(
         self,
@@ -135,7 +135,7 @@ class NewMembershipRules:
         reaches: Reaches = reaches_all,
         matches: Matches | None = None,
     ) -> None:
-        """`matches` are those of all the people, if the caller has looked them up already."""
+        """Load what the rules need. Pass `matches` if the duplicates are already looked up."""
         self.accepted: list[NewMembership] = []
         self._session, self._tree, self._memberships = session, tree, memberships
         self._reaches = reaches
@@ -148,7 +148,7 @@ class NewMembershipRules:
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
     def accept(self, new: NewMembership) -> tuple[Member, bool]:
-        """Return (member, is new), or raise the refusal. A replay gets the earlier member."""
+        """Check one new member, and return (member, is new). A replay gets the earlier member."""
         request, member = new
         earlier = self._by_id.get(member.id)
         if earlier is not None and earlier.digest == member.digest:
@@ -156,7 +156,7 @@ class NewMembershipRules:
         check_days_and_unit(self._tree, request)
         if request.interests or request.competences:
             check_known_words(self._words, request)
-        # Other services know people by id alone, so the member would get the prospect's history.
+        # Refuse a prospect's id, or other services would give the member that prospect's history.
         if member.id in self._prospect_ids and member.id != request.prospect_id:
             raise invalid("id", "This id is in use. Send a new one.")
         if request.prospect_id is not None:
@@ -196,7 +196,7 @@ class NewMembershipRules:
 
 
 def store_new_memberships(session: Session, vault: Vault, memberships: Sequence[NewMembership]) -> None:
-    """Store and publish the joins that `NewMembershipRules` accepted."""
+    """Store and publish the new members that `NewMembershipRules` accepted."""
     members = [member for _, member in memberships]
     if former_prospects := [member for member in members if member.prospect_id]:
         inherit_recruiters(session, former_prospects)
@@ -242,7 +242,7 @@ def id_of_new_member(vault: Vault, request: MemberRequest) -> UUID:
 
 
 def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:
-    """Derive the id from a request that identifies the person, so that a replay gets the same.
+    """Derive the id from a request that identifies the person, so a replay gets the same id.
 
     Name and join date are not enough, because two people can share both.
     """
@@ -299,7 +299,7 @@ def _joined(member: Member) -> MemberJoined:
 
 
 def _ids_of_prospects_alone(session: Session, ids: Collection[UUID]) -> set[UUID]:
-    """Return those of the ids that a prospect has, and no member."""
+    """Return the ids that belong to a prospect and not to any member."""
     if not ids:
         return set()
     is_member = select(Member.id).where(Member.id == Prospect.id).exists()

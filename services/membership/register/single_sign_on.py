@@ -1,7 +1,7 @@
-"""Finds the member of a party account, and guards the number that it is matched on.
+"""Matches single sign-on accounts to members, and guards the number that they are matched on.
 
-That number opens the member's pages and all their posts, so a change of it counts as a change of
-address. The provider is trusted with the account's number.
+That number gives access to the member's pages and roles, so changing it is treated like changing
+the e-mail address. The identity provider is trusted to state the account's number.
 """
 
 from collections.abc import Mapping
@@ -25,9 +25,9 @@ from services.membership.register.addresses import NumberCause, record_change
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMatching:
-    """The `field` that party accounts are matched on.
+    """How well single sign-on can identify members, by the `field` that it matches on.
 
-    `missing` counts the current members without it, and `repeated` the values that several have.
+    `missing` counts current members without a value, and `repeated` the values that several share.
     """
 
     field: Annotated[str, Word(*SINGLE_SIGN_ON_FIELDS)]
@@ -38,8 +38,8 @@ class SingleSignOnMatching:
 def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> SingleSignOnMember:
     """Find the current member whom the provider's claim names.
 
-    A branch can give an invented member the number of somebody whom it cannot see. So a record
-    from the party's level comes first. Among equals a guess could open a stranger's pages.
+    A branch could give an invented member somebody else's number, so a record that head office
+    entered is preferred. A tie is refused, because a guess could give access to a stranger's pages.
     """
     try:
         if vault.single_sign_on_field == "id":
@@ -72,7 +72,7 @@ def describe_matching(session: Session, field: str) -> SingleSignOnMatching:
 def record_number_change(
     session: Session, vault: Vault, member: Member, before: PersonalData, after: PersonalData
 ) -> None:
-    """Audit and report it if the member's number is added, replaced or removed.
+    """If the number that single sign-on matches on has changed, audit and report the change.
 
     Call `check_may_change` first.
     """
@@ -84,10 +84,10 @@ def record_number_change(
 def check_holder_keeps_number(
     session: Session, vault: Vault, member: Member, after: PersonalData
 ) -> None:
-    """Raise Conflict if a merge or its undoing would put the member's posts under another number.
+    """Raise Conflict if a merge or its undoing would change an officer's single sign-on number.
 
-    A lower officer can plant a duplicate with their own number, and wait for a chair to merge it.
-    Unlike a false address, that needs no invitation.
+    A lower officer could plant a duplicate with their own number, wait for a chair to merge it, and
+    then sign in with the officer's roles without any invitation.
     """
     before = _number_of(vault, vault.decrypt(member.personal))
     if _number_of(vault, after) not in (None, before) and has_roles(session, member):
@@ -99,5 +99,5 @@ def check_holder_keeps_number(
 
 
 def _number_of(vault: Vault, personal: Mapping[str, object]) -> object:
-    """Return None if accounts are matched on the id, which is no personal field."""
+    """Return the number that single sign-on matches on, or None if it matches on the id."""
     return personal.get(vault.single_sign_on_field)

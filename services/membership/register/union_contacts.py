@@ -27,7 +27,7 @@ from services.membership.member_details.views import contact_of
 class UnionConsent(Base):
     """A member's consent to be contacted about union work. It names no union.
 
-    A merge leaves the row with the duplicate, so a mistaken merge shows nobody's contact details.
+    A merge does not move the consent, so a mistaken merge exposes nobody's contact details.
     """
 
     __tablename__ = "union_consent"
@@ -45,7 +45,7 @@ class UnionChoice:
 
 @dataclass(frozen=True, kw_only=True)
 class UnionContact:
-    """`phone` is null also for a member who wants no calls."""
+    """A member to contact about union work. `phone` is null if they want no calls."""
 
     member_id: UUID
     unit: UnitCode

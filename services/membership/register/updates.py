@@ -41,10 +41,10 @@ from services.membership.register.fee_system.changes import note_update
 from services.membership.register.single_sign_on import record_number_change
 
 GUARDED_FIELDS: Final = ("email", "name", "personal_number", "member_number")
-"""The fields of a post holder that not every registrar may change.
+"""The fields that identify an officer, and that `check_may_change` therefore protects.
 
-An import finds members by name and numbers. With somebody else's, a holder would get that person's
-address from the party's next import.
+An import matches members by name and numbers. An officer who was given somebody else's name or
+number would get that person's e-mail address from the party's next import.
 """
 
 

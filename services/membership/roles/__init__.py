@@ -1,1 +1,1 @@
-"""Posts, volunteer tasks and nominations."""
+"""Officers' roles, volunteer tasks and nominations."""

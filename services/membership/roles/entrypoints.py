@@ -43,7 +43,7 @@ from services.membership.welcome.task_counts import TaskCounts, count_lists
 class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        """On every route of the service, check that a person still holds the token's posts."""
+        """On every route of the service, check that a person still holds the token's roles."""
         if caller.person is not None and caller.person.roles:
             with database.read_only() as session:
                 check_still_holder(session, caller.person, caller.unit)
@@ -53,10 +53,10 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def start_role(
         self, session: Session, tree: Tree, body: held_roles.RoleRequest
     ) -> Created[HeldRole]:
-        """Start an assignment: a member takes a role or a task in a unit.
+        """Give a member a role or a task in a unit.
 
-        A member who shares their e-mail address gets the post, but no invitation. A person who
-        appoints must have just confirmed who they are.
+        A member who shares their e-mail address gets the role, but no invitation. An officer who
+        appoints somebody must have confirmed their identity recently.
         """
         self._check_appointer(body.role)
         return Created(*held_roles.start_role(session, tree, body))
@@ -70,7 +70,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def end_role(
         self, session: Session, held_role: HeldRole, body: held_roles.EndRequest
     ) -> HeldRole:
-        """End an assignment."""
+        """End a member's role or task."""
         self._check_appointer(held_role.role)
         held_roles.end_role(session, held_role, body.ended_on)
         return held_role
@@ -101,7 +101,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def void_role(
         self, session: Session, held_role: HeldRole, body: held_roles.VoidRequest
     ) -> HeldRole:
-        """Void an assignment that was a mistake, as if it had never started."""
+        """Void a role that was recorded by mistake, as if it had never started."""
         self._check_appointer(held_role.role)
         held_roles.void_role(session, held_role)
         return held_role
@@ -114,7 +114,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         query: held_roles.RolesQuery,
         headers: OptionalPurpose,
     ) -> Page[held_roles.ListedRole]:
-        """List the assignments of a unit and its descendants, latest start first."""
+        """List the roles held in a unit and its descendants, latest start first."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = held_roles.list_roles(session, tree, query)
         contacts = view.contacts(
@@ -182,7 +182,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         query: willingness.WillingQuery,
         headers: OptionalPurpose,
     ) -> Page[willingness.WillingMember]:
-        """List the members who agreed to tasks or elected posts, most recently joined first."""
+        """List the members who agreed to tasks or elected offices, most recently joined first."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = list_willing(session, tree, query)
         ids = [each.member_id for each in page.items]
@@ -204,7 +204,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def set_willingness(
         self, session: Session, member: Member, body: willingness.WillingnessRequest
     ) -> TaskConsent:
-        """Set whether a member is willing to be considered for tasks and elected posts."""
+        """Set whether a member is willing to be considered for tasks and elected offices."""
         return set_consent(session, member, body)
 
     @route("GET", "/nominations", "membership:read")
@@ -240,7 +240,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def nominate(
         self, session: Session, tree: Tree, vault: Vault, body: nominees.NominationRequest
     ) -> Created[Nomination]:
-        """Nominate somebody by name. The response never tells whether they are a member."""
+        """Nominate somebody by name. The response does not reveal whether they are a member."""
         member = get_own_member(session, lock=True)
         return Created(*nominees.nominate(session, tree, vault, member, body))
 
@@ -253,7 +253,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         query: UnitPageQuery,
         headers: RequiredPurpose,
     ) -> Page[nominees.ListedNomination]:
-        """List the nominations for a unit's own elections, newest first. They last a year."""
+        """List the past year's nominations for a unit's own elections, newest first."""
         view = self.member_view(session, headers.purpose, NOMINATIONS_SCOPE)
         return nominees.list_nominations(view, tree, vault, query)
 
@@ -266,7 +266,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def match_nominee(
         self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
     ) -> Nomination:
-        """Say which member somebody else's nomination names. That is final."""
+        """Match somebody else's nomination to the member whom it names. This is final."""
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
         return nomination
 

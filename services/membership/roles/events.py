@@ -13,23 +13,23 @@ ROLES = (ELECTED_OFFICE, *PROGRAMME.roles, *TASK_ROLES)
 """The roles that a member can be given."""
 
 SPHERES = ("party", "off_board", "public")
-"""A title in the party is on its unit's board, unless it is `off_board`, like an auditor's."""
+"""Where an elected office belongs: on the unit's board, outside it (an auditor), or in public."""
 
 Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_OFFICE, "mentor"]})]
-"""A role as stored, which can be a post of an earlier programme."""
+"""A role as stored, which may come from an earlier programme."""
 
 Sphere = Annotated[str, Word(*SPHERES)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class RoleStarted(MembershipFact, subject="role/{role_id}"):
-    """A member started an assignment (a role or a task) in a unit.
+    """A member started a role or a task in a unit.
 
-    `first` is true for the member's first assignment. `days_since_joined` counts from the member's
-    latest join date, and is omitted for an imported member or an unknown day. `uninvited` is true
-    if the holder gets no invitation now: the assignment came from a file, or their address is not
-    theirs alone. `veteran` is true for an imported assignment that is not known to have begun in
-    the last six months. Its holder's training is unknown.
+    `first` is true for the member's first role. `days_since_joined` counts from the member's latest
+    join date, and is omitted for an imported member or an unknown day. `uninvited` is true if the
+    holder gets no invitation now, because the role was imported or their e-mail address is shared.
+    `veteran` is true for an imported role that is not known to have begun in the last six months,
+    so that its holder's training is unknown.
     """
 
     role_id: UUID
@@ -47,7 +47,7 @@ class RoleStarted(MembershipFact, subject="role/{role_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class RoleEnded(MembershipFact, subject="role/{role_id}"):
-    """An assignment ended.
+    """A member's role or task ended.
 
     `first` and `days_since_joined` have the same values as in the start event.
     """
@@ -65,10 +65,10 @@ class RoleEnded(MembershipFact, subject="role/{role_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class RoleVoided(MembershipFact, subject="role/{role_id}"):
-    """The earlier events about an assignment were wrong.
+    """The earlier events about a member's role were wrong.
 
-    Subscribers should undo its start and end events. If the assignment was corrected rather than
-    removed, new events with this `revision` follow. `veteran` is as in the start event.
+    Subscribers should undo its start and end events. If the role was corrected rather than removed,
+    new events with this `revision` follow. `veteran` is as in the start event.
     """
 
     role_id: UUID

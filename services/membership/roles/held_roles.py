@@ -60,31 +60,31 @@ REQUIRED_FIELDS = ("title", "sphere")
 
 
 Refusals = dict[UUID, str]
-"""Maps an assignment or mentorship id to the reason why it could not be reopened."""
+"""Maps the id of a role or mentorship to the reason why it could not be reopened."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class RoleRequest:
-    """A new assignment. With a `task_id`, `title` defaults to the task's title."""
+    """A request to give a member a role. With a `task_id`, `title` defaults to the task's title."""
 
     id: NewId = field(default_factory=new_id)
     member_id: UUID
     unit: UnitCode
     role: Annotated[str, Word(*ROLES)]
-    """The post, position or kind of task."""
+    """The officer's role, the elected office or the kind of task."""
     title: Annotated[str | None, Label()] = None
-    """The name of an elected post or a local task."""
+    """The name of an elected office or a local task."""
     sphere: Annotated[str | None, Word(*SPHERES)] = None
-    """Whether an elected post is on the unit's board (`party`), outside it, or a public office."""
+    """Whether the office is on the unit's board (`party`), outside it, or a public office."""
     area: Annotated[str | None, Label()] = None
-    """The area that the assignment concerns."""
+    """The area that the role concerns."""
     question: Annotated[str | None, Label()] = None
-    """The political issue that the assignment concerns."""
+    """The political issue that the role concerns."""
     task_id: UUID | None = None
     started_on: date
-    """The assignment's first day."""
+    """The role's first day."""
     mandate_until: date | None = None
-    """The last day of an elected post's mandate."""
+    """The last day of an elected office's mandate."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -92,17 +92,17 @@ class RoleResponse(RoleRequest):
     """A member's role or task in a unit."""
 
     role: Role
-    """The post, position or kind of task. An ended post can be one of an earlier programme."""
+    """The officer's role, elected office or kind of task. It can be from an earlier programme."""
     is_start_known: bool
-    """False if `started_on` is only the day on which a file brought the assignment."""
+    """False if the real start is unknown, and `started_on` is the day the role was imported."""
     ended_on: date | None
-    """The day on which the assignment ended, or null while it lasts."""
+    """The day on which the role ended, or null while it lasts."""
     grade: int | None
     """An evaluation of the role, from 1 to 5."""
     experience: str | None
     """An evaluation of the role, in words."""
     voided: bool
-    """Whether the assignment was entered by mistake. Lists omit those."""
+    """Whether the role was entered by mistake. Lists omit voided roles."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -134,21 +134,21 @@ class VoidRequest:
 @dataclass(frozen=True, kw_only=True)
 class RolesQuery(UnitPageQuery):
     own: QueryFlag | None = None
-    """Whether the assignment is in the unit itself, and not in a descendant."""
+    """Whether the role is in the unit itself, and not in a descendant."""
     children: QueryFlag | None = None
-    """Whether the assignment is in a unit directly below."""
+    """Whether the role is in a unit directly below."""
     officers: QueryFlag | None = None
-    """Whether the role is a post, which gives rights."""
+    """Whether the role is an officer's role, which grants permissions."""
     leaders: QueryFlag | None = None
-    """Whether the role is a post that appoints."""
+    """Whether the role allows its holder to appoint officers."""
     tasks: QueryFlag | None = None
     """Whether the role is a volunteer task."""
     role: Annotated[str | None, Word(*ROLES)] = None
-    """Only assignments with this role."""
+    """Only the holders of this role."""
     member_id: UUID | None = None
-    """Only this member's assignments."""
+    """Only this member's roles."""
     open: QueryFlag | None = None
-    """Whether the assignment has not ended."""
+    """Whether the role has not ended."""
 
 
 def check_role(request: RoleRequest) -> None:
@@ -172,8 +172,8 @@ def check_role(request: RoleRequest) -> None:
 def single_role_of(request: RoleRequest) -> str | None:
     """Return a key for a position that only one member can hold, or None for other roles.
 
-    An elected position is identified by its title, ignoring case and spacing. Only head office
-    has several holders of a `single` post.
+    An elected office is identified by its title, ignoring case and spacing. Only head office has
+    several holders of a `single` role.
     """
     role = PROGRAMME.roles.get(request.role)
     if role and role.single and request.unit != ROOT:
@@ -184,7 +184,7 @@ def single_role_of(request: RoleRequest) -> str | None:
 
 
 def lock_open_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
-    """The member's open assignments, locked until the commit."""
+    """Lock and return the roles that the member currently holds."""
     query = select(HeldRole).where(
         HeldRole.member_id == member_id, HeldRole.ended_on.is_(None)
     )
@@ -197,7 +197,7 @@ def first_role_day(session: Session, member_id: UUID) -> date | None:
 
 
 def list_roles(session: Session, tree: Tree, query: RolesQuery) -> Page[HeldRole]:
-    """Return the assignments of a unit and its descendants, latest start first."""
+    """Return the roles held in a unit and its descendants, latest start first."""
     statement = select_roles(tree, query)
     return page(session, statement, (HeldRole.started_on, HeldRole.id), query)
 
@@ -256,11 +256,9 @@ def start_role(
 def end_role(
     session: Session, held_role: HeldRole, ended_on: date
 ) -> tuple[HeldRole, bool]:
-    """End an assignment. Return (assignment, changed).
+    """End a member's role. Return (role, changed).
 
-    `changed` is False if the assignment had already ended on that day.
-
-    The assignment must be locked.
+    `changed` is False if the role had already ended on that day. The role must be locked.
     """
     check_chair_remains(session, [held_role])
     new = held_role.end(ended_on)
@@ -272,9 +270,9 @@ def end_role(
 
 
 def end_roles(session: Session, held_roles: Sequence[HeldRole], on: date) -> None:
-    """End open assignments on the given day.
+    """End open roles on the given day.
 
-    An assignment that starts after that day is ended on its start date.
+    A role that starts after that day is ended on its start date.
     """
     check_chair_remains(session, held_roles)
     for held_role in held_roles:
@@ -310,7 +308,7 @@ def erase_roles(session: Session, member_id: UUID) -> None:
 def _check_start(
     session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole
 ) -> None:
-    """Validate a new assignment, and fill in the fields derived from its member and task."""
+    """Validate a new role, and fill in the fields derived from its member and task."""
     check_role(request)
     check_open_unit(tree, request.unit)
     member = lock_eligible_member(
@@ -333,7 +331,7 @@ def _with_title_of_task(request: RoleRequest, stored: HeldRole) -> RoleRequest:
     """Fill in the request's default title, so that a replay can be recognised.
 
     The default is the task's title, but the task may have been renamed since the first request. The
-    title is therefore copied from the stored assignment.
+    title is therefore copied from the stored role.
     """
     has_title = request.title is not None or request.task_id is None
     return request if has_title else replace(request, title=stored.title)
@@ -354,7 +352,7 @@ def check_role_is_free(session: Session, held_role: HeldRole) -> None:
         raise Conflict(
             "role_already_held", "The member already holds this role in the unit at that time."
         )
-    # A post can have become `single` after its holder was appointed.
+    # Compare the role too, since it may have become `single` after its holder was appointed.
     is_rival = (HeldRole.single_role == held_role.single_role) | (HeldRole.role == held_role.single_role)
     rival = overlapping.where(is_rival, ~HeldRole.voided)
     if held_role.single_role is not None and session.scalar(select(rival)):
@@ -368,19 +366,16 @@ def _ended(held_role: HeldRole) -> RoleEnded:
 
 
 def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
-    """Void an assignment. Return (assignment, changed).
+    """Void a member's role. Return (role, changed).
 
-    `changed` is False if the assignment was already voided. If the voided assignment was marked as
-    the member's first, the earliest remaining assignment is marked instead.
-
-    The assignment must be locked.
+    `changed` is False if the role was already voided. If the voided role was marked as the member's
+    first, the earliest remaining role is marked instead. The role must be locked.
     """
     if held_role.voided:
         return held_role, False
     check_chair_remains(session, [held_role])
     with corrected_role(session, held_role):
-        # Clear `single_role` and give the assignment zero length, so that lists and conflict checks ignore
-        # it.
+        # Clear `single_role` and give the role zero length, so that lists and conflict checks ignore it.
         held_role.voided, held_role.first, held_role.single_role = True, False, None
         held_role.ended_on = held_role.started_on
     record_roles(session, "role_voided", held_role)
@@ -391,10 +386,10 @@ def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
 def resume_roles(
     session: Session, tree: Tree, member_id: UUID, home: str, left_on: date
 ) -> Refusals:
-    """Reopen the assignments that ended when the member left the party on `left_on`.
+    """Reopen the roles that ended when the member left the party on `left_on`.
 
-    `home` is the code of the member's unit. Returns an error message, by assignment id, for each
-    assignment that could not be reopened.
+    `home` is the code of the member's unit. Returns an error message, by id, for each role that
+    could not be reopened.
     """
     refusals = {}
     query = select(HeldRole).where(
@@ -420,9 +415,9 @@ def resume_roles(
 
 
 def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Move one member's assignments to another, leaving the `first` flags unchanged."""
+    """Move one member's roles to another, leaving the `first` flags unchanged."""
     moved, own = (lock_open_roles(session, each) for each in (from_id, into_id))
-    # Passkeys stay with the record, so a chair who is merged away cannot sign in.
+    # A merge does not move passkeys, so a chair whose record is the duplicate cannot sign in.
     check_chair_remains(session, moved)
     own_roles = {(each.unit, each.role) for each in own if each.role in OFFICER_ROLES}
     if any((each.unit, each.role) in own_roles for each in moved):
@@ -432,7 +427,7 @@ def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
         )
     record_roles(session, "role_ended", *moved)
     for held_role in (each for each in moved if each.role in OFFICER_ROLES):
-        # With a new revision, access finds the holder in whatever order the events arrive.
+        # The new revision tells the access service who the holder is, whatever the event order.
         with corrected_role(session, held_role):
             held_role.member_id = into_id
     held_roles = update(HeldRole).where(HeldRole.member_id == from_id)
@@ -442,12 +437,12 @@ def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 @contextmanager
 def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
-    """Publish the events for a correction made to an assignment in the `with` block.
+    """Publish the events for a correction made to a role in the `with` block.
 
     RoleVoided is published before the block. The start and end events are published again
-    after the block, unless the assignment is now voided.
+    after the block, unless the role is now voided.
 
-    The caller must hold the row lock on the assignment.
+    The caller must hold the row lock on the role.
     """
     held_role.revision = (held_role.revision or 0) + 1
     about = {"role_id": held_role.id}
@@ -464,7 +459,7 @@ def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
 
 
 def mark_first(session: Session, member_id: UUID) -> None:
-    """Mark the member's earliest assignment as their first, unless one is already marked."""
+    """Mark the member's earliest role as their first, unless a role is already marked."""
     query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
     ordered = query.order_by(HeldRole.started_on, HeldRole.id)
     held_roles = session.scalars(ordered.with_for_update()).all()

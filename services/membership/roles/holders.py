@@ -1,9 +1,9 @@
-"""Keeps anybody from taking over or removing a post by changing its holder's record.
+"""Keeps anybody from taking over or removing a role by changing its holder's record.
 
-Every use case that changes who a member is, or their address, membership or unit, calls
+Every use case that changes a member's identity, e-mail address, membership or unit calls
 `check_may_change` first. Jobs have no caller, and pass every check here.
 
-A holder who shares an address gets no invitation, since the other member could use it.
+An officer who shares an e-mail address gets no invitation, since the other member could use it.
 """
 
 from collections.abc import Collection
@@ -29,20 +29,20 @@ APPOINT_SCOPE = "membership:appoint"
 IS_HELD = HeldRole.role.in_(OFFICER_ROLES) & HeldRole.ended_on.is_(None)
 
 IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id) | receives_reports(Member.id)
-"""A filter for the members who hold a post or receive harassment reports."""
+"""SQL condition: the member is an officer or receives harassment reports."""
 
 
 def check_may_change(
     session: Session, member: Member, *, moves_roles: bool = False, left_on: date | None = None
 ) -> None:
-    """Raise Forbidden unless the caller could appoint all the member's posts, or is the holder.
+    """Raise Forbidden unless the caller could appoint all the member's roles, or is the holder.
 
-    The holder needs a passkey that opens all the posts. That is not enough for a change that
-    `moves_roles` to another record or reopens them, because nobody appoints themselves.
-    A person must have just confirmed who they are, since the change can hand over a chair's post.
+    The holder needs a passkey that is valid for all the roles. That is not enough for a change that
+    `moves_roles` to another record or reopens them, because nobody appoints themselves. A person
+    must have confirmed their identity recently, since the change can hand over a chair's role.
 
-    The posts that ended with the member's leave, or with the one on `left_on`, count too, since
-    voiding the leave reopens them. The caller must hold the row lock on the member.
+    Roles that ended with the member's latest departure, or the departure on `left_on`, count too,
+    since voiding a departure reopens them. The caller must hold the row lock on the member.
     """
     about = context.current()
     if about.unit is None or not (units := _role_units(session, member, left_on)):
@@ -61,7 +61,7 @@ def check_may_change(
 
 
 def check_still_holder(session: Session, person: Person, unit: str) -> None:
-    """Raise Forbidden if one of a token's posts has ended. A token outlives its post a little."""
+    """Raise Forbidden if one of the token's roles has ended since the token was issued."""
     held = select(HeldRole.role).filter_by(member_id=person.member_id, unit=unit).where(IS_HELD)
     if not set(person.roles) <= set(session.scalars(held)):
         raise Forbidden(
@@ -93,7 +93,7 @@ def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None
 
 
 def has_roles(session: Session, member: Member) -> bool:
-    """Whether the member holds a post, or would if their leave were voided."""
+    """Return whether the member is an officer, or would be if their departure were voided."""
     return bool(_role_units(session, member, None))
 
 
@@ -105,7 +105,7 @@ def _role_units(session: Session, member: Member, left_on: date | None) -> set[s
         ~HeldRole.voided,
         or_(HeldRole.ended_on.is_(None), HeldRole.ended_by_departure.in_(days)),
     )
-    # The party names the recipients of harassment reports, also those of a district.
+    # Report recipients count as officers of the party, which names them even for a district.
     named = select(literal(ROOT)).where(receives_reports(member.id))
     return set(session.scalars(union(roles, named)))
 
@@ -118,10 +118,10 @@ def _covers(session: Session, top: str | None, units: Collection[str]) -> bool:
 
 
 def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | None) -> set[UUID]:
-    """Return those of the members who share their e-mail address with a current member in `unit`.
+    """Return the ids of the members who share an e-mail address with a current member in `unit`.
 
-    Pass the caller's unit. Otherwise the result would reveal whether an address is a member's.
-    A record that an unrelated unit entered could be invented, so it does not count.
+    Pass the caller's unit, or the result would reveal that an address belongs to a member
+    elsewhere. A record that an unrelated unit entered could be invented, so it does not count.
     """
     other = aliased(Member)
     query = (

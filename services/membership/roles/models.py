@@ -30,7 +30,7 @@ class Period:
     ended_by_departure: Mapped[date | None]
 
     def end(self, on: date) -> bool:
-        """End the term on the given day. Returns False if it already ended on that day."""
+        """End the period on the given day. Returns False if it already ended on that day."""
         if self.ended_on == on:
             return False
         if self.ended_on is not None:
@@ -47,14 +47,11 @@ class HeldRole(Period, Replayable):
     """A role or a task that a member holds in a unit.
 
     `single_role` names a position that only one member can hold at a time, and is None for other roles.
-    `first` marks the member's first assignment. `days_since_joined` is the number of days from the
-    member's join date to `started_on`.
-
-    `grade` and `experience` are an evaluation of the role. `voided` marks an assignment that was
-    entered by mistake. `revision` increases with each correction.
-
-    Unless `is_start_known`, `started_on` is the day of an import. `veteran` marks an imported
-    assignment that is not known to have begun in the six months before its import.
+    `first` marks the member's first role. `days_since_joined` is the number of days from the
+    member's join date to `started_on`. `grade` and `experience` are an evaluation of the role.
+    `voided` marks a role that was entered by mistake. `revision` increases with each correction.
+    Unless `is_start_known`, `started_on` is the day of an import. `veteran` marks an imported role
+    that is not known to have begun in the six months before its import.
     """
 
     __tablename__ = "held_role"

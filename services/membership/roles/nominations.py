@@ -33,7 +33,7 @@ class NominationsQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class Mandate:
-    """The name requires the `X-Purpose` header and the `membership:names` scope."""
+    """An elected office that ends soon. `name` needs `X-Purpose` and `membership:names`."""
 
     id: UUID
     unit: UnitCode
@@ -90,13 +90,13 @@ def select_ending_mandates(tree: Tree, query: NominationsQuery) -> Select[HeldRo
 
 
 def ending_mandates(session: Session, tree: Tree, query: NominationsQuery) -> Page[HeldRole]:
-    """Return elected posts in the unit's subtree whose mandates end soon, earliest first."""
+    """Return elected offices in the unit's subtree whose mandates end soon, earliest first."""
     order = (HeldRole.mandate_until, HeldRole.id)
     return page(session, select_ending_mandates(tree, query), order, query, ascending=True)
 
 
 def candidates_by_competence(session: Session, tree: Tree, unit: str) -> list[Candidates]:
-    """Return the members willing to stand for elected posts, grouped by competence."""
+    """Return the members willing to stand for elected offices, grouped by competence."""
     by_competence: dict[str, list[UUID]] = defaultdict(list)
     for member in consenting_members(session, tree, [unit], TaskConsent.offices):
         for competence in member.competences:

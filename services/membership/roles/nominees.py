@@ -1,8 +1,10 @@
 """Members' nominations of each other.
 
-The nominator writes a name, and the nominating committee matches it to a member. So a nominator
-never learns who is a member. A match shows the committee contact details, so it is final, and
-nobody matches their own nomination. Otherwise one nomination would open the whole register.
+The nominator writes a name, and the nominating committee matches it to a member, so a nominator
+never learns who is a member.
+
+A match shows the committee contact details, so it is final, and nobody matches their own
+nomination. Otherwise one nomination could be used to read every member's contact details.
 """
 
 from collections.abc import Mapping
@@ -63,9 +65,10 @@ class NominationContent(TypedDict):
 
 
 class Nomination(Base):
-    """`content` has the name, post and reason, encrypted. `nominee_id` is None until the match.
+    """A member's nomination of somebody by name. `nominee_id` is None until it is matched.
 
-    The marks are blind indexes of the first and the last name, by which an erasure finds the row.
+    `content` has the name, role and reason, encrypted. An erasure finds the row by the blind
+    indexes of the first and the last name.
     """
 
     __tablename__ = "nomination"
@@ -83,7 +86,7 @@ class Nomination(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class NominationRequest:
-    """`unit` holds the election. It is the nominator's own unit, or one above it."""
+    """A nomination for an election in `unit`, which is the nominator's unit or a unit above it."""
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
@@ -115,7 +118,7 @@ class DiscardNominationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedNomination:
-    """`name` is as the nominator wrote it. `contact` is the matched member's, while in the unit."""
+    """A nomination, with `name` as written. `contact` is the matched member's, if in the unit."""
 
     id: UUID
     made_on: date
@@ -131,7 +134,7 @@ class ListedNomination:
 def nominate(
     session: Session, tree: Tree, vault: Vault, member: Member, request: NominationRequest
 ) -> tuple[Nomination, bool]:
-    """Store a nomination by a member, who must be locked. Nothing depends on whom it names."""
+    """Store a nomination by a locked member. The nominee is not looked up in the register."""
     if member.confirmed_at is None:
         raise Forbidden(
             "Your membership is not confirmed yet. Nominate once it is.",
@@ -167,7 +170,7 @@ def nominate(
 
 
 def select_nominations(unit: str) -> Select[Nomination]:
-    """Each unit holds its own elections, so those of the units below are left out."""
+    """Select the nominations for the unit's own elections, without those of its descendants."""
     return select(Nomination).where(Nomination.unit == unit)
 
 
@@ -201,7 +204,7 @@ def list_nominations(
 def match_nomination(
     session: Session, tree: Tree, caller: Caller, nomination: Nomination, member_id: UUID
 ) -> None:
-    """Say which member a nomination names. The nomination must be locked."""
+    """Link a nomination to the member whom it names. The nomination must be locked."""
     if nomination.nominee_id == member_id:
         return
     if nomination.nominee_id is not None:
@@ -245,7 +248,7 @@ def export_nominations(
 
 
 def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
-    """Select the unmatched nominations, in the member's units, of a name that begins alike."""
+    """SQL condition: an unmatched nomination in the member's units may have the member's name."""
     words = select(NameWord.blind_index).where(NameWord.member_id == member_id)
     return (
         Nomination.nominee_id.is_(None)
@@ -256,7 +259,10 @@ def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
 
 
 def _names_only(session: Session, vault: Vault, nomination: Nomination, member: Member) -> bool:
-    """Whether the name fits this member, and no other. Anybody can join under any name."""
+    """Return whether the nominated name fits this member and no other.
+
+    An unconfirmed member never fits, because anybody can join under any name.
+    """
     tree = load_tree(session)
     typed = typed_words(vault.decrypt_as(NominationContent, nomination.content)["name"])
     if not (member.confirmed_at and is_trusted_in(tree, member.identified_by, nomination.unit)):
@@ -270,7 +276,7 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
 
 
 def erase_nominations(session: Session, member_id: UUID) -> None:
-    """Delete the unmatched nominations of the member's name too. Call it before `erase_name`."""
+    """Delete the nominations by, of or possibly of the member. Call this before `erase_name`."""
     session.execute(delete(Nomination).where(_is_named(member_id) | _may_name(session, member_id)))
 
 

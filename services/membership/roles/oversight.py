@@ -39,9 +39,9 @@ def report_export(session: Session, tree: Tree, caller: Caller, unit: str) -> No
 def find_overseers(
     session: Session, tree: Tree, reader_id: UUID | None, used_units: Iterable[str]
 ) -> tuple[str, list[UUID]]:
-    """Return the unit that covers the reader's rights, and the chairs to notify.
+    """Return the lowest unit that contains all the reader's roles, and the chairs to notify.
 
-    All of the reader's posts count, so that they cannot choose which chair is told.
+    Roles that the reader did not use count too, so that they cannot choose which chair is told.
     """
     held = select(HeldRole.unit).where(IS_HELD, HeldRole.member_id == reader_id)
     unit = _unit_above_all(tree, [*used_units, *session.scalars(held)])

@@ -1,4 +1,4 @@
-"""The members who receive harassment reports. They count as holders of a post in the party."""
+"""The members who receive harassment reports. Their records are protected like party officers'."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -29,7 +29,10 @@ class HarassmentContacts(Base):
 
 
 class ReportRecipient(Base):
-    """A member who is or was named. A post that ended without reports would tell who has some."""
+    """A member who is or was named as a recipient of harassment reports.
+
+    Former recipients are kept even without reports, or the table would reveal who has received any.
+    """
 
     __tablename__ = "report_recipient"
 
@@ -40,12 +43,11 @@ class HarassmentReport(Base):
     """A harassment report that only its two recipients can read.
 
     The recipients are the unit's harassment contacts at the time of the report. A recipient is set
-    to None if that member is erased, or leaves the party and rejoins.
+    to None if that member is erased, or leaves the party and rejoins. `content` is encrypted.
+    `digest` is a hash of the request, and does not reveal the sender.
 
-    `content` is encrypted. `digest` is a hash of the request, and does not reveal the sender.
-
-    A recipient cannot read it while they have a closure: see `close_reports`. `notice_due_at` is
-    None once the recipients have been notified.
+    A recipient's closure column is set while their access is suspended: see `close_reports`.
+    `notice_due_at` is None once the recipients have been notified.
     """
 
     __tablename__ = "harassment_report"
@@ -73,10 +75,10 @@ class HarassmentReport(Base):
             self.second_closure = closure
 
     def waiting_for(self, member_id: UUID) -> UUID | None:
-        """Return the other recipient, if this one can reopen the report for them.
+        """Return the other recipient, if their access is suspended and `member_id` can restore it.
 
-        After a mere reset, the invitation went to the recipient's own mailbox. So they can still
-        agree, and two lost passkeys do not lose the report.
+        A passkey reset does not stop `member_id` from restoring it, because the invitation went to
+        their own mailbox. The report therefore survives even if both lose their passkeys.
         """
         other = self.second if member_id == self.first else self.first
         is_trusted = self.closure_of(member_id) != "address"
@@ -97,7 +99,7 @@ class ReportRecipientChanged(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ReportRecipientReset(MembershipFact, subject="member/{member_id}"):
-    """A recipient of harassment reports had their passkeys reset, or their address changed.
+    """A recipient of harassment reports had their passkeys reset, or their e-mail address changed.
 
     `partner_ids` are the members who receive reports with them, and are to be told.
     """
@@ -107,7 +109,7 @@ class ReportRecipientReset(MembershipFact, subject="member/{member_id}"):
 
 
 def close_reports(session: Session, member_id: UUID, closure: Literal["reset", "address"]) -> None:
-    """Close a member's reports to them, since somebody else may now get into their account."""
+    """Suspend a recipient's access to their reports, since their account may have a new owner."""
     if not is_recipient(session, member_id):
         return
     pairs = [each.members for each in session.scalars(select(HarassmentContacts))]

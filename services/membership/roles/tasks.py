@@ -1,4 +1,4 @@
-"""The volunteer tasks that a unit defines, and the members who suit the open ones."""
+"""The volunteer tasks that a unit defines, and the members who suit its unassigned tasks."""
 
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -43,7 +43,7 @@ Description = Annotated[str | None, Note(high=1000)]
 class LocalTask(Replayable):
     """A volunteer task defined by a unit.
 
-    The task counts as assigned while it has a HeldRole that has not ended. `digest` is the hash
+    The task counts as assigned while a member holds a role for it. `digest` is the hash
     of the request that created the task.
     """
 
@@ -140,7 +140,7 @@ def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
 def withdraw_task(session: Session, task: LocalTask) -> None:
     """Withdraw an unassigned task. The caller must hold the row lock.
 
-    Earlier assignments keep the task's title.
+    The roles of the task's earlier holders keep its title.
     """
     if not task.withdrawn:
         _check_not_held(session, task)

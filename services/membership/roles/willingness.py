@@ -1,4 +1,4 @@
-"""Members who agreed to be considered for tasks or elected posts."""
+"""Members who agreed to be considered for tasks or elected offices."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -30,7 +30,7 @@ ConsentingMember = Row[UUID, str, list[str], list[str]]
 
 
 class TaskConsent(Base):
-    """A member's consent to be considered for tasks or elected posts.
+    """A member's consent to be considered for tasks or elected offices.
 
     A member without a row has not consented.
     """
@@ -45,7 +45,7 @@ class TaskConsent(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class WillingnessRequest:
-    """Whether a member is willing to be considered for tasks and for elected posts."""
+    """Whether a member is willing to be considered for tasks and for elected offices."""
 
     tasks: bool
     offices: bool
@@ -69,11 +69,11 @@ class WillingQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class WillingMember:
-    """A member who agreed to be considered for tasks, elected posts or both.
+    """A member who agreed to be considered for tasks, elected offices or both.
 
     `held_roles` counts the roles and tasks that they hold in the listed units. The name requires
     the `X-Purpose` header and the `membership:names` scope. `membership:nominations` adds the
-    `contact` of those who agreed to elected posts.
+    `contact` of members who agreed to elected offices.
     """
 
     member_id: UUID

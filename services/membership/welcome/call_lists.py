@@ -70,7 +70,7 @@ from services.membership.welcome.trials.random_assignments import arms_of
 ListName = Literal["all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"]
 
 DUE_LISTS: tuple[ListName, ...] = ("newcomers", "prospects", "offers", "fees")
-"""The lists that make up `all`, in its order. Nobody is on two of them."""
+"""The lists that make up `all`, in order. Each person is on at most one of them."""
 
 DONE_DAYS = 30
 WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
@@ -88,15 +88,15 @@ class CallListQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class CallCounts:
-    """The number of people on each list.
+    """The number of people on each call list.
 
-    `all` who are due for a call are on one of four lists. `newcomers` wait for the welcome call.
-    `prospects` wait for an answer. `offers` are the other new members who are owed an offer of
-    training. `fees` are the remaining members whose fee has run out.
+    `all` is everybody who is due for a call, and is the sum of four lists: `newcomers` wait for the
+    welcome call, `prospects` wait for an answer, `offers` are other new members who are owed an
+    offer of training, and `fees` are other members whose fee has expired.
 
-    `leaving` said that they want to leave.
-    `done` were called or offered training in the last 30 days, and need no call now.
-    `requests` are the prospects from the public form whom nobody has called, so they can be spam.
+    `leaving` members said that they want to leave. `done` people were called or offered training in
+    the last 30 days, and need no call now. `requests` are the prospects from the public form whom
+    nobody has called, and may be spam.
     """
 
     all: int
@@ -111,7 +111,7 @@ class CallCounts:
 
 @dataclass(frozen=True, kw_only=True)
 class LatestCall:
-    """The latest call. For a prospect, `id` is that of an ask.
+    """The latest call to a person. For a prospect, `id` identifies the request to join (the ask).
 
     `caller_name` needs a purpose. It is null if a system recorded the call, or if the officer has
     been erased.
@@ -125,7 +125,7 @@ class LatestCall:
 
 @dataclass(frozen=True, kw_only=True)
 class FirstTask:
-    """A member's earliest open local task. `id` is that of the assignment."""
+    """A member's earliest open local task. `id` identifies the member's role, not the task."""
 
     id: UUID
     unit: UnitCode
@@ -151,10 +151,10 @@ class ProspectToCall:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberToCall:
-    """`fee_due_on` is the last day that the fee covered, if that is past.
+    """What an officer needs to know when calling a member.
 
-    `welcome_due_on` is the deadline, while a new member still waits for the welcome call.
-    `instruction` is what a trial asks the caller to do with this member.
+    `fee_due_on` is the last day that an expired fee covered. `welcome_due_on` is the deadline of a
+    pending welcome call. `instruction` is what a trial asks the officer to do in the call.
     """
 
     joined_on: PartialDate | None
@@ -171,11 +171,11 @@ class MemberToCall:
 
 @dataclass(frozen=True, kw_only=True)
 class PersonToCall:
-    """A prospect or a member: one of the two fields is null.
+    """A person on a call list. Either `prospect` or `member` is set, and the other is null.
 
     `branch_name` names the branch that contains the person's unit, or else that unit.
-    `email_bounced` means that the current address does not work, so ask for a new one.
-    `do_not_call` is the person's own choice, and keeps them off the lists that are due for a call.
+    `email_bounced` means that the e-mail address does not work, so ask for a new one. `do_not_call`
+    is the person's own choice, and keeps them off the lists that are due for a call.
     """
 
     id: UUID
@@ -257,14 +257,14 @@ def awaits_welcome() -> ColumnElement[bool]:
 
 
 def may_be_called() -> ColumnElement[bool]:
-    """SQL condition: the member takes calls, and no earlier call has put off the next one."""
+    """SQL condition: the member accepts calls, and no earlier call has postponed the next call."""
     again = MemberCall.call_again_on
     pauses = union_all(_calls(again.is_(None)), _calls(again > clock.today())).subquery()
     return and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
 
 
 def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
-    """Select a list's sort key, which ends with the person's id."""
+    """Select the people on a call list. The columns are the sort key, ending with the id."""
     members = and_(is_within(Member.unit, tree, unit), Member.status == "member")
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
     awaits_offer = and_(is_new_member(), _awaits_offer())
@@ -300,7 +300,7 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
 
 
 def _calls(next_call: ColumnElement[bool], *members: ColumnElement[bool]) -> Statement:
-    """Select the day and the member of the latest calls that meet both conditions."""
+    """Select (day, member id) of each latest call that meets `next_call` and `members`."""
     # A join would make SQLite start with all members, instead of these few calls.
     of_member = exists().where(Member.id == MemberCall.member_id, is_latest_call(), *members)
     calls = select(MemberCall.called_on.label("day"), MemberCall.member_id.label("id"))
@@ -336,14 +336,15 @@ def _urgency() -> list[ColumnElement[Any]]:
 
 
 def _seconds(when: Any) -> ColumnElement[int]:
-    """Days and instants become numbers, so that the lists can share a sort key."""
+    """Convert a date or an instant to epoch seconds, so that the lists can share a sort key."""
     return cast(extract("epoch", when), BigInteger)
 
 
 def _awaits_offer() -> ColumnElement[bool]:
     """SQL condition: an offer of training is still owed to the member.
 
-    Training reports what it owes a moment after the join. Until then, the member counts as waiting.
+    The training service reports its obligations a moment after a member joins. Until then, the
+    member counts as waiting.
     """
     kinds = STEPS.keys() & PROGRAMME.obligations.keys()
     if not kinds:

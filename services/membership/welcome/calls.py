@@ -1,4 +1,4 @@
-"""Phone calls to members, and which joins were followed by a call in time."""
+"""Records phone calls to members, and publishes which new members were called in time."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -63,7 +63,7 @@ TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
 
 _OBLIGATION = PROGRAMME.obligations.get(WELCOME_CALL)
 WELCOME_WITHIN = timedelta(days=_OBLIGATION.within_days or 0 if _OBLIGATION else 0)
-"""Zero if the programme promises no welcome call."""
+"""The deadline for the welcome call after joining, or zero if the programme promises no call."""
 
 
 class MemberCall(Acted, Replayable):
@@ -116,8 +116,8 @@ class MemberCallResponse(MemberCallRequest):
 class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
     """Somebody called a new member before the deadline, with or without a reply.
 
-    `unit` and `joined_on` are those of the join. Each join is welcomed at most once, and joins with
-    the source `import` never are.
+    `unit` and `joined_on` are where and when the membership began. Each membership is welcomed at
+    most once, and memberships with the source `import` never are.
     """
 
     member_id: UUID
@@ -127,7 +127,7 @@ class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeVoided(MembershipFact, subject="member/{member_id}"):
-    """A call was voided, or a join was corrected or merged.
+    """A welcome no longer counts: its call was voided, or its membership corrected or merged.
 
     Subscribers should undo one `member_welcomed` with the same fields.
     """
@@ -203,8 +203,8 @@ def reassign_calls(session: Session, from_id: UUID, into_id: UUID) -> None:
 def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
     """Publish the welcomes that the `with` block adds, and void those that it removes.
 
-    Use it around every change to a member's calls or joins, except erasure, which keeps the counts.
-    The caller must hold the row locks on the members.
+    Use it around every change to a member's calls or memberships, except erasure, which keeps the
+    counts. The caller must hold the row locks on the members.
     """
     before = Counter(each for member in members for each in _welcomes(session, member))
     yield

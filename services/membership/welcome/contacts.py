@@ -1,4 +1,4 @@
-"""The people whom a member can reach, and what each of them has chosen to show.
+"""A member's contacts (mentor, mentees and officers), and the details that each chooses to show.
 
 These readings are not logged. The log would tell an officer which members had opened their page.
 """
@@ -30,7 +30,10 @@ Relation = Literal["mentor", "mentee", "officer"]
 
 
 class ContactChoice(Base):
-    """A merge leaves the row with the duplicate, so a mistaken merge shows nobody's details."""
+    """Which details a member shows to their contacts.
+
+    A merge does not move the choice, so a mistaken merge exposes nobody's details.
+    """
 
     __tablename__ = "contact_choice"
 
@@ -42,7 +45,7 @@ class ContactChoice(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class Visibility:
-    """What a member's mentor and mentees see, and the members who have them as a contact."""
+    """Which of a member's details are shown to the members who have them as a contact."""
 
     shows_name: bool
     shows_phone: bool
@@ -51,7 +54,7 @@ class Visibility:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContact:
-    """A detail is null unless the person shows it. Only an officer has a `role`."""
+    """A member's contact, with the details that they show. Only an officer has a `role`."""
 
     relation: Relation
     role: str | None = None
@@ -68,14 +71,14 @@ def get_visibility(session: Session, member_id: UUID) -> Visibility:
 
 
 def set_visibility(session: Session, member: Member, visibility: Visibility) -> None:
-    """The member must be locked."""
+    """Store which details the member shows to their contacts. The member must be locked."""
     session.merge(ContactChoice(member_id=member.id, **vars(visibility)))
 
 
 def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) -> list[OwnContact]:
     """Return the member's mentor, mentees and local officers. An unconfirmed member has none.
 
-    A mentor and a mentee see how to reach each other only once both show a way.
+    A mentor and a mentee see each other's contact details only if both show a phone or an e-mail.
     """
     if member.confirmed_at is None:
         return []
@@ -96,7 +99,7 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
 def officers_to_ask(
     session: Session, vault: Vault, tree: Tree, units: Sequence[str]
 ) -> list[OwnContact]:
-    """Return the welcome officers and the chair, each from the first of `units` that shows any."""
+    """Return the welcome officers and the chair, each from the first unit that has one visible."""
     query = select(HeldRole).where(
         HeldRole.unit.in_(units),
         HeldRole.role.in_(CONTACT_ROLES),

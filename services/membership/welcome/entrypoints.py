@@ -131,7 +131,7 @@ class WelcomeEntrypoints(EntrypointsBase):
     ) -> Created[MemberCall]:
         """Record a phone call to a member. The answer decides when the next call is due.
 
-        The token says who called.
+        The access token's subject is recorded as the person who called.
         """
         return Created(*record_call(session, member, body))
 
@@ -154,14 +154,14 @@ class WelcomeEntrypoints(EntrypointsBase):
 
     @route("GET", "/path", "membership:read")
     def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:
-        """Count a year's path from curious to active, in a unit and the units below it."""
+        """Count a year's path from prospect to active, in a unit and the units below it."""
         return describe_path(session, tree, query.unit, query.year or clock.today().year)
 
     @route("GET", "/retention", "membership:read")
     def get_retention(
         self, session: Session, tree: Tree, query: RetentionQuery
     ) -> RetentionResponse:
-        """Estimate how long the members who joined a unit stay, as Kaplan-Meier curves.
+        """Estimate the retention of the members who joined a unit, as Kaplan-Meier curves.
 
         A difference between two groups does not show what caused it.
         """

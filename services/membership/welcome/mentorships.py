@@ -53,7 +53,7 @@ class MentorshipResponse(MentorshipRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ListedMentorship(MentorshipResponse):
-    """The names require the `X-Purpose` header and the `membership:names` scope."""
+    """A mentorship in a list. The names need `X-Purpose` and the scope `membership:names`."""
 
     mentor_name: str | None = UNSET
     mentee_name: str | None = UNSET
@@ -61,7 +61,7 @@ class ListedMentorship(MentorshipResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class ListedMentor:
-    """A member's assignment as a mentor. `mentees` counts their open mentorships.
+    """A member who holds the role of mentor. `mentees` counts their open mentorships.
 
     The name requires the `X-Purpose` header and the `membership:names` scope.
     """

@@ -103,7 +103,7 @@ COMPLETION_COLUMNS = {
 
 
 def is_new_member() -> ColumnElement[bool]:
-    """SQL condition for a member who is outer-joined with their `Journey`."""
+    """SQL condition: the member is new or still owed an offer. Outer-join `Journey` first."""
     since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
     owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
     return and_(
@@ -116,7 +116,7 @@ def is_new_member() -> ColumnElement[bool]:
 def has_unknown_past() -> ColumnElement[bool]:
     """SQL condition: the member was no longer new when Samtal first heard of them.
 
-    Another register does not say who was called, took a course or came to a meeting.
+    An imported register does not say who was called, took a course or came to an activity.
     """
     is_imported = Member.imported_on.is_not(None) | (Member.source == "import")
     entered_on = func.coalesce(Member.imported_on, clock.today())
@@ -184,7 +184,7 @@ class WelcomeCall:
 
 @dataclass(frozen=True, kw_only=True)
 class JourneyResponse(Steps):
-    """With `has_unknown_past`, a step without a day may have been taken before Samtal."""
+    """A member's first steps. With `has_unknown_past`, an undated step may predate Samtal."""
 
     member_id: UUID
     unit: UnitCode
@@ -324,7 +324,7 @@ def apply_attendance(
 
 
 def _current_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """Map the known members to their ids after merges. Merging them waits for the commit."""
+    """Map member ids to their ids after merges, and block further merges until the commit."""
     query = select(Member.id, Member.merged_into).where(Member.id.in_(members)).order_by(Member.id)
     rows = session.execute(query.with_for_update(read=True, key_share=True)).all()
     targets = {row.merged_into for row in rows if row.merged_into}
@@ -399,8 +399,8 @@ def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> N
 def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
     """Merge one member's onboarding progress into another's.
 
-    The earliest completion dates are kept. The duplicate's obligations are not, since training
-    cancels them and credits their offers to the target's own.
+    The earliest completion dates are kept. The duplicate's obligations are dropped, because the
+    training service cancels them and credits their offers to the target's obligations.
     """
     names = ("kind", "completed_on", "count")
     query = select(CompletedTraining).where(CompletedTraining.member_id == from_id)
@@ -426,7 +426,10 @@ def courses_of(session: Session, member_id: UUID) -> list[tuple[str, str, int]]:
 def return_courses(
     session: Session, member_id: UUID, into_id: UUID, courses: Iterable[tuple[str, str, int]]
 ) -> None:
-    """Void a merge as training does, without events. Completions voided since stay voided."""
+    """Move course completions back to the duplicate when a merge is undone.
+
+    The training service does the same without events. Completions voided since the merge stay void.
+    """
     remaining = {(kind, day): count for kind, day, count in courses_of(session, into_id)}
     counts: dict[tuple[UUID, str, date], int] = {}
     for kind, day, count in courses:

@@ -1,4 +1,4 @@
-"""Counts a year's path from curious to active. `docs/goals.md` says what each number counts."""
+"""Counts a year's path from prospect to active. `docs/goals.md` says what each number counts."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -28,7 +28,7 @@ class PathQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class PathSteps:
-    """Numbers of people. `prospects` is the year's new members and its other prospects.
+    """How many people took each step. `prospects` counts the year's new members and prospects.
 
     The steps after `joined` count those new members who took the step in their first twelve months.
     """
@@ -43,7 +43,7 @@ class PathSteps:
 
 @dataclass(frozen=True, kw_only=True)
 class PathResponse:
-    """`imported` is the number of the year's new members who were imported, and so are left out."""
+    """A year's path from prospect to active. `imported` counts the new members that it omits."""
 
     unit: UnitCode
     year: int
@@ -92,7 +92,7 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
 
 
 def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
-    """Another register lacks those who had left, and does not say who was called or who came."""
+    """SQL condition: the membership was imported, so its first steps were never recorded."""
     is_from_file = Member.imported_on.is_not(None) & (membership.joined_on <= Member.imported_on)
     is_inexact = membership.joined_precision != "day"
     return or_(membership.source == "import", is_from_file, is_inexact).label("imported")
@@ -128,5 +128,5 @@ def _count_other_prospects(session: Session, tree: Tree, unit: str, year: int) -
 
 
 def _digits(day: Any) -> ColumnElement[int]:
-    """SQLite and PostgreSQL have no common way to add a year to a date."""
+    """SQL for a date as the integer YYYYMMDD, to which a year can be added in any database."""
     return extract("year", day) * YEAR_IN_DIGITS + extract("month", day) * 100 + extract("day", day)

@@ -1,4 +1,4 @@
-"""Kaplan-Meier curves of how long members stay. `docs/goals.md` gives the rules in plain words."""
+"""Estimates member retention as Kaplan-Meier curves. `docs/goals.md` explains the rules."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -20,7 +20,7 @@ MONTHS = (3, 6, 12, 18, 24, 36, 48, 60, 84, 120)
 """The lengths of membership at which a curve can have a point."""
 
 MIN_AT_RISK = 20
-"""A curve ends before the first month in which fewer members were followed."""
+"""The fewest members at risk for a point. A curve ends before the first month with fewer."""
 
 Grouping = Literal["unit", "year", "source"]
 
@@ -28,7 +28,7 @@ Grouping = Literal["unit", "year", "source"]
 @dataclass(frozen=True, kw_only=True)
 class RetentionQuery(UnitQuery):
     by: Grouping = "unit"
-    """`unit` gives the units one level down. Only the party has `year` and `source`."""
+    """How to group the curves. `unit` gives the child units. `year` and `source` need the party."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,7 +41,10 @@ class CurvePoint:
 
 @dataclass(frozen=True, kw_only=True)
 class Curve:
-    """`name` is a unit's name, a year or a source. `members` is rounded down to tens."""
+    """One group's retention curve.
+
+    `name` is a unit's name, a year or a source. `members` is rounded down to tens.
+    """
 
     by: Literal["all", "unit", "year", "source"]
     name: str
@@ -51,9 +54,9 @@ class Curve:
 
 @dataclass(frozen=True, kw_only=True)
 class RetentionResponse:
-    """The curve of all the unit's members, and then its groups', the largest first.
+    """The retention curve of the whole unit, followed by its groups' curves, largest first.
 
-    Points and curves that could tell of single members are left out.
+    Points and curves that could reveal an individual member are left out.
     """
 
     as_of: date
@@ -69,19 +72,19 @@ class LifeTable:
     departures: Counter[int] = field(default_factory=Counter)
 
     def add(self, entry: int, end: int, *, has_left: bool, count: int = 1) -> None:
-        """Add memberships that were followed after month `entry`, up to and including `end`."""
+        """Add memberships that were observed after month `entry`, up to and including `end`."""
         self.entries[entry] += count
         self.exits[end] += count
         self.departures[end] += count * has_left
 
     def step(self, after: int, until: int) -> Numbers:
-        """Return how many were followed at any time between two points, and how many left."""
+        """Return how many memberships were observed between the two months, and how many ended."""
         entered = sum(count for month, count in self.entries.items() if month < until)
         gone = sum(count for month, count in self.exits.items() if month <= after)
         return entered - gone, sum(self.departures[month] for month in range(after + 1, until + 1))
 
     def estimate(self, min_at_risk: int = MIN_AT_RISK) -> dict[int, float]:
-        """Return the share who stay beyond each month, until too few are followed."""
+        """Return the share of members retained after each month, while enough are at risk."""
         shares, share, at_risk = {}, 1.0, 0
         for month in range(1, MONTHS[-1] + 1):
             at_risk += self.entries[month - 1] - self.exits[month - 1]
@@ -96,12 +99,12 @@ def describe_retention(session: Session, tree: Tree, unit: str, by: Grouping) ->
     if by != "unit" and unit != ROOT:
         # Subtracting a unit's group from the party's could leave a single member.
         raise invalid("by", "Only the party has curves by year and source. Use `unit`.")
-    # With whole months, today's leaver does not move a curve between two requests.
+    # Count only whole months, so that two requests cannot reveal somebody who left in between.
     as_of = clock.today().replace(day=1) - timedelta(days=1)
     curves: list[Curve] = []
     months: Collection[int] = MONTHS
     path, rows = tree.path(unit)[::-1], _count(session, tree, unit, by, as_of)
-    # A unit shows only the points that its parent shows for it, so comparing levels adds nothing.
+    # Show only the points that the parent shows for the unit, so comparing levels reveals nothing.
     for parent, child in zip(path, (*path[1:], None), strict=True):
         whole, groups = _tables(rows, tree, parent, by)
         own = _publish({parent: whole}, months)[parent]
@@ -124,10 +127,11 @@ def _curve(
 
 
 def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str, dict[int, float]]:
-    """Return each group's shares at those of `months` at which they tell of no single member."""
+    """Return each group's retention at `months`, without points that could reveal a member."""
     shares = {key: table.estimate() for key, table in groups.items()}
     published: dict[str, dict[int, float]] = {key: {} for key in groups}
-    # A group that hides a small one stays hidden. If they took turns, both could be subtracted.
+    # Groups suppressed to protect a small group. They stay suppressed, or subtraction would reveal
+    # it.
     covers: set[str] = set()
     for month in months:
         steps = {
@@ -136,7 +140,7 @@ def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str
         ready = {key for key in groups.keys() - covers if month in shares[key]}
         ready = {key for key in ready if _is_publishable(steps[key])}
         shown = set(ready)
-        # From any earlier point, the groups that have it can be subtracted from the whole.
+        # Check from every earlier point, since its groups can be subtracted from the whole.
         for start in sorted({0}.union(*published.values())):
             known = {key for key in groups if not start or start in published[key]}
             whole = total(steps[k] if k in known else groups[k].step(start, month) for k in groups)
@@ -157,11 +161,11 @@ def _is_publishable(step: Numbers) -> bool:
 
 
 def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -> Sequence[Any]:
-    """Count the whole party's memberships by part, entry, end and whether they ended in a leave."""
+    """Count all memberships by group, first and last month observed, and whether they ended."""
     spells = _spells(by, as_of).c
     part = _sql_part(spells.part, tree, ROOT, tree.path(unit)) if by == "unit" else spells.part
     followed = (_position(as_of) - spells.joined) // 31
-    # A file brings each month's joiners a little late. Without them, no curve could start.
+    # Imports within a month count as observed from the start, or no curve could begin.
     wait = spells.imported - spells.joined
     # The division truncates, so that leaving on the day of joining falls in the first month.
     ended = (spells.ended - spells.joined - 1) // 31 + 1
@@ -214,11 +218,11 @@ def _spells(by: Grouping, as_of: date) -> CTE:
         ).where(
             Member.status != "merged",
             spell.joined_precision == "day",
-            # Without the day of the import, nobody knows since when a leave would have been seen.
+            # Without an import date, we do not know from when a departure would have been recorded.
             Member.imported_on.is_not(None) | (spell.source != "import") | is_rejoin,
         )
 
-    # A member who was taken out is erased without a leave, and cannot be followed.
+    # A pseudonymised member is erased without a departure, so their retention is unknown.
     is_followed = (Member.status != "erased") | Member.left_on.is_not(None)
     is_rejoin = Member.previous_left_on.is_not(None)
     latest = select_spells(Member, Member.joined_unit, Member.departure_reason, is_rejoin)
@@ -229,7 +233,10 @@ def _spells(by: Grouping, as_of: date) -> CTE:
 
 
 def _sql_part(began_in: Any, tree: Tree, unit: str, path: Collection[str]) -> Any:
-    """Select the unit's child, and split the units on `path` further. So one scan serves all."""
+    """Build SQL that maps the unit `began_in` to the child of `unit` that contains it.
+
+    Children on `path` are split further, so that one scan gives the groups of every level.
+    """
     if unit not in path:
         return unit
     # CASE tries its branches in order, so the likeliest comes first.

@@ -19,7 +19,7 @@ from services.membership.welcome.mentorships import MentorshipsQuery, select_men
 class TaskCounts:
     """The length of each list of tasks, mentors and nominations.
 
-    `willing` members agreed to tasks, and `candidates` to elected posts. `ending_mandates` end
+    `willing` members agreed to tasks, and `candidates` to elected offices. `ending_mandates` end
     within twelve months.
     """
 

@@ -43,7 +43,7 @@ class CountedActivity(LatestState):
         )
 
     def increments(self, sign: int) -> Iterator[Increment]:
-        """Count by kind. The reader decides which kinds are decision meetings."""
+        """Yield increments by kind of activity. Queries leave out decision meetings later."""
         if self.held:
             amounts = {ACTIVITIES: 1, PARTICIPANTS: self.members, GUESTS: self.guests}
             for family, amount in amounts.items():

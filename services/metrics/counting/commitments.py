@@ -40,7 +40,7 @@ def apply_commitments(
 ) -> list[Increment]:
     """Store fulfilled and reopened commitments and return the counter increments.
 
-    A commitment that the programme lacks is stored too. The caller must have locked the units.
+    Commitments that are not in the programme are stored too. The caller must have locked the units.
     """
     counts: Counter[tuple[str, str, date]] = Counter()
     for event in events:

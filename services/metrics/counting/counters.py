@@ -19,7 +19,7 @@ from infra.domain.programme.counters import COUNTERS, Kind
 from services.metrics.counting.measures import Measure
 
 ROLES = "roles."
-"""Prefix of the measures `roles.<role>.<level>`, which count the units that have a holder."""
+"""Prefix of the measures `roles.<role>.<level>`, which count the units where a role is filled."""
 
 STOCKS = frozenset(
     {name for each in COUNTERS.values() if each.kind is Kind.STOCK for name in each.measures}
@@ -27,7 +27,7 @@ STOCKS = frozenset(
 ) - {ROLES}
 """Measures that are running totals (stocks), such as the number of members.
 
-The measures of posts are stocks too. All others are flows, which start from zero each year.
+The measures of roles are stocks too. All others are flows, which start from zero each year.
 """
 
 FIRST_TASK = "first_task."

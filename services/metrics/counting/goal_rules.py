@@ -64,7 +64,7 @@ def membership_voided(data: VoidedMembershipData) -> Iterator[Increment]:
 
 
 def member_welcomed(data: WelcomeData) -> Iterator[Increment]:
-    """Count the call with its join, so that both are in the same unit and year."""
+    """Count a welcome call on the member's joining day, the same day on which it counts as due."""
     yield Increment(data.unit, CALLS_ON_TIME, data.joined_on, 1)
 
 
@@ -98,11 +98,11 @@ RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
 
 
 def _membership_began(data: MembershipData) -> Iterator[Increment]:
-    """Count a member from the first day on which they may have joined.
+    """Count a new member from their joining day, or the earliest possible day if it is inexact.
 
-    The member also counts as recruited, unless the year is unknown or they left earlier in it. A
-    welcome call is due only from an exact day. It is not due for an imported member, because
-    another register does not say who was called.
+    The member also counts as recruited, unless the year is unknown or they left earlier that year.
+    A welcome call is due only if the exact day is known. No call is due for an imported member,
+    because the previous register does not say who was called.
     """
     unit, day, left_on = data.unit, first_day(data.joined_on), data.previous_left_on
     yield Increment(unit, MEMBERS, day, 1)

@@ -1,4 +1,4 @@
-"""Counts members with an elected post, and how many were offered leader education."""
+"""Counts members with an elected office, and how many were offered leader education."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
@@ -60,7 +60,7 @@ class CountedOffer(LatestState):
 
 
 class ElectedOffice(NamedTuple):
-    """An elected post. Posts sort by start date, earliest first."""
+    """An elected office that a member holds. Instances sort by start date, earliest first."""
 
     started_on: date
     id: UUID
@@ -95,10 +95,10 @@ def apply_offers(session: Session, events: Sequence[Event[ObligationData]]) -> l
 
 
 def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[Increment]:
-    """Apply member merges to elected posts, and return the counter increments.
+    """Apply member merges to elected offices, and return the counter increments.
 
-    A merge moves the duplicate's posts to the surviving member. Voiding the merge moves the posts
-    back. Training offers are not moved.
+    A merge moves the duplicate's offices to the surviving member. Voiding the merge moves the
+    offices back. Training offers are not moved.
     """
     lock_roles(session)
     merged = {each for merge in merges for each in (merge.data.member_id, merge.data.into_id)}
@@ -136,9 +136,9 @@ def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increme
 def _increments(
     offices: Sequence[ElectedOffice], first_days: dict[Measure, date]
 ) -> Iterator[Increment]:
-    """Yield increments that count a member once while they hold any elected post.
+    """Yield increments that count a member once while they hold any elected office.
 
-    A member with several posts is counted in the unit of the post that started first.
+    A member with several offices is counted in the unit of the office that started first.
     """
 
     def measures_on(day: date) -> set[tuple[str, Measure]]:
@@ -174,7 +174,7 @@ def _offices(session: Session, members: Collection[UUID]) -> dict[UUID, list[Ele
 
 
 def _holders(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:
-    """Return the member ids stored on the assignments that these events refer to.
+    """Return the member ids stored on the roles that these events refer to.
 
     A stored id can differ from the event's member id, because an earlier event may have named a
     different member.

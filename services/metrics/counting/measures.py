@@ -1,6 +1,7 @@
-"""Gives rules the names of their measures, and checks the names against the declared counters.
+"""Checks the names of the measures that counting rules write against the declared counters.
 
-A rule's module claims its measures as constants, so a mismatch stops the service at import.
+A measure is one stored number, such as `conversations.door`. Each module of rules claims its
+measures as constants, so a mismatch stops the service at import.
 """
 
 from functools import lru_cache
@@ -9,7 +10,7 @@ from typing import NewType
 from infra.domain.programme.counters import COUNTERS, FIGURE_MEASURES
 
 Measure = NewType("Measure", str)
-"""A checked name of a measure. mypy refuses a plain string in its place."""
+"""The name of a declared measure. mypy refuses a plain string in its place."""
 
 DECLARED = {name for each in COUNTERS.values() for name in each.measures} | {*FIGURE_MEASURES}
 _claimed: set[str] = set()
@@ -22,7 +23,7 @@ def claim_measure(name: str) -> Measure:
 
 
 class MeasureFamily:
-    """Claims the measures that differ in one part, such as `conversations.` or `.due`."""
+    """Claims all measures with a prefix or suffix, such as `conversations.` or `.due`."""
 
     def __init__(self, name: str) -> None:
         if name.endswith("."):

@@ -1,4 +1,4 @@
-"""Counts the members who are owed training, how many got an offer on time, and took part."""
+"""Counts the members who are owed training, who got an offer on time, and who took part."""
 
 from collections.abc import Iterator
 from datetime import date

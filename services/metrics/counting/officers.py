@@ -1,4 +1,4 @@
-"""Stores assignments, and counts the units that have a holder of each post."""
+"""Stores the roles that members hold, and counts the units in which each role is filled."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -20,9 +20,9 @@ FILLED_ROLES = MeasureFamily(ROLES)
 
 
 class CountedRole(RolePeriod, Base):
-    """A member's assignment to a role, stored for counting.
+    """A role that a member holds, stored for counting.
 
-    Member ids are stored only for elected posts. `holder_id` is the member id given in the event.
+    Member ids are stored only for elected offices. `holder_id` is the member id given in the event.
     `member_id` is the same, unless that member was merged. Then it is the surviving member's id.
     """
 
@@ -37,7 +37,7 @@ class CountedRole(RolePeriod, Base):
 
 
 def lock_roles(session: Session) -> None:
-    """Take the advisory lock that serialises assignment changes until commit."""
+    """Take the advisory lock that serialises changes to held roles until commit."""
     advisory_lock(session, AdvisoryLock.OFFICER_COUNTS)
 
 
@@ -46,7 +46,7 @@ def store_roles(
     events: Sequence[Event[RoleData]],
     member_ids: Mapping[UUID, UUID] | None = None,
 ) -> None:
-    """Store assignment start, end and void events.
+    """Store the events that start, end and void roles.
 
     `member_ids` maps the member ids in the events to their current ids after merges.
     """
@@ -67,10 +67,10 @@ def store_roles(
 
 
 def apply_officers(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
-    """Store officer assignment events and return the counter increments.
+    """Store the events about officers' roles and return the counter increments.
 
-    A post that the programme lacks is counted too, so the counters never depend on it.
-    The caller must have locked the units.
+    Roles that are not in the programme are counted too, so that changing the programme needs no
+    recount. The caller must have locked the units.
     """
     offices = [event for event in events if event.data.role not in BUILT_IN_ROLES]
     if not offices:
@@ -86,7 +86,7 @@ def apply_officers(session: Session, events: Sequence[Event[RoleData]]) -> list[
 def units_with_officers(
     session: Session, units: UnitStates, roles: Collection[str] | None = None
 ) -> list[Increment]:
-    """Return increments that count each unit while a post has a holder. Defaults to all posts."""
+    """Return increments that count each unit while a role is filled. Defaults to all roles."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
     column = CountedRole.role
     is_counted = column.not_in(BUILT_IN_ROLES) if roles is None else column.in_(roles)

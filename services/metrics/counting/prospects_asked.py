@@ -20,7 +20,7 @@ VOIDED = "membership.prospect_ask_voided.v1"
 
 
 class CountedAsk(Base):
-    """`asks` maps "day unit" to the number of a prospect's asks, less the voided ones."""
+    """When and where a prospect was asked to join. `asks` maps "DAY UNIT" to a net count."""
 
     __tablename__ = "counted_ask"
 
@@ -29,7 +29,7 @@ class CountedAsk(Base):
     asks: Mapped[dict[str, int]] = mapped_column(JSON().with_variant(JSONB(), "postgresql"))
 
     def increments(self, amount: int) -> list[Increment]:
-        """Return an increment on the day of the first ask, if there is one."""
+        """Return an increment on the day when the prospect was first asked to join, if ever."""
         first = min((key for key, count in self.asks.items() if count > 0), default=None)
         if first is None:
             return []
@@ -38,7 +38,7 @@ class CountedAsk(Base):
 
 
 def apply_asks(session: Session, events: Sequence[Event[AskData]]) -> list[Increment]:
-    """Store asks and voided asks, which may arrive in any order, and return the increments."""
+    """Store who was asked to join, and return the increments. Events may arrive in any order."""
     changes: dict[UUID, Counter[str]] = defaultdict(Counter)
     for event in events:
         data, change = event.data, -1 if event.type == VOIDED else 1

@@ -25,7 +25,7 @@ DECIDING_KINDS = [
 OF_DECISION_MEETINGS = frozenset(
     f"{name}.{kind}" for name in ("activities", "participants", "guests") for kind in DECIDING_KINDS
 )
-"""The measures that no prefix matches, since decision meetings are not activities."""
+"""The measures of decision meetings. Prefixes skip them, as they do not count towards goals."""
 
 
 def matches(measure: str, names: Collection[str]) -> bool:

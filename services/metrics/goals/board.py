@@ -190,7 +190,7 @@ class GoalReader:
         kind = self.tree.check_known(unit).kind
         pace = pace_of_goal(goal, value, target, self.period.year, self.period.day)
         has_result = bool(value) or goal.kind in SHARES
-        # The party has its first chair from the start.
+        # The party always has one member, its first chair, who therefore does not count here.
         has_members = measures.get("members", 0) > (1 if kind == "party" else 0)
         if not has_result and not has_members and (target or self._counts_units(goal, unit)):
             pace = replace(pace, status="not_started", rate_needed=None)

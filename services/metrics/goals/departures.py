@@ -14,7 +14,7 @@ from infra.security.caller import Caller
 COUNTER = "left"
 
 ANY_UNIT = ("unit",)
-"""For a route's `checks_itself`: apart from leavers, every unit may read every unit's figures."""
+"""A `checks_itself` value for routes on which any unit may read all figures except departures."""
 
 
 def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:

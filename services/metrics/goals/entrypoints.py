@@ -70,7 +70,10 @@ TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
 
 UNITS_PER_STATUS_BATCH = 4
-"""Each request waits for a batch, and a screen makes many requests. A unit takes about 4 ms."""
+"""The units whose goal statuses are checked in one batch, at about 4 ms each.
+
+The batch is small because it blocks requests, of which one screen makes many.
+"""
 
 
 VALUE_GAUGE = Gauge("samtal_goal_value", "This year's value of a goal", ["goal", "unit"])
@@ -207,7 +210,7 @@ class GoalEntrypoints(WithLag):
     def get_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str
     ) -> BreakDownResponse:
-        """The parts of a unit's target that its child units have, and the remainder."""
+        """Show how a unit's target is divided among its child units, and the remainder."""
         goal = get_goal(key)
         return breakdown.get_breakdown(_year_reader(session, tree, year), goal, unit)
 
@@ -238,9 +241,9 @@ class GoalEntrypoints(WithLag):
 
     @internal("metrics:mail")
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
-        """Get how far a unit has come with the main goals that have a target.
+        """Get a unit's progress on the main goals that have a target.
 
-        There are none before the party is set up, since the programme's figures may not be its own.
+        The list is empty until the party is set up, as the programme's targets may be examples.
         """
         today = clock.today()
         with self.database.read_only() as session:
@@ -291,7 +294,7 @@ class GoalEntrypoints(WithLag):
             tree = self.units.tree(session)
             units = [n.code for n in tree if n.kind in ("party", "district") and n.open]
             goals = GoalReader(session, tree, Period(today.year, today)).goals(units)
-        # A goal leaves the gauges after its last year.
+        # Clear the gauges, so that a goal disappears from them after its last year.
         VALUE_GAUGE.clear()
         TARGET_GAUGE.clear()
         for unit in units:
@@ -345,7 +348,7 @@ class GoalEntrypoints(WithLag):
         return read
 
     def _author(self) -> str:
-        """Return who makes a change. The history names a person's unit, and no member."""
+        """Return the author for the target history: an officer's unit and session, or a system."""
         caller = self.caller
         return f"officer:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 

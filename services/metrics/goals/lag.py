@@ -35,7 +35,7 @@ class LagWatch:
         self._seconds: dict[str, float] = {}
 
     def may_be_behind(self) -> bool:
-        """Whether events are missing, or that is unknown. Unless all was well, measure again."""
+        """Return whether the counters may lag, measuring again if the cached result says so."""
         return not (self.lag.current or self.look().current)
 
     def look(self) -> LagSummary:

@@ -115,6 +115,7 @@ def _status(goal: Goal, value: float, target: float, expected: float, *, is_over
         return "met"
     if is_over:
         return "missed"
-    # Members and meetings come whole. Otherwise every unit would be behind on 1 January.
+    # Round the expected value, because members and activities are whole numbers. Otherwise every
+    # unit would be behind on 1 January.
     due = 0 if expected < min(1, target / 2) else round(expected)
     return "on_pace" if goal.kind is Kind.FLOW and value >= due else "behind"

@@ -1,4 +1,4 @@
-"""Turns the programme's goals into the measures behind them."""
+"""The programme's goals, and how each goal's value is computed from measures."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -28,7 +28,7 @@ In smaller units, this data could identify a member.
 
 @dataclass(frozen=True, kw_only=True)
 class Goal(model.Goal):
-    """One of the programme's goals, with what follows from its counter."""
+    """A goal from the programme, with the properties that are derived from its counter."""
 
     key: str
 
@@ -47,7 +47,7 @@ class Goal(model.Goal):
 
     @cached_property
     def part(self) -> str:
-        """The part of the counter, such as an arena or a post. Empty for a whole counter."""
+        """The part of the counter, such as an arena or a role. Empty for a whole counter."""
         return self.counts.partition(".")[2]
 
     @cached_property
@@ -69,7 +69,7 @@ class Goal(model.Goal):
 
     @cached_property
     def per_unit(self) -> Mapping[str, int]:
-        """What a started unit adds to the target, by level. Empty unless the goal counts units."""
+        """What each unit with members adds to a target that counts units, by level."""
         if self.counter == "commitments":
             return COMMITMENTS_OF_KIND
         levels = ("district", "branch") if self.counter == "conference" else self.levels
@@ -77,14 +77,14 @@ class Goal(model.Goal):
 
     @property
     def unit_target(self) -> float | None:
-        """A share's target, which holds for every unit."""
+        """The target of a goal that is a share, which is the same for every unit, or else None."""
         if self.kind not in SHARES:
             return None
         return 1 if self.target is None and self.part in TRAINING_OBLIGATIONS else self.target
 
     @property
     def is_met_at_target(self) -> bool:
-        """False if the value must be higher than the target."""
+        """Whether a value equal to the target meets the goal, or the value must exceed it."""
         must_improve = self.kind is Kind.PANEL and self.target is None
         return not (self.must_exceed or self.must_grow or must_improve)
 
@@ -114,14 +114,14 @@ class Goal(model.Goal):
     def has_split_in(self, unit_kind: str) -> bool:
         """Return whether this kind of unit may show the goal's value by category.
 
-        In a small unit, listing leavers by reason could reveal why a specific member left.
+        In a small unit, listing departures by reason could reveal why a specific member left.
         """
         return self.kind is not Kind.CEILING or unit_kind in PANEL_UNITS
 
     def split(self, measures: Mapping[str, int]) -> dict[str, int]:
-        """Return the goal's value by category, such as recruitment source or leaving reason.
+        """Return the goal's value by category, such as recruitment source or departure reason.
 
-        Leavers are listed by every reason, including the reasons that do not count in the value.
+        Departures are listed by every reason, including reasons that do not count in the value.
         """
         names = ("left.",) if self.kind is Kind.CEILING else self.measures
         parts = {
@@ -138,7 +138,7 @@ class Goal(model.Goal):
 GOALS = {key: Goal(key=key, **vars(goal)) for key, goal in PROGRAMME.goals.items()}
 
 MEMBERS = Goal(key="members", name={}, counts="members")
-"""Reads the number of members, whether or not the programme has a goal for it."""
+"""A stand-in goal for reading the number of members, even if the programme has no such goal."""
 
 
 def goals_of(unit_kind: str, year: int) -> list[Goal]:
@@ -152,5 +152,5 @@ def get_goal(key: str) -> Goal:
 
 
 def leaving_ceiling(baseline: float) -> int:
-    """Return the target for leavers: an upper limit 20 % below the baseline."""
+    """Return the target for departures: an upper limit 20 % below the baseline."""
     return int(baseline * 4 // 5)

@@ -66,7 +66,8 @@ class GoalResponse:
     status: Status
     """How the value compares with the target and with what is expected by now.
 
-    A unit with neither members nor a result is `not_started`, if it has or would get a target.
+    It is `not_started` for a unit that has neither members nor a result, if the unit has a target
+    or would get one once it has members.
     """
     expected: Number
     """How much of the target should be reached by now."""

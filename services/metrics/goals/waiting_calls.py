@@ -1,4 +1,4 @@
-"""New members whose welcome call can still be on time. They do not lower the goal's share."""
+"""Counts welcome calls that are not yet overdue, so that they do not lower the on-time share."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ DUE, ON_TIME, WAITING = (f"{WELCOME_CALL}.{name}" for name in ("due", "on_time",
 
 
 def count_waiting(session: Session, units: Sequence[str], first: date, last: date) -> Counter[str]:
-    """Count them by unit, among those who joined from `first` to `last`."""
+    """Count by unit who joined from `first` to `last` and can still be called on time."""
     waiting = Counter[str]()
     obligation = PROGRAMME.obligations.get(WELCOME_CALL)
     if obligation is None or obligation.within_days is None:
@@ -25,5 +25,5 @@ def count_waiting(session: Session, units: Sequence[str], first: date, last: dat
         before = first - timedelta(days=1)
         for unit, measure, count in changes_after(session, units, (DUE, ON_TIME), before, last):
             waiting[unit] += count if measure == DUE else -count
-    # A call can be counted before its join.
+    # Drop negative counts, which occur if a call's event is consumed before `member_joined`.
     return +waiting

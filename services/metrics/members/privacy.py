@@ -1,4 +1,4 @@
-"""What metrics stores about a person: only what it needs to count each elected leader once."""
+"""The personal data in the metrics service: only what it needs to count each office holder once."""
 
 from sqlalchemy import select
 

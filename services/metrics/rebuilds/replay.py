@@ -162,7 +162,7 @@ class RebuildJob:
             try:
                 return feed.read(after, BATCH_SIZE)
             except OSError:
-                # The feed has logged its outage.
+                # No need to log the error, because the feed client has already logged the outage.
                 time.sleep(delay)
         try:
             return feed.read(after, BATCH_SIZE)

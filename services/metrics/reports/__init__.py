@@ -1,1 +1,1 @@
-"""The follow-up report of a unit and year, and snapshots that freeze it."""
+"""The annual report of a unit, as a draft and as frozen copies."""

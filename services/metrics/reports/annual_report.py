@@ -1,4 +1,4 @@
-"""Writes the follow-up report: goals and trends, without a zero for what nobody reported."""
+"""Builds the annual report from goals and trends. Figures that nobody reported are null, not 0."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -38,7 +38,7 @@ def write_annual_report(
     since: int | None = None,
     lagging: bool = False,
 ) -> schemas.AnnualReport:
-    """With `since`, the report also has the goals of each year from that one."""
+    """Build a unit's annual report. With `since`, it includes each year's goals from that year."""
     since = since or period.year
     if since > period.year:
         raise invalid("first_year", "The year is after `year`. Use that year or an earlier one.")
@@ -69,9 +69,9 @@ def write_annual_report(
 
 
 def first_year(session: Session) -> int:
-    """Return the year of the installation, or the first earlier one with a target or reports.
+    """Return the year of the installation, or the first earlier year with a target or any data.
 
-    The joining days of an imported register do not count. Only other joins are due a welcome call.
+    Imported members' joining dates are ignored, by counting only members due a welcome call.
     """
     measures = [*subtree.REPORTED_MEASURES.values(), f"{WELCOME_CALL}.due"]
     years = [
@@ -85,7 +85,8 @@ def first_year(session: Session) -> int:
 def _has_data(reader: GoalReader, unit: str) -> bool:
     """Return whether the party used Samtal in the year, and the unit had anything to count.
 
-    An imported register gives members and posts to earlier years, but lacks those who had left.
+    Members and roles do not prove use: an import adds them to earlier years, but lacks the people
+    who had left by then.
     """
     year, this_year = reader.period.year, reader.period.day.year
     if year > this_year:
@@ -101,7 +102,7 @@ def _reported(goal: Goal, value: float | None) -> float | None:
 
 
 def _figure(key: str, value: float | None) -> float | None:
-    # A median of no days is a measurement.
+    # Zero means "not reported", except for the median, where 0 days is a real result.
     return value if value or key == "days_to_first_task" else None
 
 
@@ -135,7 +136,7 @@ def _goal(
 def _earlier_goals(
     reader: GoalReader, tree: Tree, unit: str, since: int
 ) -> list[schemas.AnnualReportGoal]:
-    """Return each year's goals as that year's own report has them."""
+    """Return the goals of each earlier year, as they appear in that year's own annual report."""
     history = load_history(reader.session)
     goals: list[schemas.AnnualReportGoal] = []
     for year in range(since, reader.period.year):
@@ -155,9 +156,10 @@ def _part_names(goal: Goal) -> Mapping[str, Mapping[str, str]]:
 
 
 def _key_figures(unit_kind: str, year: int) -> list[Goal]:
-    """Return the number of members, if it is a goal, and the main goals.
+    """Return the goals to follow over time and by unit: the member count and the main goals.
 
-    The panel has no months, and not every reader may see the leavers.
+    Panel goals are left out because they have no monthly values, and departures because not every
+    reader may see them.
     """
     goals = goals_of(unit_kind, year)
     members = [goal for goal in goals if goal.counts == "members"][:1]
@@ -170,7 +172,7 @@ def _values(goals: Sequence[Goal], measures: Mapping[str, int]) -> dict[str, flo
 
 
 def _years(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.AnnualReportPeriod]:
-    """Return the report's year and the years before it, without those that lack data."""
+    """Return the figures of the report's year and earlier years, skipping years without data."""
     years = []
     for year in range(reader.period.year - EARLIER_YEARS, reader.period.year + 1):
         of_year = replace(reader, period=Period(year, reader.period.day))

@@ -22,7 +22,7 @@ MAX_FROZEN_REPORT_BYTES = 256_000
 class ReportEntrypoints(WithLag):
     @route("GET", "/annual-report", "metrics:read", checks_itself=ANY_UNIT)
     def get_annual_report(self, query: schemas.AnnualReportQuery) -> schemas.AnnualReport:
-        """The follow-up report of a unit, for one or more years, as it would be frozen now."""
+        """Show a unit's draft annual report for one or more years, as it would be frozen now."""
         period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)
@@ -44,7 +44,7 @@ class ReportEntrypoints(WithLag):
 
     @route("POST", "/frozen-reports", "metrics:targets", max_body=MAX_FROZEN_REPORT_BYTES)
     def freeze_report(self, body: schemas.FrozenReportRequest) -> Created[schemas.FrozenReportResponse]:
-        """Freeze the follow-up report of a unit and year. A snapshot never changes."""
+        """Freeze the annual report of a unit and year. A frozen report never changes."""
         period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
         if period.year > period.day.year:
             raise invalid("year", "The year has not begun. Use this year or an earlier one.")
@@ -71,7 +71,7 @@ class ReportEntrypoints(WithLag):
     def list_frozen_reports(
         self, session: Session, tree: Tree, query: schemas.FrozenReportsQuery
     ) -> Page[schemas.FrozenReportSummary]:
-        """List a unit's own snapshots, newest first."""
+        """List a unit's own frozen reports, newest first."""
         tree.check_known(query.unit)
         return frozen_reports.list_frozen_reports(session, query)
 

@@ -1,4 +1,4 @@
-"""Snapshots: immutable copies of a follow-up report."""
+"""Frozen reports: immutable copies of an annual report."""
 
 from dataclasses import asdict
 from datetime import date, datetime
@@ -35,7 +35,7 @@ class FrozenReport(Base):
 
 
 def find_frozen_report(session: Session, request: schemas.FrozenReportRequest, by: str) -> FrozenReport | None:
-    """Return the snapshot with the requested id. Raises Conflict unless this is a replay."""
+    """Return the frozen report with the requested id. Raises Conflict unless this is a replay."""
     frozen_report = session.get(FrozenReport, request.id)
     replay = (request.unit, request.first_year or request.year, request.year, by)
     if (
@@ -62,9 +62,9 @@ def list_frozen_reports(
 
 
 def redact_frozen_report(frozen_report: FrozenReport, caller: Caller, tree: Tree) -> schemas.FrozenReportResponse:
-    """Remove what the caller may not read, and recompute the checksum.
+    """Remove what the caller may not read from a frozen report, and recompute its checksum.
 
-    With the checksum of the full snapshot, the caller could find the removed values by brute force.
+    With the original checksum, the caller could find the removed values by brute force.
     """
     path = tree.path(frozen_report.unit)
     if departures.may_read(caller, departures.COUNTER, path):
@@ -72,7 +72,7 @@ def redact_frozen_report(frozen_report: FrozenReport, caller: Caller, tree: Tree
     content = orjson.loads(frozen_report.content)
     for name in ("goals", "earlier_goals"):
         content[name] = [g for g in content[name] if departures.may_read(caller, g["counts"], path)]
-    # The lessons tell of leavers too, and name templates that the unit has not shared.
+    # The lessons also reveal departures, and name templates that the unit has not shared.
     content["lessons"] = None
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
     return from_attributes(
@@ -83,7 +83,7 @@ def redact_frozen_report(frozen_report: FrozenReport, caller: Caller, tree: Tree
 def store_frozen_report(
     session: Session, request: schemas.FrozenReportRequest, report: schemas.AnnualReport, by: str
 ) -> tuple[FrozenReport, bool]:
-    """Return the stored snapshot, and whether it is new."""
+    """Store a frozen report. Return the stored row, and whether it is new."""
     body = orjson.dumps(asdict(report), option=orjson.OPT_SORT_KEYS)
     frozen_report = FrozenReport(
         id=request.id,

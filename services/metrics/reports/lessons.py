@@ -1,7 +1,7 @@
-"""The part of a frozen report that other services count: who stays, trials and templates.
+"""The "lessons" of a frozen report: retention, trials and templates, from other services.
 
-Metrics calls no other service. So the caller reads these figures and sends them with the request
-to freeze. Metrics checks their form but not their truth, and the printed report says so.
+The metrics service calls no other service, so the client reads these figures and sends them with
+the request to freeze. Only their format is validated, and the printed report says so.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from marshmallow.validate import Length, Range
 from infra.validation.fields import Count, Text
 
 MAX_MONTHS = 12
-"""The report's tables have a column for each value of `months`, in any curve."""
+"""The most distinct `months` across all retention curves, as each becomes a table column."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -25,7 +25,7 @@ class LessonPoint:
 
 @dataclass(frozen=True, kw_only=True)
 class LessonCurve:
-    """A curve from membership's `GET /retention`."""
+    """A retention curve from the membership service's `GET /retention`."""
 
     by: Literal["all", "unit", "year", "source"]
     name: Annotated[str, Text()]
@@ -51,7 +51,7 @@ class LessonArm:
 
 @dataclass(frozen=True, kw_only=True)
 class LessonTrial:
-    """A trial from membership's `GET /trials`, with each group's numbers in its way."""
+    """A trial from the membership service's `GET /trials`, with the results of each trial arm."""
 
     name: Annotated[str, Text()]
     arms: Annotated[list[LessonArm], Length(2, 2)]
@@ -75,7 +75,7 @@ class LessonTemplate:
 
 @dataclass(frozen=True, kw_only=True)
 class Lessons:
-    """`curves_as_of` is the last day that the curves count."""
+    """A report's figures from other services. The retention curves end on `curves_as_of`."""
 
     curves_as_of: date
     curves: Annotated[list[LessonCurve], Length(max=500)]

@@ -1,4 +1,4 @@
-"""Requests and responses about the follow-up report and its snapshots."""
+"""Requests and responses about annual reports, both drafts and frozen reports."""
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -54,11 +54,11 @@ class FrozenReportsQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReportGoal:
-    """A goal as the programme had it, and its result. A frozen report outlives the programme.
+    """A goal's result, with a copy of its definition, as a frozen report outlives the programme.
 
-    `part_names` has the programme's names for the keys of `split`.
-    `wave` is the latest wave of the panel, for a goal that it measures.
-    `parts_exceed_target` is true if the units one level down were given more than `target` in all.
+    `part_names` has the programme's names for the keys of `split`. For a goal that the member panel
+    measures, `wave` is the latest wave. `parts_exceed_target` is true if the child units' targets
+    add up to more than `target`.
     """
 
     key: str
@@ -129,7 +129,7 @@ class AnnualReportCommitment:
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReportMove(UnitResponse):
-    """A unit that got another parent during the year. The parents are given by name."""
+    """A unit that moved to another parent during the year, with the names of both parents."""
 
     moved_on: date
     old_parent: str
@@ -138,9 +138,9 @@ class AnnualReportMove(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class FrozenBy:
-    """The posts of the person who froze a report, and the name of their unit.
+    """The roles of the person who froze a report, and the name of their unit.
 
-    A snapshot cannot be erased, so it names nobody. Another system has no posts.
+    The person is not named, because a frozen report cannot be erased. Another system has no roles.
     """
 
     roles: list[str]
@@ -149,16 +149,16 @@ class FrozenBy:
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReport(UnitResponse):
-    """The follow-up of a unit and year. A figure that nobody reported is null, not zero.
+    """The annual report of a unit. A figure that nobody reported is null, not zero.
 
     `has_data` is false if nothing was recorded in the year. `lagging` is true if events may have
-    been waiting to be counted. Units belong where they were on the day `as_of`.
+    been waiting to be counted. The tree of units is shown as it was on the day `as_of`.
 
     `has_panel` is true if the programme has goals that the panel measures, in any kind of unit.
     `key_figures` lists the goals that the report follows over time and by unit.
 
     `earlier_goals` has the goals of each year with data, from `first_year` until before `year`.
-    Only a snapshot can have `lessons` and `frozen_by`.
+    Only a frozen report can have `lessons` and `frozen_by`.
     """
 
     year: int

@@ -1,4 +1,4 @@
-"""What the report says about the units below: which reported, moved and kept their commitments."""
+"""The annual report's facts about sub-units: which reported, moved or fulfilled commitments."""
 
 from collections import Counter
 from dataclasses import replace
@@ -34,7 +34,7 @@ def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
 
 
 def moves(tree: Tree, history: UnitHistory, unit: str, period: Period) -> list[schemas.AnnualReportMove]:
-    """Return the year's moves of the unit, of units into or out of it, and of its branches."""
+    """Return the year's moves of the unit, of its branches, and of units into or out of it."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
         old, new = history.path(code, day - timedelta(days=1)), history.path(code, day)
@@ -69,7 +69,7 @@ def coverage(reader: GoalReader, unit: str) -> schemas.AnnualReportCoverage:
 
 
 def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommitment]:
-    """As in the goal's target, nothing is expected of a unit without members."""
+    """Count the units that have fulfilled each commitment. Units without members owe none."""
     kinds = {node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS}
     pairs = fulfilled_on_day(reader.session, kinds, reader.period.as_of)
     members, active = reader.members(list(kinds)), {code for code, _ in pairs}
@@ -91,7 +91,7 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommi
 
 
 def parts_exceed_target(reader: GoalReader, unit: str, goal: Goal) -> bool:
-    """A lowered target or a moved unit can leave the units below with too much."""
+    """Whether the child units' targets exceed the unit's, such as after its target was lowered."""
     if not goal.is_divisible:
         return False
     below = reader.tree.children(unit)

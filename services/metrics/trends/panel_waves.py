@@ -37,7 +37,8 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
     query = (
         select(PanelCount.wave_id, PanelCount.closed_on, own.answers, own.good)
         .outerjoin(own, is_published)
-        # A wave has no row for a question whose few answers were withheld.
+        # List the waves from the party's rows for all goals, because a wave has no row for a
+        # question whose answers were suppressed.
         .where(PanelCount.unit == ROOT)
         .distinct()
         .order_by(PanelCount.closed_on, PanelCount.wave_id)

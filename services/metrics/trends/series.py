@@ -153,7 +153,7 @@ class StepReader:
         return values
 
     def _calls_due(self) -> list[int | None]:
-        """Leave out the welcome calls that can still be on time."""
+        """Return the welcome calls due in each step, except calls that can still be on time."""
         return [
             (due or 0) - count_waiting(self.session, [self.unit], step.first, step.last)[self.unit]
             for step, due in zip(self.steps, self._sums(DUE), strict=True)

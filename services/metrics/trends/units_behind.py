@@ -32,7 +32,7 @@ PeerGroup = dict[str, UnitNumbers]
 
 
 def peer_groups(reader: GoalReader, goal: Goal, node: Node) -> list[PeerGroup]:
-    """Return the open units with members of the same kind as the given unit, grouped by size."""
+    """Group by size the open units that are of the same kind as `node` and have members."""
     codes = [n.code for n in reader.tree if n.kind == node.kind and n.open]
     units: PeerGroup = {}
     for code, measures in reader.measures(codes).items():

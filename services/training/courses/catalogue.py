@@ -170,7 +170,7 @@ def first_course_id(key: str) -> UUID:
 
 
 def create_first_courses(session: Session) -> None:
-    """Create the programme's courses that do not exist yet. Changes to the others stay."""
+    """Create the programme's courses that do not exist yet, leaving existing courses unchanged."""
     courses = [
         Course(
             id=first_course_id(key),

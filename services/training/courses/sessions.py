@@ -120,7 +120,7 @@ class SessionResponse(SessionRequest):
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
     stage: Annotated[str | None, Word("upcoming", "begun")] = None
-    """Only dated sessions at this stage. `begun` lists the latest first."""
+    """Only sessions with a date that are at this stage. `begun` lists the latest first."""
     course_id: UUID | None = None
     """Only sessions of this course."""
     from_: Annotated[date | None, Day(data_key="from")] = None

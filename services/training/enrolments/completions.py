@@ -131,7 +131,10 @@ def complete_course(
 def _counting_unit(
     session: Session, course_session: CourseSession, kind: str, member_id: UUID
 ) -> str:
-    """Return the session's unit. Nobody holds a self-paced introduction, so it is the member's."""
+    """Return the unit that a completion counts for, which is normally the course session's.
+
+    A self-paced introduction has no organiser, so it counts for the member's unit.
+    """
     if course_session.always_open and kind == INTRODUCTION:
         return units_of_members(session, [member_id]).get(member_id, course_session.unit)
     return course_session.unit

@@ -70,7 +70,7 @@ class CompletionsBatch(Batch):
 
 
 class EnrolmentEntrypoints(Service):
-    """Members are locked before their session, so the routes that write load it themselves."""
+    """The routes that write load the course session themselves, to lock it after the members."""
 
     @route(
         "POST",
@@ -236,7 +236,7 @@ class EnrolmentEntrypoints(Service):
     def grade_own_session(
         self, session: Session, session_id: UUID, body: own_courses.GradeRequest
     ) -> Enrolment:
-        """Grade a session that the signed-in member took part in. The first grade counts."""
+        """Grade a course session that the signed-in member took. The grade cannot be changed."""
         member_id = self.caller.require_person().member_id
         return own_courses.grade_own(session, member_id, session_id, body.grade)
 
@@ -277,20 +277,20 @@ class EnrolmentEntrypoints(Service):
 
     @internal("training:mail")
     def internal_list_own_occasions(self, body: OwnOccasionsRequest) -> OwnOccasions:
-        """List the course sessions in a member's calendar, which mail serves."""
+        """List the course sessions for a member's calendar feed, which the mail service serves."""
         with self.database.read_only() as session:
             return calendars.list_own_occasions(session, self.authorise_unit(session, ROOT), body)
 
     @internal("training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
-        """Get a course session as it is now."""
+        """Get a course session's current details, for the mail service."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return invitations.details_of(session, tree, get_row(session, CourseSession, body.id))
 
     @internal("training:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
-        """List who has a seat in a course session, and who waits for one."""
+        """List the members who have a seat in a course session or are on its waiting list."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return invitations.participants_of(session, get_row(session, CourseSession, body.id))
@@ -323,7 +323,7 @@ class EnrolmentEntrypoints(Service):
 
     @job(60)
     def create_first_courses(self) -> bool:
-        """Create the programme's courses at the start, so that the first welcome can offer them."""
+        """Create the programme's courses at startup, so that welcome mails can offer them."""
         with self.database.transaction() as session:
             create_introduction(session)
             create_first_courses(session)

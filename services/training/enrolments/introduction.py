@@ -31,7 +31,7 @@ from services.training.obligations.records import Completion, completion_days
 
 
 class IntroductionText(Base):
-    """The party's own text in one language. Without a row, the programme's text applies."""
+    """The party's own text of the introduction in one language, which overrides the programme's."""
 
     __tablename__ = "introduction_text"
 
@@ -59,7 +59,7 @@ class IntroductionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnIntroduction(IntroductionResponse):
-    """`completed_on` is the day on which the member first completed any digital introduction.
+    """The introduction, with the day on which the member first completed any such course.
 
     `is_open` is false if head office has closed the course, so that nobody can complete it.
     """
@@ -70,7 +70,7 @@ class OwnIntroduction(IntroductionResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class OwnIntroductionRequest:
-    """True completes the introduction today. False takes the member's completion back."""
+    """True records the introduction as completed today. False voids the member's completion."""
 
     is_completed: bool
 
@@ -106,7 +106,7 @@ def read_texts(session: Session) -> IntroductionResponse:
 
 
 def replace_texts(session: Session, request: IntroductionRequest) -> None:
-    """Store the texts. One that equals the programme's text keeps following the programme."""
+    """Store the introduction's texts. A text that equals the programme's default is not stored."""
     for language, text in request.texts.items():
         if text in (None, _programme_texts()[language]):
             session.execute(delete(IntroductionText).filter_by(language=language))
@@ -115,7 +115,7 @@ def replace_texts(session: Session, request: IntroductionRequest) -> None:
 
 
 def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
-    """Raises Forbidden for a member who has left."""
+    """Return the introduction and the member's progress. Raises Forbidden for a former member."""
     if former_members(session, [member_id]):
         raise Forbidden(
             "You are no longer a member. Contact your branch to join again.",
@@ -153,5 +153,5 @@ def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnI
 
 
 def _reaches_all(unit: str) -> bool:
-    """The member acts for themselves, so no unit limits them."""
+    """Allow every unit, because a member who acts for themselves needs no access to a unit."""
     return True

@@ -1,4 +1,4 @@
-"""The sessions that members can be invited to, and what mail asks about them."""
+"""The course sessions that members can be invited to, and the mail service's queries about them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -56,7 +56,7 @@ class UpcomingSession:
 
 
 INTRODUCTION_PAGE = "/me/introduction"
-"""Mail puts the address of the site before a link that is only a path."""
+"""The introduction's page. The mail service prefixes a bare path with the site's URL."""
 
 
 def details_of(session: Session, tree: Tree, course_session: CourseSession) -> OccasionDetails:
@@ -82,7 +82,7 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
 def list_upcoming(
     session: Session, tree: Tree, query: UnitPageQuery, caller_unit: str
 ) -> Page[UpcomingSession]:
-    """Return the sessions in, above and below the unit, and the open ones around it."""
+    """Return the sessions of the unit, its ancestors and descendants, and open sessions nearby."""
     is_own = is_related(CourseSession.unit, tree, query.unit) & is_within(
         CourseSession.unit, tree, caller_unit
     )
@@ -93,7 +93,7 @@ def list_upcoming(
 
 
 def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
-    """Return the nearest session of member education with room, and among equals the first."""
+    """Return the nearest session of member education with a free seat. The earliest wins a tie."""
     is_offered = is_open_around(tree, unit) | is_within(CourseSession.unit, tree, unit)
     statement = select_upcoming().where(is_offered, Course.kind == "member_education")
     sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
@@ -114,7 +114,7 @@ def select_upcoming() -> Select[CourseSession]:
 
 
 def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
-    """Build the condition for open sessions of the unit's district, above it, or nearby."""
+    """Return the SQL condition for open sessions nearby, in the unit's district or party-wide."""
     district = tree.path(unit)[-2:][0]
     is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))
     return CourseSession.open & (is_related(CourseSession.unit, tree, district) | is_near)
@@ -123,7 +123,7 @@ def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
 def describe_upcoming(
     session: Session, tree: Tree, unit: str, course_sessions: Sequence[CourseSession]
 ) -> list[UpcomingSession]:
-    """Describe the sessions that are not over, as seen from a unit."""
+    """Describe the course sessions that are not over, with their distance from the unit."""
     distances = _distances(tree, unit)
     counts = count_participants(session, [each.id for each in course_sessions if each.capacity])
     courses = rows_by_id(session, Course, {each.course_id for each in course_sessions})
@@ -180,7 +180,7 @@ def ids_with_participants(session: Session, day: date) -> list[UUID]:
 
 
 def digital_introduction(session: Session, tree: Tree, unit: str) -> CourseSession | None:
-    """Return the session of the always-open introduction of the nearest unit that has one."""
+    """Return the session of the unit's self-paced introduction, or else its nearest ancestor's."""
     if INTRODUCTION not in PROGRAMME.obligations:
         return None
     path = tree.path(unit) if tree.get(unit) else [ROOT]

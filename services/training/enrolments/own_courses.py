@@ -48,7 +48,7 @@ class OwnSession(UpcomingSession):
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCompletion:
-    """`can_grade` is true until a participant has graded the session."""
+    """A course that the member completed. `can_grade` is true until they grade its session."""
 
     session_id: UUID
     title: str
@@ -58,9 +58,9 @@ class OwnCompletion:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCoursesResponse:
-    """`next_session_id` is the member education to take next, until one is completed.
+    """A member's courses. `next_session_id` suggests member education, until they complete it.
 
-    It is the session that the member has enrolled in, or else the nearest one with a free seat.
+    It is the session that the member has enrolled in, or else the nearest with a free seat.
     """
 
     sessions: list[OwnSession]
@@ -102,7 +102,7 @@ def list_own_courses(
 
 
 def _own_sessions(session: Session, tree: Tree, member_id: UUID, unit: str) -> list[OwnSession]:
-    """Return the member's coming sessions, and those of courses that they have not completed."""
+    """Return the member's upcoming sessions, and available sessions of courses not yet taken."""
     enrolments = select(Enrolment.session_id, Enrolment.state).where(
         Enrolment.member_id == member_id, Enrolment.state != "withdrawn"
     )
@@ -167,7 +167,7 @@ def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
 
 
 def unit_of_member(session: Session, member_id: UUID) -> str | None:
-    """Return a member's unit, or None until their join has arrived. Refuses a former member."""
+    """Return a member's unit, or None until `member_joined` arrives. Refuses a former member."""
     if former_members(session, [member_id]):
         raise Forbidden(
             "The membership has ended. Join again to take courses.", code="membership_ended"

@@ -35,10 +35,10 @@ class EnrolmentFact(TrainingFact):
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentRecorded(EnrolmentFact, subject="session/{session_id}"):
-    """A member enrolled in a session that has a day and is not over.
+    """A member enrolled in a course session that has a date and is not over.
 
-    `waiting` is true if they are on the waiting list. After a withdrawal or a voided leave, the
-    event is published again with the same `enrolment_id`.
+    `waiting` is true if they are on the waiting list. If the member enrols again after withdrawing,
+    or a departure is voided, the event is published again with the same `enrolment_id`.
     """
 
     waiting: bool
@@ -51,9 +51,9 @@ class SeatAssigned(EnrolmentFact, subject="session/{session_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(EnrolmentFact, subject="session/{session_id}"):
-    """A member lost their seat in an upcoming course session, and was not erased.
+    """A member lost their seat in an upcoming course session, other than by erasure.
 
-    `seat_changes` is higher in each such event of the session.
+    `seat_changes` increases with each of these events for the same course session.
     """
 
     seat_changes: int
@@ -120,7 +120,7 @@ def _publish_recorded(
 def publish_release(
     session: Session, course_session: CourseSession, enrolment: Enrolment, member_id: UUID
 ) -> None:
-    """Publish a lost seat, if the locked session is still to come."""
+    """Publish SeatReleased if the course session is upcoming. The session must be locked."""
     if course_session.is_over or course_session.always_open or course_session.status != "planned":
         return
     course_session.seat_changes += 1

@@ -1,1 +1,1 @@
-"""What follows when members join, leave, move, are merged or erased, and their export."""
+"""Handles members who join, leave, move, or are merged or erased, and exports their data."""

@@ -1,4 +1,4 @@
-"""Handles leaves, transfers and merges, which may arrive before the member's join."""
+"""Handles departures, transfers and merges, whose events may arrive before `member_joined`."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -109,8 +109,8 @@ def apply_transfers(session: Session, transfers: Sequence[Event[TransferredData]
 def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
     """Move training records from duplicate members to the surviving members.
 
-    The records are enrolments, completions, training offers and elected posts. All of a duplicate's
-    training obligations are cancelled, even those already met.
+    The records are enrolments, completions, training offers and elected offices. All of a
+    duplicate's training obligations are cancelled, even those already met.
     """
     causes = {merge.data.member_id: merge for merge in merges}
     targets = {merge.data.member_id: merge.data.into_id for merge in merges}

@@ -67,7 +67,7 @@ SECTIONS = {
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
-    """Return the person's offers, enrolments and completions, which follow the member's unit."""
+    """Return the person's training offers, enrolments and completions, as history entries."""
     offers = select(Offer.offered_on, Offer.kind).where(
         Offer.member_id.in_(ids), Offer.withdrawn_at.is_(None)
     )
@@ -99,7 +99,10 @@ def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
 
 
 NAMED_FOR = timedelta(days=90)
-"""Counted from the session's last day. In a course that is always open, from the enrolment."""
+"""How long the organisers of a course session may read its participants' names.
+
+The period starts on the session's last day, or for a self-paced course at the enrolment.
+"""
 
 
 def find_seats(session: Session, request: SeatsRequest) -> Seats:

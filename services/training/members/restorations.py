@@ -70,7 +70,7 @@ def delete_released_places(session: Session, members: Collection[UUID]) -> None:
 
 
 def erase_restorations(session: Session, members: Collection[UUID]) -> None:
-    """Delete the notes for undoing, which would tie anonymised enrolments to the members again."""
+    """Delete the members' undo records, which would link anonymised enrolments back to them."""
     delete_released_places(session, members)
     session.execute(delete(MovedRecord).where(MovedRecord.member_id.in_(members)))
 
@@ -90,7 +90,11 @@ def return_records(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def _publish_lost_seats(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """The survivor loses the seats that go back. The member lost those withdrawn as duplicates."""
+    """Publish SeatReleased for the seats that either member loses when a merge is voided.
+
+    The surviving member loses the seats that are returned. The restored member loses the seats that
+    the merge withdrew as duplicates.
+    """
     records = select(MovedRecord.record_id).where(MovedRecord.member_id == member_id)
     query = select(CourseSession, Enrolment).join(Enrolment).where(Enrolment.id.in_(records))
     query = query.order_by(CourseSession.id).execution_options(populate_existing=True)

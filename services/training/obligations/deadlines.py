@@ -14,7 +14,7 @@ MONTHS = {
     for kind, obligation in PROGRAMME.obligations.items()
     if obligation.within_months is not None
 }
-"""The time for offering each kind of training that the programme promises to new members."""
+"""The months within which a new member must be offered each kind of training."""
 
 NEW_MEMBER_MONTHS = 6
 
@@ -25,8 +25,8 @@ def deadlines_of_new_membership(joined_on: date, *, imported: bool, known_on: da
     Deadlines count from the day the member joined. If an imported member's deadline has already
     passed, it counts from `known_on` instead, which is the day the membership was recorded.
 
-    An imported member who joined more than six months before that day is owed nothing. Another
-    register does not say what they were offered.
+    An imported member who joined more than six months before that day is owed nothing, because the
+    previous register does not say what they have already been offered.
     """
     deadlines = {kind: add_months(joined_on, count) for kind, count in MONTHS.items()}
     if not imported:

@@ -1,4 +1,4 @@
-"""The elected posts that members hold."""
+"""The elected offices that members hold."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -16,10 +16,10 @@ from services.training.known_members import lock_members, resolve_merged_ids
 
 
 class ElectedOffice(RolePeriod, Base):
-    """A member's term in an elected post.
+    """The period during which a member holds an elected office.
 
-    `holder_id` is the member id given in the assignment event. `member_id` is the same id, unless
-    that member was merged into another. In that case it is the surviving member's id.
+    `holder_id` is the member id given in the event. `member_id` is the same id, unless that member
+    was merged into another. In that case it is the surviving member's id.
     """
 
     __tablename__ = "elected_office"
@@ -32,11 +32,11 @@ class ElectedOffice(RolePeriod, Base):
 
 @dataclass(frozen=True, slots=True)
 class OfficeSummary:
-    """A summary of all elected posts that one member holds or has held.
+    """A summary of all elected offices that one member holds or has held.
 
-    `since` is the start date of the member's first post. `current` is true if the member still
-    holds a post. `unit` is the unit of the oldest post still held. If all posts have ended, it is
-    the unit of the most recent post.
+    `since` is the start date of the member's first office. `current` is true if the member still
+    holds an office. `unit` is the unit of the oldest office still held. If all offices have ended,
+    it is the unit of the most recent office.
     """
 
     since: date
@@ -47,10 +47,10 @@ class OfficeSummary:
 def store_offices(
     session: Session, events: Iterable[Event[RoleData]]
 ) -> dict[UUID, Event[RoleData]]:
-    """Store the elected posts from these assignment events.
+    """Store the elected offices from these role events.
 
-    Returns a map from member id to that member's last event about an elected post. If a member was
-    merged into another, the surviving member gets the posts.
+    Returns a map from member id to that member's last event about an elected office. If a member
+    was merged into another, the surviving member gets the offices.
     """
     elected = [event for event in events if may_owe_training(event.data)]
     members = {event.data.member_id for event in elected}
@@ -76,7 +76,7 @@ def store_offices(
 
 
 def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, OfficeSummary]:
-    """Return a summary of elected posts for each member who holds or has held one."""
+    """Return a summary of elected offices for each member who holds or has held one."""
     query = (
         select(ElectedOffice)
         .where(ElectedOffice.member_id.in_(members))

@@ -55,7 +55,7 @@ class ObligationOverdue(ObligationFact, subject="obligation/{obligation_id}"):
 class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
     """A training obligation was cancelled.
 
-    The member left the party, no longer holds an elected post, or was merged or erased.
+    The member left the party, no longer holds an elected office, or was merged or erased.
     """
 
 
@@ -63,7 +63,7 @@ class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
 class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
     """A training obligation was reopened.
 
-    Either the training offer was withdrawn, or the member has a new elected post.
+    Either the training offer was withdrawn, or the member has a new elected office.
     """
 
 
@@ -71,6 +71,6 @@ class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
 class ObligationMoved(ObligationFact, subject="obligation/{obligation_id}"):
     """The unit or opening date of a training obligation changed.
 
-    Either the member moved to another unit, or an elected post with an earlier start date was
+    Either the member moved to another unit, or an elected office with an earlier start date was
     recorded.
     """

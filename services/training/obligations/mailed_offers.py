@@ -1,4 +1,4 @@
-"""Counts the invitations that mail has sent as training offers."""
+"""Records the course invitations that the mail service has sent as training offers."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -28,10 +28,10 @@ class MailedOfferData:
 def store_mailed_offers(
     session: Session, events: Sequence[Event[MailedOfferData]], *, bounced: bool = False
 ) -> None:
-    """Store the offers, as withdrawn if their messages bounced.
+    """Store mailed invitations as training offers, which are withdrawn if the mail `bounced`.
 
-    An offer is stored even if the member is not owed it, because the join may arrive later. It
-    has no effect unless its day is within a membership or post for which the training is owed.
+    An offer is stored even if the member has no obligation, because `member_joined` may arrive
+    later. It takes effect only if it is dated within the membership or office that is owed it.
     """
     kinds = _owed_kinds(session, {event.data.session_id for event in events})
     events = [event for event in events if event.data.session_id in kinds]

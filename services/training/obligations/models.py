@@ -85,7 +85,7 @@ EVENT_OF_STATUS: Mapping[str, type[ObligationFact]] = {
 class Obligation(Base):
     """The party's obligation to offer a member one kind of training.
 
-    An obligation is created when a member joins, or is elected to a post for the first time.
+    An obligation is created when a member joins, or first takes up an elected office.
 
     `opened_in` is the unit that the member joined. `version` increases with every change to the
     obligation. `revision` is copied from the `member_joined` event. `previous_left_on` is the day
@@ -99,9 +99,9 @@ class Obligation(Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     counted_in: Mapped[str | None] = mapped_column(String(64))
-    """The unit at the end of the year when it was due, if the member has moved since.
+    """The member's unit at the end of the year of the deadline, if they have moved since.
 
-    Events name this unit, so that a transfer or a merge changes no count of an earlier year.
+    Events name this unit, so that a transfer or a merge does not change an earlier year's counts.
     """
     opened_in: Mapped[str] = mapped_column(String(64))
     kind: Mapped[str] = mapped_column(String(40))
@@ -178,15 +178,15 @@ class Obligation(Base):
         """Return the date of the first training offer recorded during the membership.
 
         If there is no offer, return the date of the first course completion. If there is neither,
-        return None. A mailed offer counts only if it is earlier than that date, so that an
-        invitation to everybody makes no met obligation late.
+        return None. A mailed offer counts only if it is earlier than that date, so that a later
+        mass invitation cannot make an obligation that was met on time look late.
         """
         recorded = self._days(member, member.offer_days)
         recorded += self._days(member, member.completion_days)
         return min(recorded[:1] + self._days(member, member.mailed_days), default=None)
 
     def _days(self, member: MemberState, by_kind: Mapping[str, Sequence[date]]) -> list[date]:
-        """Return the days of this kind of training that are within the membership."""
+        """Return the dates for this obligation's kind of training that are in the membership."""
         if self._is_void(member):
             return []
         end = self._membership_end(member)

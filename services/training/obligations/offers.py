@@ -56,7 +56,7 @@ class OfferRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OfferResponse(OfferRequest):
-    """An offer. `kind` is that of the course. `obligation_id` is null if Samtal mailed it."""
+    """A training offer. `kind` is the course's kind. A mailed offer has no `obligation_id`."""
 
     kind: Annotated[str, Word(*OBLIGATION_KINDS)]
     obligation_id: UUID | None
@@ -75,7 +75,7 @@ class KindWithdrawalRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class KindWithdrawalResponse(KindWithdrawalRequest):
-    """`offered_on` is null, unless a completed course still fulfils the obligation."""
+    """The obligation afterwards. `offered_on` is null unless a completed course fulfils it."""
 
     offered_on: date | None
 
@@ -129,7 +129,7 @@ def record_offers(
 def offer_seats(
     session: Session, members: Collection[UUID], course_session: CourseSession
 ) -> Collection[Offer]:
-    """Record and return an offer for each of these seated members who is owed such a course."""
+    """Record and return an offer for each enrolled member who is owed this kind of training."""
     kind = get_row(session, Course, course_session.course_id).kind
     owed = (
         select(Obligation)
@@ -172,7 +172,8 @@ def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: s
     member_id = lock_known_members(session, [member_id])[member_id]
     obligations = _lock_unless_erased(session, {member_id})[member_id]
     if obligations:
-        # Otherwise the error would tell another unit whether the member holds an elected post.
+        # Check access first, or the next error would tell another unit whether the member holds an
+        # elected office.
         check_reach(reaches, obligations)
     owed = [each for each in obligations if each.kind == kind]
     if not owed:
@@ -196,7 +197,7 @@ def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
 
 
 def _lock_unless_erased(session: Session, members: set[UUID]) -> dict[UUID, list[Obligation]]:
-    """An erased id is like an unknown one, so that no response ties it to a unit."""
+    """Lock the members' obligations, skipping erased members so that no response shows a unit."""
     return lock_obligations(session, members - erased_members(session, members))
 
 
@@ -261,7 +262,7 @@ def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> li
 
     Normally this is only the obligation that the offer refers to. After a member merge, that
     obligation may not be in the list. All obligations for the same kind of training are then
-    returned. A mailed offer refers to none, and counts for those that were open by its day.
+    returned. A mailed offer refers to no obligation, and counts for all that had opened by its day.
     """
     of_kind = [each for each in obligations if each.kind == offer.kind]
     if offer.obligation_id is None:

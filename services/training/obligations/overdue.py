@@ -20,9 +20,9 @@ EVENT_FIELDS = ("member_id", "unit", "kind", "opened_on", "due_on", "status", "v
 def mark_overdue(session: Session, today: date, limit: int) -> int:
     """Mark up to `limit` open obligations as overdue, and return the count.
 
-    An obligation is overdue if its deadline was before `today`. That of a member who was taken out
-    is cancelled instead, since nobody could make the offer. Cancelling it at the erasure would move
-    their branch's goal on that day.
+    An obligation is overdue if its deadline was before `today`. A pseudonymised member's obligation
+    is cancelled instead, because nobody could make the offer. It is not cancelled at the erasure,
+    because the branch's goal would then visibly change on that day.
     """
     selected = (
         select(TABLE.c.id)

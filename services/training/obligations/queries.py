@@ -53,7 +53,7 @@ HAS_LEFT = exists().where(
     | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
 )
 IS_ERASED = exists().where(KnownMember.member_id == Obligation.member_id, KnownMember.is_erased)
-"""Such an obligation still counts for the goals. In a list, it would tie the id to a unit."""
+"""Matches erased members' obligations. They count for goals, but a list would show the unit."""
 
 IS_AT_STAGE = {
     "owed": Obligation.status.in_(OPEN_STATUSES),
@@ -78,7 +78,7 @@ def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:
     obligations = select(Obligation).where(
         is_within(Obligation.unit, tree, query.unit),
-        # An earlier programme's obligations stay stored, but nobody owes them.
+        # Skip kinds that the programme no longer requires, whose obligations are still stored.
         Obligation.kind.in_(OBLIGATION_KINDS),
         ~IS_ERASED,
         *matches(Obligation, query, "kind", "status"),

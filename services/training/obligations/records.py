@@ -20,7 +20,7 @@ class Offer(Replayable):
     """A record that a member was offered a course session.
 
     `via` says how the offer was made. A mailed offer has no `obligation_id`, because its event can
-    arrive before the member's join.
+    arrive before `member_joined`.
     """
 
     __tablename__ = "offer"
@@ -70,7 +70,7 @@ class MovedRecord(Base):
 def offer_days(
     session: Session, members: Collection[UUID], *, mailed: bool = False
 ) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """Return the dates of each member's mailed offers, or of the others, by kind of training.
+    """Return each member's offer dates by kind of training, for either mailed or other offers.
 
     Dates are in the order the offers were recorded. Withdrawn offers are left out.
     """
@@ -128,7 +128,7 @@ def _count_for(members: Collection[UUID]) -> tuple[ColumnElement[bool], ...]:
 
 
 def store_records(session: Session, current_ids: Mapping[UUID, UUID], *models: Any) -> None:
-    """Save who owns each row of these tables before a merge."""
+    """Record which member owns each row of these tables, so that a merge can be undone."""
     for model in models:
         query = select(model.id.label("record_id"), model.member_id)
         merged = [member for member, current in current_ids.items() if member != current]

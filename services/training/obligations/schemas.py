@@ -24,7 +24,7 @@ class ObligationResponse:
     kind: Annotated[str, Word(*OBLIGATION_KINDS)]
     """The kind of training that the member is owed."""
     opened_on: date
-    """The day on which the member joined, or began their first elected post.
+    """The day on which the member joined, or began their first elected office.
 
     If only the month or the year of joining is known, this is its first day.
     """
@@ -66,9 +66,9 @@ class ObligationsQuery(ObligationsExportQuery, Paging):
 class SummaryResponse:
     """Obligation counts by status for a unit and its descendants.
 
-    `on_time_share` is `met` divided by the sum of `met`, `met_late` and `overdue`. It is null if
-    that sum is 0. Of those who were offered, `took_part` have completed a course, and `offered` are
-    still members but have not.
+    `on_time_share` is `met` divided by the sum of `met`, `met_late` and `overdue`, or null if that
+    sum is 0. Among the members who got an offer, `took_part` counts those who have completed a
+    course, and `offered` counts the current members who have not.
     """
 
     unit: UnitCode

@@ -144,15 +144,15 @@ def _renew_obligations(session: Session, starts: Sequence[Event[JoinedSourceData
 def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[object]]) -> None:
     """Open, cancel or reopen these members' obligations for leader education.
 
-    An elected member has one such obligation, however many posts they hold. The caller must hold
-    the row locks on the members.
+    An elected member has one obligation, however many offices they hold. The caller must hold the
+    row locks on the members.
     """
     obligations = []
     offices = elected_offices(session, causes) if LEADERS in PROGRAMME.obligations else {}
     for member_id, office in offices.items():
         obligation = _new_obligation(member_id, office.unit, LEADERS, office.since)
-        # The id does not include the start date, because that date changes if an older elected post
-        # is recorded afterwards.
+        # The id does not include the start date, because that date changes if an older elected
+        # office is recorded afterwards.
         obligation.id = uuid5(ID_NAMESPACE, f"{member_id}/{LEADERS}")
         obligations.append((obligation, causes[member_id]))
     _insert(session, obligations)
@@ -195,7 +195,7 @@ def open_introductions(
 
 
 def _memberships_without_introduction(tree: Tree, request: OpeningRequest) -> Select[MembershipStart]:
-    """Select the current memberships in the unit that are known to have begun before the day."""
+    """Select the unit's current memberships before `joined_before` that lack the obligation."""
     moves = select(Transfer.to_unit).where(
         Transfer.member_id == MembershipStart.member_id,
         Transfer.moved_on >= MembershipStart.joined_on,

@@ -1,1 +1,1 @@
-"""What a member does as the leader of a meeting."""
+"""What a member does as the leader of an activity."""

@@ -29,19 +29,19 @@ from services.campaign.activities.led_activities.use_cases import (
 class LeaderEntrypoints(Service):
     @route("GET", "/me/leader-offer", "me")
     def get_own_offer(self, session: Session) -> leaders.OwnOffer:
-        """Show the caller's offer to lead meetings, and whether they can make one."""
+        """Show the caller's offer to lead activities, and whether they may make an offer."""
         return leaders.get_offer(session, signed_in_member(session, self.caller).id)
 
     @route("PUT", "/me/leader-offer", "me")
     def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
-        """Offer to lead any unit's meetings, or take that back. An offer needs a public office."""
+        """Offer to lead any unit's activities, which needs a public office, or withdraw that."""
         member_id = self._lock_member(session)
         leaders.set_offer(session, member_id, body)
         return leaders.get_offer(session, member_id)
 
     @route("GET", "/me/led-activities", "me")
     def list_led_activities(self, session: Session, tree: Tree, query: Paging) -> Page[LedActivity]:
-        """List the meetings that the caller was asked to lead, until a week after each."""
+        """List the activities that the caller was asked to lead, until a week after each."""
         member = signed_in_member(session, self.caller)
         return use_cases.list_led(session, tree, member.id, query)
 
@@ -51,7 +51,7 @@ class LeaderEntrypoints(Service):
     def answer_leader_request(
         self, session: Session, tree: Tree, activity_id: UUID, body: LeaderAnswerRequest
     ) -> LedActivity:
-        """Accept or decline to lead a meeting, or change that answer."""
+        """Accept or decline to lead an activity, or change that answer."""
         member_id = self._lock_member(session)
         activity = use_cases.answer_request(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
@@ -62,7 +62,7 @@ class LeaderEntrypoints(Service):
     def report_sheet(
         self, session: Session, tree: Tree, activity_id: UUID, body: SheetReport
     ) -> LedActivity:
-        """Record who came to a meeting that the caller leads, which marks it as held."""
+        """Record who came to an activity that the caller leads, which marks it as held."""
         member_id = self._lock_member(session)
         activity = use_cases.report_sheet(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
@@ -76,14 +76,14 @@ class LeaderEntrypoints(Service):
 
     @internal("person:export")
     def internal_list_leader_offers(self, body: OffersRequest) -> Offers:
-        """List the offers to lead meetings about a topic."""
+        """List the offers to lead activities about a topic."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return Offers(items=leaders.list_offers(session, body.topic))
 
     @internal("person:export")
     def internal_get_leader_sheet(self, body: SheetRequest) -> Sheet:
-        """Get the people whose names a leader may read now."""
+        """Get an activity's attendance sheet: the people whose names its leader may read now."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return use_cases.get_sheet(session, body)

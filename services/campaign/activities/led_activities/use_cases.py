@@ -1,4 +1,4 @@
-"""The meetings that a member is asked to lead: their answer, and their attendance sheet."""
+"""The activities that a member is asked to lead: their answer, and the attendance sheet."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -25,12 +25,12 @@ from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
 from services.campaign.activities.signups import count_signups
 
 SHEET_PERIOD = timedelta(days=7)
-"""A leader sees the names from this long before the start until this long after the end."""
+"""How long before an activity's start, and after its end, the leader sees participants' names."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class LeaderAnswerRequest:
-    """`series` includes the later dates for which the member has given the same answer so far."""
+    """A leader's answer. With `series`, it also applies to later dates with the same old answer."""
 
     accepts: bool
     is_public: bool = False
@@ -39,9 +39,9 @@ class LeaderAnswerRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SheetReport:
-    """`present` are those on the sheet who came. `guests` is the number of others.
+    """A leader's attendance report. `present` is who on the sheet came; `guests` counts others.
 
-    Changing a recorded attendance needs the meeting's current `version`.
+    To change a recorded attendance, send the activity's current `version`.
     """
 
     present: Annotated[list[UUID], Length(max=MAX_MEMBERS)]
@@ -51,7 +51,10 @@ class SheetReport:
 
 @dataclass(frozen=True, kw_only=True)
 class LedActivity:
-    """`link` is given once the member has accepted. `has_sheet` says that they see the names."""
+    """An activity as its leader sees it. `link` is included once the member has accepted.
+
+    `has_sheet` is true while the leader may see the participants' names.
+    """
 
     id: UUID
     unit: str
@@ -128,7 +131,7 @@ def answer_request(
 
 
 def get_sheet(session: Session, request: SheetRequest) -> Sheet:
-    """Return the leader and those who signed up, in that order."""
+    """Return the attendance sheet: first the leader, and then the people who signed up."""
     activity = session.scalar(_select_led(request.leader_id).filter_by(id=request.activity_id))
     if activity is None or not _has_sheet(activity):
         return Sheet(unit=None, entries=[], guests=0)
@@ -152,7 +155,7 @@ def get_sheet(session: Session, request: SheetRequest) -> Sheet:
 def report_sheet(
     session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
 ) -> Activity:
-    """Record who on the sheet came. Members whom an officer has added stay."""
+    """Record who on the sheet came, without removing attendees whom an officer has added."""
     activity = _get_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
         raise Conflict(

@@ -28,13 +28,13 @@ HEADERS: dict[str, list[str]] = {
 """Alternative column headers for each field. The field's own name always matches."""
 
 REPEATABLE = ("email", "phone", "paid_until", "roles", "reason")
-"""Several columns can have these fields. The first address or number counts, and the latest day."""
+"""Fields that several columns may map to. The first value is used, or for fees the latest date."""
 
 MIN_LIKENESS = 85
 MIN_ABBREVIATION = 4
 
 ASKED_FOR = ("name", *NAME_PARTS, "birth_date", "unit", "association", "joined_on", "paid_until")
-"""The fields that are recognised inside a form's question."""
+"""The fields that are also recognised in a header that is phrased as a question."""
 
 OTHER_PERSON = re.compile("|".join(HEADERS.pop("other_person")), re.IGNORECASE)
 
@@ -68,10 +68,10 @@ def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Col
 
 
 def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
-    """Return a rank, which is lower for a better guess, and the field."""
+    """Guess the header's field, and return (rank, field). A lower rank is a better guess."""
     text = _normalise(header)
     if text in known:
-        # A party's own word for a branch goes before the place where a member lives.
+        # Prefer the party's own word for a branch to a header such as "Municipality".
         return (0 if text in BRANCH_NAMES else 1), known[text]
     if OTHER_PERSON.search(header):
         return None
@@ -90,7 +90,7 @@ def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
 
 
 def _field_in(header: str, known: Mapping[str, str]) -> str | None:
-    """Find a known header among the words of a longer one. Two words say more than one."""
+    """Return the field that a phrase inside the header names. Two-word phrases are tried first."""
     words = header.replace("/", " ").replace("_", " ").split()
     phrases = [*map("".join, pairwise(words)), *words]
     allowed = ("email", "phone", *(ASKED_FOR if WORDS["question"].search(header) else ()))

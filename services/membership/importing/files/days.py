@@ -1,4 +1,4 @@
-"""Reads the dates of a register, which are written in many forms, and often only in part."""
+"""Parses the dates in an imported file, which come in many formats and are often incomplete."""
 
 import re
 from calendar import monthrange
@@ -15,7 +15,7 @@ from services.membership.importing.files.findings import Finding, ask
 
 FIRST_YEAR = 1900
 SERIAL_ZERO = date(1899, 12, 30)
-"""Spreadsheets count their days from here."""
+"""The day from which spreadsheets count their serial dates."""
 
 ENGLISH_MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec"
 MONTHS = {
@@ -47,7 +47,7 @@ class Day(NamedTuple):
 
 
 class Days:
-    """Reads the dates of one file. Their order, as in 1/3/2024, is the one that fits them all."""
+    """Parses one file's dates. It infers the order of day, month and year from all the dates."""
 
     def __init__(self, texts: Iterable[str], answers: Mapping[str, str]) -> None:
         fits: dict[str, Counter[str]] = defaultdict(Counter)
@@ -57,7 +57,7 @@ class Days:
             if readings := _read_in_each_order(text, 0):
                 fits[_shape(text)].update(readings.keys())
                 counts[_shape(text)] += 1
-        # Among dates of six digits, one of five has lost a zero, and is no spreadsheet's count.
+        # If most dates have six digits, five digits mean a lost zero, and not a serial date.
         self._lacks_zeros = digits[6] > digits[5]
         self._orders: dict[str, str] = {}
         self._questions: dict[str, Finding] = {}
@@ -69,7 +69,7 @@ class Days:
                 self._questions[shape] = question
 
     def read(self, text: str, findings: list[Finding], years_ahead: int = 0) -> Day:
-        """Raise ValueError for no date. A two-digit year is at most `years_ahead` from now."""
+        """Parse a date, or raise ValueError. Two-digit years end `years_ahead` years from now."""
         if self._lacks_zeros and re.fullmatch(r"\d{5}", text):
             text = f"0{text}"
         if ISO_DAY.fullmatch(text) and not text.endswith("-00"):
@@ -92,7 +92,7 @@ def _shape(text: str) -> str:
 
 
 def _read_in_each_order(text: str, years_ahead: int) -> dict[str, date]:
-    """Return the possible days by their order, the most usual order first."""
+    """Return the date that the text means in each valid order, such as "dmy", likeliest first."""
     if not (match := THREE_NUMBERS.fullmatch(text) or SIX_DIGITS.fullmatch(text)):
         return {}
     first, separator, second, third = match.groups()

@@ -1,4 +1,4 @@
-"""What an import has to say about a row. Findings with the same key have the same cause."""
+"""Findings: an import's warnings, questions and reasons for rejecting a row."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from infra.errors import Invalid
 
 SKIP = "skip"
-"""The answer that leaves the cells out."""
+"""The answer that tells the import to ignore the cells that a question is about."""
 
 MAX_DETAIL_CHARACTERS = 60
 
@@ -15,8 +15,8 @@ MAX_DETAIL_CHARACTERS = 60
 class Finding:
     """A warning, a reason to reject the row or, with `choices`, a question.
 
-    `cause` names its texts in the catalogues. A question with a `subject`, such as a misspelt name,
-    is asked once for each subject. `detail` is an example to show.
+    `cause` is the key of the finding's translated texts. A question with a `subject`, such as a
+    misspelt name, is asked once for each subject. `detail` is an example to show.
     """
 
     cause: str

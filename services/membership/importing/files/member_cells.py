@@ -26,13 +26,13 @@ FIELDS = schema_of(RegisterRow).fields | {
 FIELDS |= dict.fromkeys(("first_name", "last_name", "care_of"), FIELDS["name"])
 
 OFTEN_EMPTY = ("left_on", "reason", "union.organisation", "care_of", "affiliations")
-"""In these columns, a dash or a "no" is a proper answer."""
+"""In these columns, a dash or a "no" means that there is no value, and causes no warning."""
 
 SEVERAL = {
     "email": re.compile(r"[^\s,;/<>:()]+@[^\s,;/<>()]*\w"),
     "phone": re.compile(r"\+?\d[-\d ()]{5,}\d"),
 }
-"""Finds the values in a cell that has more, such as a second address or a remark."""
+"""Patterns that extract the values from a cell with extra text, such as a second phone number."""
 
 POSTAL_LINE = re.compile(r"(\d[\d ]{2,6}\d) (\D{3,})")
 WHOLE_ADDRESS = re.compile(rf"(.+), ?{POSTAL_LINE.pattern}")
@@ -41,11 +41,11 @@ MAX_YEARS_PAID = 10
 MIN_ABBREVIATION = 3
 
 EPOCH = date(1970, 1, 1)
-"""Many programs write this for a day that they do not have."""
+"""The date that many programs write in place of an unknown date."""
 
 
 class Cells:
-    """The `values` of one row, which are valid fields of a RegisterRow, and its `findings`."""
+    """Parses one row's cells into valid `values` for a RegisterRow, and collects `findings`."""
 
     def __init__(self, days: Days, answers: Mapping[str, str]) -> None:
         self.values: dict[str, Any] = {}
@@ -69,7 +69,7 @@ class Cells:
             self.findings.append(Finding("unreadable", field, text))
 
     def combine(self) -> None:
-        """Join the cells that make one field."""
+        """Combine the cells that form one field, such as the first and the last name."""
         values = self.values
         parts = [values.pop(part) for part in ("first_name", "last_name") if part in values]
         if parts:
@@ -77,7 +77,7 @@ class Cells:
         if len(parts) == 1 and "name" in values:
             values["is_name_partial"] = True
         is_plain_departure = "left_on" in values and not values.keys() & {"reason", "has_left"}
-        # The person has joined again since.
+        # A departure before the joining date means that the person has since rejoined.
         if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
             self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
         if care_of := values.pop("care_of", None):
@@ -93,13 +93,13 @@ class Cells:
             values["union"] = union
 
     def _read_status(self, text: str, header: str) -> bool:
-        """Return whether the header gives a yes or a no its meaning."""
+        """Interpret a yes or no in a status column. Returns whether the cell was handled."""
         if WORDS["still_member"].fullmatch(fold_words(header)):
             if WORDS["denial"].search(text):
                 self.values["has_left"] = True
                 return True
             return bool(WORDS["yes"].fullmatch(text))
-        # The status "unpaid" is that of a member who is late, and no reason for a leave.
+        # The status "unpaid" means that the fee is late, and not that the member has left.
         return bool(WORDS["status"].search(header) and WORDS["no"].fullmatch(text))
 
     def _ask(self, question: Finding) -> str | None:
@@ -123,7 +123,7 @@ class Cells:
         self.read_plain(field, f"{first} {last}" if is_turned else name.strip(" ,"))
 
     def read_number(self, field: str, text: str) -> None:
-        # A word such as "new" would make one person of everybody who has it.
+        # Refuse a word such as "new", which would match all rows that have it to one member.
         if not re.search("[1-9]", text):
             raise ValueError("no number")
         self._store(field, text)
@@ -171,13 +171,13 @@ class Cells:
             self.read_day(field, text)
 
     def read_paid(self, text: str, header: str) -> None:
-        """Keep the latest day, since a file can have a column for each year."""
+        """Parse a fee cell. The latest date wins, since a file can have a column per year."""
         if WORDS["no"].fullmatch(text):
             return
         years, this_year = YEARS.findall(header), clock.today().year
         if len(listed := YEARS.findall(text)) > 1:
             text = max(listed)
-        # Where a column is not for one year, 25 is a year and no amount.
+        # Unless the header names a year, 25 means the year 2025 and not an amount.
         if not years and re.fullmatch(r"\d\d", text) and int(text) <= this_year % 100 + 2:
             text = f"20{text}"
         day: date | None
@@ -188,7 +188,7 @@ class Cells:
             day = None if year == SKIP else date(int(str(year)), 12, 31)
         else:
             read = self._days.read(text, self.findings, MAX_YEARS_PAID)
-            # In the column of one year, a day says when the fee was paid.
+            # If the header names a year, a date in the cell is the day of that year's payment.
             day = date(int(max(years)), 12, 31) if years else read.last
             question = Finding("paid_year", "paid_until", text, choices=["year_end", SKIP])
             if read.precision == "year" and self._ask(question) == SKIP:

@@ -45,7 +45,7 @@ PARSERS: dict[str, Callable[[Any], Any]] = {
 
 
 class MemberRows:
-    """Reads a table twice: first for what takes all rows to tell, and then row by row."""
+    """Validates a table's rows, after a first pass that finds the date order and the units."""
 
     def __init__(
         self, table: Table, columns: Columns, places: Places, answers: Mapping[str, str]
@@ -89,7 +89,7 @@ class MemberRows:
             yield {"number": row.number, "content": content, "person": person, "new_units": new}
 
     def _without_union(self, row: Row) -> list[str]:
-        """Return the row's texts. They are stored, which a union must not be without consent."""
+        """Return the row's texts without the trade union, which needs consent to be stored."""
         return ["" if n in self._union_columns else text for n, text in enumerate(row.texts)]
 
     def _records(self) -> Iterator[Row]:
@@ -103,7 +103,7 @@ class MemberRows:
             yield row
 
     def _survey(self) -> tuple[Days, list[Row]]:
-        """Plan the units, and return the order of the dates and the rows with posts."""
+        """Plan the units, and return the file's date parser and the rows that name roles."""
         dated = [header for header, field in self._plain if field in DATE_FIELDS]
         pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
         for row in self._records():
@@ -137,7 +137,7 @@ class MemberRows:
         return self._text(row, "unit"), self._text(row, "association")
 
     def _person(self, row: Row) -> dict[str, str]:
-        # Also for a row with too many or too few cells, so that an erasure finds it.
+        # Accept a row with too many or too few cells too, so that an erasure can find it.
         cells = dict(zip(self._table.columns, row.texts, strict=False))
         return fields_of_row(Row(row.number, row.texts, cells), self._columns)
 
@@ -215,14 +215,14 @@ class Person(NamedTuple):
             return True
         if not agree(self.born, other.born):
             return True
-        # A surname can change, but a first name is among the words of any spelling.
+        # Surnames can change, so only require that a first name occurs in the other name.
         return bool(self.words and other.words) and not (
             self.words[0] in other.words or other.words[0] in self.words
         )
 
 
 class People:
-    """Rejects a person's second row. Of two people with one number, the first keeps it."""
+    """Detects repeated people in a file. If two people share a number, the first row keeps it."""
 
     def __init__(self) -> None:
         self._first: dict[tuple[str, str], Person] = {}

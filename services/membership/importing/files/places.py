@@ -30,11 +30,11 @@ MAX_NAME_CHARACTERS = 100
 MAX_NEW_IN_BRANCH = 200
 
 FEW_ASSOCIATIONS = 20
-"""With more new associations than this, and one for every other row, the column is wrong."""
+"""If a file names more associations than this, and over one per two rows, the column is suspect."""
 
 
 class Place(NamedTuple):
-    """`is_guess` says that a name was misspelt, and `is_lost` that one was left out."""
+    """A row's unit. `is_guess` is set if a name was corrected, and `is_lost` if it was ignored."""
 
     unit: str | None
     findings: tuple[Finding, ...] = ()
@@ -43,7 +43,7 @@ class Place(NamedTuple):
 
 
 class Places:
-    """The units of one file's rows. `top` is the import's unit."""
+    """Resolves the unit and association cells of one file's rows. `top` is the import's unit."""
 
     def __init__(
         self,
@@ -63,7 +63,7 @@ class Places:
         self._choices = [CREATE, SKIP]
 
     def plan(self, cells: Counter[tuple[str, str]]) -> None:
-        """Resolve the pairs of cells. A new association gets its most common spelling."""
+        """Resolve all (unit, association) pairs. New associations get the commonest spelling."""
         names = {association for _, association in cells}
         if len(names) > max(FEW_ASSOCIATIONS, cells.total() / 2):
             self._choices.reverse()
@@ -78,7 +78,7 @@ class Places:
                 self._places[pair] = rejection
 
     def of(self, unit: str, association: str) -> Place:
-        """Raise Rejected if the row belongs outside the import's unit."""
+        """Return the row's place. Raises Rejected if it is outside the import's unit."""
         place = self._places[unit, association]
         if isinstance(place, Rejected):
             raise place.with_traceback(None)
@@ -140,7 +140,8 @@ class Places:
                 return self._create(code)
         known = self.names.local_names(branch) | planned
         alike = [code for code, name in known.items() if may_mean(text, name)]
-        # These may be other associations, and two are easier to merge than one is to split.
+        # These may be different associations, so propose a new one: merging is easier than
+        # splitting.
         related = [code for code, name in known.items() if is_part(text, name)]
         if not alike and not (related and self._may_create):
             return self._create(self._plan_association(text, branch))

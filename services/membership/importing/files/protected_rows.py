@@ -22,7 +22,7 @@ NOT_MARKED = ("", "-", "0", "n", "nej", "no", "falskt", "false")
 MARKING_TEXT = re.compile(
     r"skyddade? (identitet|personuppgift|folkbokföring|adress)|sekretessmark|protected identity"
 )
-"""Some registers write this in place of the address."""
+"""Texts that some registers write in place of a protected person's postal address."""
 
 DROPPED = (
     "The person has protected personal details, so the row was dropped. Their branch keeps the "
@@ -30,11 +30,11 @@ DROPPED = (
 )
 
 PLACEHOLDER = ["-"]
-"""An empty row would be skipped, and the preview could not say what to do."""
+"""Replaces a protected row. An empty row would be skipped, so the preview could not explain it."""
 
 
 def screened_copy(sheets: list[Sheet], is_header: IsHeader, encoding: str | None) -> str | None:
-    """Return the sheets as JSON without the marked rows, or None if no row is marked."""
+    """Return the sheets as JSON without the protected rows, or None if there are no such rows."""
     marked = [set(_marked_rows(sheet, is_header)) for sheet in sheets]
     if not any(marked):
         return None

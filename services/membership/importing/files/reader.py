@@ -45,7 +45,7 @@ LOOKS: dict[str, Callable[[str], bool]] = {
 """Recognises a column with an unknown header by its values."""
 
 CHUNK_ROWS = 500
-"""Rows per line, and so the most in a transaction."""
+"""The rows in one message from the reader, which is also the most that one transaction gets."""
 
 
 NO_TABLE: dict[str, Any] = {
@@ -58,7 +58,7 @@ NO_TABLE: dict[str, Any] = {
 
 
 class Task(TypedDict):
-    """Asks for a description of the table or, with `columns`, for its validated rows."""
+    """The reader's job: describe the table or, if `columns` is given, validate its rows."""
 
     fields: list[str]
     layout: dict[str, Any]
@@ -82,7 +82,7 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
             sheets = read_copy(content, layout.encoding)
         else:
             sheets = read_sheets(file, is_header, layout)
-            # A preview follows a reading, which found no marked row.
+            # A preview needs no screening, because the earlier reading found no protected row.
             if "columns" not in task and (
                 copy := screened_copy(sheets, is_header, layout.encoding)
             ):
@@ -150,7 +150,7 @@ def _describe(table: Table, task: Task) -> dict[str, Any]:
 
 
 def _validated_rows(task: Task, table: Table) -> Iterator[dict[str, Any]]:
-    # The service's modules load slowly, and reading a workbook needs the memory more.
+    # Import late, because these modules are slow to load and use memory that a workbook needs.
     from services.membership.importing.files.member_rows import MemberRows  # noqa: PLC0415
     from services.membership.importing.files.places import Places  # noqa: PLC0415
 
@@ -165,7 +165,7 @@ def main() -> None:
         resource.RLIMIT_DATA: MAX_MEMORY_BYTES,
     }
     for kind, limit in limits.items():
-        # The system may have a lower limit already, or lack this one.
+        # The system may already have a lower limit, or may not support this kind of limit.
         with suppress(ValueError):
             resource.setrlimit(kind, (limit, limit))
     task = orjson.loads(sys.stdin.buffer.readline())

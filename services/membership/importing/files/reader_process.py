@@ -40,7 +40,7 @@ def run_reader(
         [sys.executable, "-m", reader.__name__],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
-        # A traceback can quote the file.
+        # Discard errors, because a traceback can quote personal data from the file.
         stderr=subprocess.DEVNULL,
         cwd=PACKAGES,
         env=env,

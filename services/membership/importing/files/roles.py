@@ -1,4 +1,4 @@
-"""Reads a cell of posts. Only a post's own name or spelling gives its rights unasked."""
+"""Parses a cell that lists roles. Only an exact name grants permissions without a question."""
 
 import re
 from collections.abc import Mapping
@@ -14,7 +14,7 @@ from services.membership.importing.files.spellings import ROLES, WORDS, fold_wor
 from services.membership.importing.files.unit_names import is_misspelling
 
 TITLE = "elected_office"
-"""The role of a title, which is shown and gives no right."""
+"""The role that an unrecognised title gets. The title is shown, but grants no permissions."""
 
 MAX_TITLE_CHARACTERS = 60
 MAX_ROLES = 10
@@ -31,7 +31,7 @@ LEVELS = {
 def read_roles(
     text: str, place: Place, places: Places, answers: Mapping[str, str], findings: list[Finding]
 ) -> list[dict[str, Any]]:
-    """Return the values of a RowRole for each present post."""
+    """Parse the cell, and return the fields of a RowRole for each role that is still held."""
     roles: list[dict[str, Any]] = []
     is_former = False
     parts = [part.strip() for part in WORDS["between_roles"].split(text)[:MAX_ROLES]]
@@ -41,7 +41,7 @@ def read_roles(
             continue
         if WORDS["former_role"].search(part):
             findings.append(Finding("former_role", "roles", part))
-            # In "chair, former" it is the post before that has ended.
+            # In "chair, former", the word "former" applies to the preceding role.
             if not fold_words(re.sub(r"\d", "", WORDS["former_role"].sub("", part))):
                 roles = roles[:-1]
             is_former = True

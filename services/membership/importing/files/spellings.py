@@ -23,14 +23,14 @@ def fold_words(text: str) -> str:
 
 
 def abbreviates(short: str, name: str) -> bool:
-    """Return whether `short` has the beginnings of the name's parts, as "Memb. no" has."""
+    """Return whether `short` abbreviates `name`, as "Memb. num" abbreviates "Member number"."""
     parts = fold_words(short).split()
     pattern = r"\w* ?".join([*parts, ""])
     return len(parts) <= MAX_ABBREVIATED_PARTS and bool(re.fullmatch(pattern, fold_words(name)))
 
 
 def expand(short: str, known: Mapping[str, str]) -> str | None:
-    """Return the value of the known names that `short` abbreviates, if they have only one."""
+    """Return the value in `known` whose name `short` abbreviates, or None if it is ambiguous."""
     values = {value for name, value in known.items() if abbreviates(short, name)}
     return values.pop() if len(values) == 1 else None
 

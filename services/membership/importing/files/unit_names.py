@@ -37,7 +37,7 @@ MIN_MISSPELT_LETTERS = 5
 
 
 class OtherUnit(ValueError):
-    """The unit exists, but outside the subtree."""
+    """Raised when the named unit exists, but lies outside the subtree that was searched."""
 
 
 class UnitNames:
@@ -94,7 +94,7 @@ class UnitNames:
         return {unit["code"]: unit["name"] for unit in units if unit["open"]}
 
     def similar(self, text: str, within: str | None) -> tuple[str | None, list[str]]:
-        """Return the unit that a misspelt name must mean, if any, and other units that it may."""
+        """Return the code of the unit that a misspelt name likely means, and other candidates."""
         scores = self._similar(text, within)
         codes = list(scores)
         sure = [code for code in codes if scores[code] >= SURE_LIKENESS]
@@ -103,7 +103,7 @@ class UnitNames:
         return likely, [code for code in codes if code != likely]
 
     def _branch_at_start(self, text: str, within: str | None) -> str | None:
-        """Return the branch whose name is followed by words that we do not know."""
+        """Return the branch whose name begins the text, ignoring the unknown words after it."""
         words = text.split()
         for end in reversed(range(1, len(words))):
             with suppress(ValueError):
@@ -187,13 +187,13 @@ def may_mean(text: str, name: str) -> bool:
 
 
 def is_part(text: str, name: str) -> bool:
-    """Return whether one name has all the other's words, as a short form or a neighbour has."""
+    """Return whether the words of one name are a proper subset of the other name's words."""
     one, other = set(stem_of(text).split()), set(stem_of(name).split())
     return one < other or other < one
 
 
 def is_misspelling(text: str, name: str, edits: int) -> bool:
-    """Return whether so few slips turn one name into the other. "North" is not "South"."""
+    """Return whether the names differ by at most `edits` typing errors. Digits must be equal."""
     if re.findall(r"\d+", text) != re.findall(r"\d+", name):
         return False
     return any(

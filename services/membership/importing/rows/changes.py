@@ -53,7 +53,7 @@ def _is_same(name: str, value: Any, stored: Any) -> bool:
     if name in ("joined_on", "birth_date", "paid_until"):
         return includes(value, stored)
     if name == "union":
-        # The consent that is stored still holds.
+        # Ignore the date of the consent, because the stored consent is still valid.
         return bool(stored) and (value.organisation, value.official or stored["official"]) == (
             stored["organisation"],
             stored["official"],

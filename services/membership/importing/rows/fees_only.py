@@ -1,7 +1,7 @@
 """Imports a treasurer's file, which changes only fees and fills in missing member numbers.
 
-A treasurer cannot search by address or personal number, so no row is matched by them. Former
-members and other units' members get the same answer as strangers.
+Rows are never matched by contact details or personal number, which a treasurer may not search.
+Former members and other units' members are rejected with the same message as unknown people.
 """
 
 from collections.abc import Sequence
@@ -24,7 +24,7 @@ from services.membership.register.lists.search import may_have_name
 
 
 class FeesImport(RegisterImport):
-    """Names, units and joining days only find the members who have no number."""
+    """Imports fees. Names, units and joining dates only identify members who have no number."""
 
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         lock_identities(self.session)
@@ -49,7 +49,7 @@ class FeesImport(RegisterImport):
         ]
 
     def _find_by_name(self, row: RegisterRow) -> Member | None:
-        """Find the only one without a number who has the name, and the unit or joining day."""
+        """Find the only member without a number who has the row's name and unit or join date."""
         if not row.name:
             return None
         query = select(Member).where(
@@ -70,9 +70,9 @@ class FeesImport(RegisterImport):
         ]
         if len(namesakes) != 1:
             return None
-        # Anybody can join under the name of a member whom the fee system has.
+        # Wait for the registrar's decision, since anybody can join under a paying member's name.
         if matches := undecided_matches(self.session, namesakes[0]):
-            # The joiner's own log must look the same with and without a match.
+            # The new member's own access log must not reveal whether there is a match.
             self.revealed.update([namesakes[0].id], (each.earlier_id for each in matches))
             return None
         return namesakes[0]
@@ -89,7 +89,7 @@ class FeesImport(RegisterImport):
             text = "The member with this id or number seems to be another person. Correct the row."
             return Outcome(member.id, member, problem=Rejected("other_person", "name", text))
         new_number = UNSET if number else row.member_number
-        # A number decides whose details a later file gives to the record.
+        # Nobody may set their own number, or a later import would give them another's details.
         if new_number and context.current().caller == str(member.id):
             self.findings[n].append(Finding("guarded", "member_number"))
             new_number = UNSET

@@ -1,6 +1,6 @@
 """Recognises the member whom `samtal setup` registered before the register was imported.
 
-Setup knows only a name, an address and a branch. The member's first imported row replaces them.
+Setup stores only a name, an e-mail address and a branch, which the first imported row replaces.
 """
 
 import re
@@ -17,7 +17,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 SETUP = "samtal setup"
-"""The member's `recruited_by`, until an import has found them."""
+"""The `recruited_by` value that identifies this member until an import has matched them."""
 
 
 SAME_SOUNDS = (
@@ -32,7 +32,7 @@ def awaits_import(member: Member) -> bool:
 
 
 def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
-    """Return the members from setup who have the address of one of these people."""
+    """Return the members created by `samtal setup` who share an e-mail address with `people`."""
     blind_indexes = {indexes["email_index"] for indexes in people} - {None}
     query = select(Member).where(
         is_among(session, Member.email_index, blind_indexes), Member.recruited_by == SETUP
@@ -52,7 +52,7 @@ def is_first_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
 def is_same_name(name: str, other: str) -> bool:
     """Return whether two names differ only in spelling, in order, or by further names.
 
-    A family may share an address, so a common surname or a similar first name is not enough.
+    A family may share an e-mail address, so a common surname or a similar first name is not enough.
     """
     shorter, longer = sorted((_sounds(name), _sounds(other)), key=len)
     return shorter <= longer and len(shorter) >= min(2, len(longer))

@@ -44,7 +44,7 @@ class Ambiguous(Conflict):
 
 
 class Lookup:
-    """The rows' blind indexes, and the members who have them. Each is computed only once."""
+    """Caches the blind indexes of a batch of rows, and the members who match those indexes."""
 
     def __init__(self, session: Session, vault: Vault, rows: Sequence[RegisterRow]) -> None:
         self.people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
@@ -82,7 +82,7 @@ def find_members(
 
 
 def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
-    """Return an id for a row without numbers or contact details, so that the next file finds it."""
+    """Derive a stable id for a row without numbers or contact details, so later files match it."""
     branch = tree.branch_units(row.unit or "")[0]
     parts = (branch, row.name, row.birth_date, row.street)
     text = fold_name("/".join(str(part or "") for part in parts))
@@ -144,7 +144,7 @@ def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
 
 
 def _find_renamed(session: Session, people: Sequence[Indexes]) -> dict[bytes | None, list[Match]]:
-    """Find the members without a number who have changed their name or address, by the former."""
+    """Find members without a number by the blind index of their former name and e-mail address."""
     blind_indexes = [blind_index.hex() for indexes in people if (blind_index := indexes[FORMER_IDENTITY])]
     query = select(UnsentChange.former, Member).join(Member).where(UnsentChange.former.in_(blind_indexes))
     rows = session.execute(

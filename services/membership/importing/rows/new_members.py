@@ -33,7 +33,7 @@ Outcomes = dict[int, Outcome[Member]]
 
 @dataclass(frozen=True)
 class NewMembers:
-    """Requests and outcomes have their row's index in `lookup`, if the rows were looked up."""
+    """Registers new members. Requests and outcomes are keyed by the row's index in `lookup`."""
 
     session: Session
     tree: Tree
@@ -47,14 +47,14 @@ class NewMembers:
         return outcomes
 
     def preview(self, requests: Requests, holders: Collection[int]) -> Outcomes:
-        """The caller must roll back. `holders` get a member row, to which posts can refer."""
+        """Simulate `store`; the caller must roll back. `holders` are the rows that have roles."""
         outcomes = self._accept_strangers({n: requests[n] for n in requests if n not in holders})
         rules, others = self._judge({n: requests[n] for n in requests if n not in outcomes})
         insert_ignore(self.session, Member, [member for _, member in rules.accepted])
         return outcomes | others
 
     def _accept_strangers(self, requests: Requests) -> Outcomes:
-        """Accept the requests that refer to nothing stored, without building their members."""
+        """Preview the requests that match no stored record, without building Member objects."""
         if self.lookup is None:
             return {}
         people, ids = self.lookup.people, {}

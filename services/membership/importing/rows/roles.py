@@ -1,4 +1,4 @@
-"""Gives a member the posts of their row. A post that cannot be given is left out, and reported."""
+"""Gives a member the roles in their row. A role that cannot be given is skipped and reported."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -38,12 +38,12 @@ class RowRoles:
     revealed: set[UUID]
 
     def start(self, member: Member, row: RegisterRow) -> Iterator[Finding]:
-        """Start the posts that the member lacks, and yield what became of each."""
+        """Start the row's roles that the member lacks, and yield a finding for each role."""
         query = select(HeldRole).where(HeldRole.member_id == member.id)
         earlier = self.session.scalars(query).all()
         for row_role in dict.fromkeys(row.roles or ()):
             unit = self._unit_of(member, row_role)
-            # Without a unit in the cell, it may be the post that the member holds further up.
+            # If the cell names no unit, it may mean a role that the member holds in a higher unit.
             units = self.tree.path(unit) if not (row_role.unit or row_role.level) else (unit,)
             ends = [each.ended_on for each in earlier if each.unit in units and _is_it(each, row_role)]
             if None in ends:
@@ -54,7 +54,7 @@ class RowRoles:
                 yield Finding("former_role", "roles", detail)
             elif row_role.level in LOCAL_KINDS and self.tree.check_known(unit).kind not in LOCAL_KINDS:
                 yield Finding("role_without_unit", "roles", detail)
-            # An old file must give nobody their rights back.
+            # An outdated file must not restore a role that has ended.
             elif any(end and (row.role_started_on or end) <= end for end in ends):
                 yield Finding("role_ended", "roles", detail)
             elif about.unit and not (APPOINT_SCOPE in about.scopes and self.reaches(unit)):
@@ -65,7 +65,7 @@ class RowRoles:
                 yield self._start(member, row, row_role, unit, question)
 
     def _unit_of(self, member: Member, row_role: RowRole) -> str:
-        """The member's own unit is the default, since it gives the fewest rights."""
+        """Return the role's unit. The default is the member's unit, which grants the least."""
         if row_role.unit and self.tree.get(row_role.unit):
             return row_role.unit
         path = self.tree.path(member.unit)
@@ -79,7 +79,7 @@ class RowRoles:
         if row_role.role in OFFICER_ROLES and (row_role.is_doubtful or has_rival):
             question = Finding("doubtful_roles", "roles", detail, choices=[SKIP, ADD])
         elif row_role.role in OFFICER_ROLES and may_have_passkey:
-            # Their passkey could open the new post at once, without an invitation.
+            # An existing passkey would get the role's permissions at once, without an invitation.
             question = Finding("more_roles", "roles", detail, choices=[SKIP, ADD])
         else:
             question = Finding("roles", "roles", detail, choices=[ADD, INVITE, SKIP])
@@ -91,7 +91,7 @@ class RowRoles:
         if question.answer == SKIP:
             return question
         is_invited = question.answer == INVITE
-        # Access invites only the holder of a post that has just begun.
+        # The access service sends an invitation only for a role that has just started.
         day = clock.today() if is_invited else row.role_started_on or clock.today()
         request = RoleRequest(member_id=member.id, unit=unit, role=row_role.role, started_on=day)
         if row_role.title:
@@ -114,7 +114,7 @@ class RowRoles:
         return question
 
     def _with_free_title(self, request: RoleRequest, title: str) -> RoleRequest:
-        """Number the title if it is taken, since each has only one holder in a unit."""
+        """Append a number to a title that is taken, since a title has one holder per unit."""
         query = select(HeldRole.single_role).filter_by(unit=request.unit, ended_on=None)
         taken = set(self.session.scalars(query))
         sphere = "off_board" if WORDS["off_board"].search(title) else "party"

@@ -16,7 +16,7 @@ from services.membership.member_details.member import SIDE_ORGANISATIONS
 from services.membership.member_details.schemas import MemberPatch, MemberRequest
 
 OWN_FIELDS = ("roles", "role_started_on", "is_name_partial", "has_left")
-"""A row's fields that are no fields of a member."""
+"""The fields that only an imported row has, and that a member does not have."""
 
 DEPARTURE_FIELDS = ("left_on", "reason", "has_left")
 
@@ -25,12 +25,12 @@ if PROGRAMME.country.personal_number:
     MEMBER_KEYS = ("personal_number", *MEMBER_KEYS)
 
 KEY_COLUMNS = (*MEMBER_KEYS, "name", "last_name")
-"""A file needs one of these to say who a row is."""
+"""A file needs at least one of these columns to identify the person in each row."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class RowRole:
-    """A post in the member's own unit, unless the row names a `unit` or a `level`."""
+    """A role in an imported row. It is in the member's unit, unless `unit` or `level` is set."""
 
     role: str
     title: str | None = None
@@ -40,7 +40,7 @@ class RowRole:
 
 
 def is_for_one(role: str, unit: str) -> bool:
-    """Return whether a second holder of the post is likely to be a mistake."""
+    """Return whether a second holder of the role in the unit is likely to be a mistake."""
     definition = PROGRAMME.roles.get(role)
     return bool(definition and definition.responsibilities and (definition.board or definition.single)) and unit != ROOT
 
@@ -49,8 +49,8 @@ def is_for_one(role: str, unit: str) -> bool:
 class RegisterRow(MemberPatch):
     """An imported row, with the same fields as a member registration request.
 
-    Null and omitted fields are ignored. A name that `is_name_partial` is only for a new member.
-    `has_left` says so without a day or a reason.
+    Null and omitted fields are ignored. If `is_name_partial`, the name is used only for a new
+    member. `has_left` records a departure whose date and reason are unknown.
     """
 
     id: UUID | None = None

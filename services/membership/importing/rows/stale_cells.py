@@ -1,4 +1,4 @@
-"""Keeps a file from undoing what was changed in Samtal, and from winding a fee back."""
+"""Keeps an outdated file from undoing changes made in Samtal, or from shortening a paid period."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
@@ -26,7 +26,7 @@ from services.membership.register.merges import POSTAL_ADDRESS
 
 @dataclass(frozen=True)
 class StaleCells:
-    """Removes the cells in which rows are behind Samtal. Call `load` with their members first."""
+    """Removes the cells whose values Samtal has since replaced. Call `load` before `remove`."""
 
     session: Session
     tree: Tree
@@ -38,7 +38,7 @@ class StaleCells:
         self.replaced.update(read_replaced(self.session, ids))
 
     def remove(self, member: Member, row: RegisterRow) -> tuple[RegisterRow, list[Finding]]:
-        """Return the rest of the row, and the warnings about the cells that were removed."""
+        """Return the row without its outdated cells, and a warning for each removed cell."""
         findings = []
         if replaced := self.replaced.get(member.id):
             personal = self.vault.decrypt(member.personal)
@@ -72,7 +72,7 @@ class StaleCells:
         }
         if stale.isdisjoint(POSTAL_ADDRESS):
             return stale
-        # Parts of two postal addresses would make a third.
+        # If part of the postal address is new, keep all of it, so that two are never mixed.
         others = row.member_fields.keys() - stale
         has_moved = any(
             values[name] != personal.get(name) for name in POSTAL_ADDRESS if name in others
@@ -82,7 +82,7 @@ class StaleCells:
     def _current_membership(
         self, member: Member, row: RegisterRow, replaced: Replaced
     ) -> dict[str, Any]:
-        """Return Samtal's unit, start and end for the cells that have replaced ones."""
+        """Return current values for the row's outdated unit, joining date and departure."""
         cells: dict[str, Any] = {}
         former_units = replaced.get("unit", ())
         if any(self.tree.within(unit, row.unit or "") for unit in former_units):
@@ -97,7 +97,10 @@ class StaleCells:
 
 
 def _is_stale_departure(member: Member, row: RegisterRow, formers: Collection[str]) -> bool:
-    """An empty text among the `formers` says that the person was a member."""
+    """Return whether the row's departure, or lack of one, is a value that Samtal has replaced.
+
+    `formers` has the replaced departure dates, where an empty string means "had not left".
+    """
     if row.left_on:
         return str(row.left_on) in formers
     if row.reason or row.has_left:
@@ -106,7 +109,10 @@ def _is_stale_departure(member: Member, row: RegisterRow, formers: Collection[st
 
 
 def _has_paid_late(member: Member, row: RegisterRow) -> bool:
-    """Such a row is rejected, so that a registrar sees it and can void the leave."""
+    """Return whether the row shows a new payment by a member who left because of an unpaid fee.
+
+    The row is then rejected, so that a registrar sees it and can void the departure.
+    """
     if member.departure_reason != "unpaid" or not row.paid_until:
         return False
     day = last_day(row.paid_until)

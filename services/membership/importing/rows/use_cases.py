@@ -49,16 +49,16 @@ from services.membership.register.updates import GUARDED_FIELDS
 
 MEMBERSHIP_FIELDS = ("unit", "joined_on", "source", "left_on", "reason")
 LEAVING = ("departures", "no_leaving_day", "no_reason")
-"""The causes of the findings about a leave."""
+"""The causes of the findings about a departure."""
 
 GUESSED_REASONS = ("own_request", "unpaid")
 
 
 @dataclass(frozen=True)
 class RegisterImport:
-    """Creates or updates a member for each row of a batch. Cells that do not fit are left out.
+    """Creates or updates a member for each row of a batch. Invalid cells are skipped.
 
-    The caller must roll back a `preview`.
+    If `preview` is set, the caller must roll the transaction back.
     """
 
     session: Session
@@ -93,7 +93,7 @@ class RegisterImport:
             {n: rows[n] for n, member in members.items() if member is None}, lookup
         )
         others = [n for n, outcome in outcomes.items() if not outcome.created]
-        # They may refer to a member that this batch just created.
+        # The rows that created no member may match a member that this batch just created.
         if 0 < len(others) < len(outcomes):
             members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
         self.stale_cells.load(members.values())
@@ -148,7 +148,7 @@ class RegisterImport:
         return outcomes | self._join(again)
 
     def _with_departure(self, n: int, row: RegisterRow, member: Member | None) -> RegisterRow:
-        """Complete a leave that lacks its day or its reason, first from what the register knows."""
+        """Fill in a departure's missing date or reason, from the register if possible."""
         if not (row.left_on or row.reason or row.has_left):
             return row
         left_on, reason = row.left_on, row.reason
@@ -206,7 +206,7 @@ class RegisterImport:
                     return Outcome(member.id, member, problem=problem)
         if row.is_name_partial:
             self.findings[n].append(Finding("half_name", "name"))
-        # Any text passes as a name or a number, so nothing else would reveal a wrong column.
+        # Warn, because a wrongly mapped column would pass as a valid name or number.
         for name in self.changed_fields[member.id] if is_changed else ():
             if name == "name" or (name == "member_number" and had_number):
                 self.findings[n].append(Finding("replaced", name))
@@ -271,7 +271,7 @@ class RegisterImport:
             was_member = member.status == "member"
             apply_row(self.session, self.tree, self.vault, self.reaches, member, row)
             if not set(fields).isdisjoint(MEMBERSHIP_FIELDS):
-                # The changes came from the fee system, so it does not lack them.
+                # These changes came from the fee system, so they need not be sent to it.
                 delete_changes(self.session, member.id, fields if was_member else PLAIN_FIELDS)
         self.changed_fields[member.id] = fields
         if was_member and member.status == "left":

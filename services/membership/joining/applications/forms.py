@@ -1,4 +1,4 @@
-"""Stores the forms within their limits, checks their codes, and deletes them."""
+"""Stores and rate-limits joining forms, verifies their mailed codes, and deletes expired forms."""
 
 from datetime import timedelta
 from uuid import UUID
@@ -41,19 +41,19 @@ from services.membership.member_details.vault import Vault
 
 MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 3
-"""One client can neither use up a mailbox's mails, nor count those that others asked for."""
+"""Per mailbox, so that one client can neither exhaust its limit nor count other clients' mails."""
 
 MAX_UNCONFIRMED_PER_CLIENT = 100
-"""Confirmed forms don't count, so a whole meeting can join from one network address."""
+"""Only unconfirmed forms count, so everybody at a meeting can join from one IP address."""
 
 
 MAX_UNCONFIRMED_PER_UNIT = 500
 MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""A full unit stays open to clients with few forms, so that a robot cannot close it to others."""
+"""The limit per client once a unit has reached its own limit, so a bot cannot block everybody."""
 
 
 MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
-"""Further applicants wait for a registrar, since a robot can have any number of mailboxes."""
+"""Further applicants from one IP address need approval, since a bot can have many mailboxes."""
 
 
 RETRY_SECONDS = 3600
@@ -64,7 +64,7 @@ SIGN_IN_GRACE = timedelta(minutes=5)
 def submit_form(
     session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
 ) -> bool:
-    """Store a form, and return whether it gets a mail, which it does within its mailbox's limits.
+    """Store a joining form. Returns False if its mailbox is over the limit and gets no code.
 
     The call is idempotent, and never looks at the register.
     """
@@ -135,7 +135,7 @@ def delete_expired(session: Session) -> None:
 def has_sender(
     person: Member | Prospect, form: type[Application | Signature] = Application
 ) -> ColumnElement[bool]:
-    """SQL condition: the form has the person's address and first name."""
+    """SQL condition: the form has the person's e-mail address and first name."""
     if person.email_index is None:
         return false()
     names = select(NameWord.blind_index).filter_by(member_id=person.id)
@@ -145,10 +145,11 @@ def has_sender(
 
 
 def erase_applications(session: Session, person: Member | Prospect) -> None:
-    """Empty the forms with the person's address and first name. Relatives share addresses.
+    """Empty the joining forms that have the person's e-mail address and first name.
 
-    Forms outside the caller's unit stay, or an invented record could cancel anybody's.
-    An emptied form is like one whose code was never entered, so it still counts for the limits.
+    The name must match because relatives share addresses. Other units' forms are kept, or erasing
+    an invented record could cancel anybody's form. An emptied form still counts for the rate
+    limits.
     """
     forms = update(Application).where(has_sender(person))
     if top := caller_unit():
@@ -190,7 +191,7 @@ def has_too_many_new_memberships(session: Session, client_index: bytes | None) -
 
 
 def free_mailbox_index(session: Session, vault: Vault, email: str, client: bytes) -> bytes | None:
-    """Return the mailbox's blind index, or None if it has had its mails for the day."""
+    """Return the mailbox's blind index, or None if the mailbox has reached its daily mail limit."""
     blind_index = vault.index("mailbox", mailbox_of(email))
     is_mailed = Application.mailbox_index == blind_index
     total = _count_recent_forms(session, is_mailed)
@@ -206,9 +207,10 @@ def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
 def try_joining_code(
     session: Session, vault: Vault, request: ConfirmationRequest
 ) -> Application | None:
-    """Return the browser's own form, or else the one that the code was mailed for. Always commit.
+    """Return the form that the code confirms, or None. Always commit, so that guesses count.
 
-    Never the address's latest form, which a stranger could have sent.
+    The browser's own form is preferred to the form that the code was mailed for. The latest form
+    with the e-mail address is never used, because a stranger could have sent it.
     """
     is_own = Application.token_digest == digest(request.token)
     own = session.scalar(select(Application).where(is_own))
@@ -224,13 +226,13 @@ def try_joining_code(
 
 
 def use_up_codes(session: Session, application: Application) -> None:
-    """End the codes of all the applicant's forms. A relative with the same address keeps theirs."""
+    """Invalidate the codes of all forms with this applicant's e-mail address and first name."""
     same = {"email_index": application.email_index, "first_name_index": application.first_name_index}
     session.execute(update(Application).filter_by(**same).values(attempts=MAX_ATTEMPTS))
 
 
 def use_sign_in(session: Session, token: str) -> UUID:
-    """Return the unconfirmed member whom the form has just made. This works once."""
+    """Use up the form's one sign-in, and return the id of the member whom the form just created."""
     application = lock_by_token(session, token)
     if application and application.sign_in_index:
         blind_index, application.sign_in_index = application.sign_in_index, None

@@ -1,7 +1,7 @@
-"""Finds the records that the register already has of an applicant.
+"""Finds an applicant's existing records in the register.
 
-Only the confirmed address, or an earlier form's key, identifies an applicant. Anybody can type a
-stranger's name and birthday, so those only make a likely match, which a registrar decides.
+Only the confirmed e-mail address, or an earlier form's token, identifies an applicant. Anybody can
+type a stranger's name and birthday, so those only make a likely match for a registrar to decide.
 """
 
 from datetime import date
@@ -38,15 +38,15 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 
 MAX_SHARING_PHONE = 10
-"""A more common number is an office's or a placeholder, and suggests nobody."""
+"""A phone number that more members share is an office's or a placeholder, and is not a match."""
 
 
 def find_member(
     session: Session, tree: Tree, vault: Vault, application: Application
 ) -> KnownMember | None:
-    """Return the closest match among the members with the address whom the caller can see.
+    """Return the best match among the visible members who have the applicant's e-mail address.
 
-    A namesake whom an unrelated unit entered could be invented, and only shares the address.
+    A namesake whom an unrelated unit entered could be invented, so counts only as `same_address`.
     """
     details = details_of(vault, application)
     query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
@@ -71,9 +71,9 @@ def find_member(
 
 
 def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
-    """Return the prospects with the applicant's address or key, in any unit, earliest first.
+    """Lock and return the prospects with the applicant's e-mail address or token, earliest first.
 
-    Anybody who knows a prospect's details can add a form to their record. So a key counts only if
+    Anybody who knows a prospect's details can add a form to their record. So a token counts only if
     the record has nothing from another form, or from an officer's registration. People share
     browsers, so the first name must then be the same too.
     """
@@ -123,7 +123,7 @@ def find_likely_members(
 
 
 def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElement[bool]:
-    """SQL condition: a word of the name begins alike within the branch, or two do anywhere.
+    """SQL condition: the member's name shares a word prefix in the branch, or two elsewhere.
 
     This keeps the number of members to decrypt small.
     """
@@ -134,7 +134,10 @@ def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElem
 
 
 def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> list[Reason]:
-    """With the same whole birth date, one word is enough, since people change surnames."""
+    """Return the reasons to think that the applicant is the member whose data is `known`.
+
+    If the full birth dates are equal, one shared name is enough, since people change surnames.
+    """
     born = birth_date_of(known.get("birth_date"), known.get("personal_number"))
     if not includes(born, details["birth_date"]):
         return []
@@ -154,7 +157,7 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
 
 
 def _is_part_of(name: str, full_name: str) -> bool:
-    """Order, accents and middle names do not count. A first name alone is too little."""
+    """Return whether `name` has at least two words, and all of them occur in `full_name`."""
     words = typed_words(name)
     return len(words) > 1 and words <= words_of_name(full_name)
 

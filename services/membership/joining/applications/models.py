@@ -44,14 +44,14 @@ class Details(TypedDict):
 
 
 class Application(MailedCode):
-    """A form from somebody who wants to join. A new member gets its id, and so its access log.
+    """A form from somebody who wants to join. The new member inherits its id and its access log.
 
-    `token_digest` is the hash of the key of the browser that sent or confirmed it. `personal`
-    holds the Details until the applicant has joined. `mailbox_index` is a blind index of the mailbox
-    that got the code, and None if no mail was sent. `client_index` is one of the sender's network
-    address, and is kept for a day. An erasure finds the form by `email_index` and `first_name_index`.
+    `token_digest` is the hash of the token of the browser that sent or confirmed it. `personal` holds
+    the Details until the applicant has joined. `mailbox_index` is a blind index of the mailbox that
+    got the code, and None if no mail was sent. `client_index` is a blind index of the sender's IP
+    address, kept for a day. An erasure finds the form by `email_index` and `first_name_index`.
 
-    `sign_in_index` is the blind index of the confirmed address, while the key can still sign in.
+    `sign_in_index` is the confirmed e-mail address's blind index, while the token can still sign in.
     """
 
     __tablename__ = "application"
@@ -87,7 +87,7 @@ def blind_index_of_email(vault: Vault, details: Details) -> bytes:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicationSubmitted(MembershipFact, subject="application/{application_id}"):
-    """Somebody sent the form for joining, and waits for a mail. It is unverified: count nothing."""
+    """Somebody sent the joining form and awaits a code. It is unverified, so do not count it."""
 
     application_id: UUID
 

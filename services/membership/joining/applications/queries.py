@@ -1,4 +1,4 @@
-"""What mail, the registrars and a person's export read about applications."""
+"""Reads applications for the mail service, for registrars and for a person's data export."""
 
 from collections.abc import Mapping
 from uuid import UUID
@@ -33,7 +33,7 @@ from services.membership.member_details.vault import Vault
 
 
 def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
-    """Return the address, and the code unless the applicant is a member or was declined."""
+    """Return what is needed to mail an applicant. Members and declined applicants get no code."""
     application = get_row(session, Application, application_id)
     has_code = session.scalar(select(Application.is_open()).where(Application.id == application_id))
     is_open = application.status == "unconfirmed" and has_code
@@ -58,7 +58,7 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
 def list_waiting(
     session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
 ) -> ApplicationsResponse:
-    """Return a page of the waiting applications, oldest first. Without a vault, it names nobody."""
+    """Return a page of waiting applications, oldest first. Personal details need a `vault`."""
     where = (
         Application.status == "waiting",
         is_within(Application.unit, tree, query.unit),
@@ -100,9 +100,9 @@ def _applicant(session: Session, tree: Tree, vault: Vault, application: Applicat
 def export_applications(
     session: Session, vault: Vault, person: Member | Prospect, *, is_own: bool = False
 ) -> list[Mapping[str, object]]:
-    """Return the form that made the member, and those with the person's address and first name.
+    """Return the form that created the member, and those with their e-mail address and first name.
 
-    Relatives share addresses. An officer gets only the forms that were sent to their units.
+    The name must match because relatives share addresses. Officers get only their units' forms.
     """
     tree, top = load_tree(session), None if is_own else caller_unit()
     author = person.identified_by if isinstance(person, Member) else None

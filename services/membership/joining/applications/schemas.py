@@ -22,8 +22,8 @@ EARLIEST_BIRTH = date(1900, 1, 1)
 class JoiningRequest:
     """A person's own request to join. The page generates `token`, and confirms the form with it.
 
-    `interest_token` is the key of an earlier `POST /interest`. It proves that this is that prospect,
-    if it is the prospect's only form. `via` is the key in a member's personal link.
+    `interest_token` is the token of an earlier `POST /interest`, and links the applicant to that
+    prospect if it was the prospect's only form. `via` is the token in a member's personal link.
     """
 
     token: LinkToken
@@ -60,14 +60,14 @@ class JoiningRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningResponse:
-    """With `is_over_limit`, the form is stored but gets no mail. An earlier code confirms it."""
+    """If `is_over_limit`, the form was stored but no code was mailed. Use an earlier code."""
 
     is_over_limit: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
-    """`token` is the form's. A browser that did not send the form generates a new one."""
+    """Confirms a joining form. Send the form's `token`, or a new token from another browser."""
 
     token: LinkToken
     email: PastedEmail
@@ -89,7 +89,7 @@ class ApplicationStatus:
 
 @dataclass(frozen=True, kw_only=True)
 class KnownMember:
-    """A member with the applicant's address: the same person, or somebody who shares it."""
+    """A member with the applicant's e-mail address: the same person, or somebody who shares it."""
 
     member_id: UUID
     relation: Literal["member", "former_member", "same_address"]
@@ -105,7 +105,7 @@ class LikelyMember:
 
 @dataclass(frozen=True, kw_only=True)
 class Applicant:
-    """`known` and `likely` have only members whom the caller can see."""
+    """An applicant's details, and the matching members whom the caller is allowed to see."""
 
     name: str
     email: str
@@ -116,7 +116,7 @@ class Applicant:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicationResponse:
-    """`applicant` is null without an `X-Purpose` header."""
+    """An application that awaits a decision. `applicant` is null without an `X-Purpose` header."""
 
     id: UUID
     unit: UnitCode

@@ -1,4 +1,4 @@
-"""The party's rule for joining, and its fee."""
+"""The party's settings for joining: the fee, and whether new members need approval."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -13,7 +13,7 @@ from infra.validation.schema import from_attributes
 
 
 class JoiningSettings(Base):
-    """The party's rule for joining. There is one row, or none if it was never changed."""
+    """The party's settings for joining. The table has one row, or none until they are changed."""
 
     __tablename__ = "joining_settings"
 
@@ -25,7 +25,7 @@ class JoiningSettings(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningFee:
-    """What the form says about the fee, and the page of the fee system where new members pay."""
+    """The joining form's text about the fee, and the URL at which new members pay."""
 
     fee_text: Annotated[str | None, Text(high=300)] = None
     payment_url: Annotated[

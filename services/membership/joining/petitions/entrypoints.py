@@ -41,7 +41,7 @@ class PetitionEntrypoints(EntrypointsBase):
     def list_petitions(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[PetitionResponse]:
-        """List the petitions of a unit and its descendants, latest last day first."""
+        """List the petitions of a unit and its descendants, by closing date, latest first."""
         own = select(Petition).where(is_within(Petition.unit, tree, query.unit))
         petitions = page(session, own, (Petition.last_day, Petition.id), query)
         return Page([describe_petition(tree, each) for each in petitions.items], petitions.next)
@@ -61,7 +61,10 @@ class PetitionEntrypoints(EntrypointsBase):
     def change_petition(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionPatch
     ) -> PetitionResponse:
-        """Change a petition. A signature fixes its wording, and the close all but `paper`."""
+        """Change a petition.
+
+        The wording cannot change once somebody has signed. After closing, only `paper` can change.
+        """
         use_cases.change_petition(session, tree, petition, body)
         return describe_petition(tree, petition)
 
@@ -77,7 +80,7 @@ class PetitionEntrypoints(EntrypointsBase):
     def write_petition_outcome(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.OutcomeRequest
     ) -> PetitionResponse:
-        """Say once what came of a closed petition, on its page and by mail to the signers."""
+        """Publish a closed petition's outcome and mail it to the signers. This works once."""
         use_cases.write_outcome(session, tree, petition, body.outcome)
         return describe_petition(tree, petition)
 
@@ -100,7 +103,7 @@ class PetitionEntrypoints(EntrypointsBase):
         "POST", "/signatures/<uuid:signature_id>/remove", ORGANISE, checks_itself=("signature_id",)
     )
     def remove_signature(self, session: Session, signature_id: UUID, body: NoContent) -> NoContent:
-        """Delete a false signature, or one whose signer asks for it. The audit records it."""
+        """Delete a signature that is false or whose signer asks for it. This is audit-logged."""
         signature = get_row(session, Signature, signature_id)
         petition = self.get_reachable(session, Petition, signature.petition_id)
         signers.withdraw_signature(session, signature)
@@ -111,10 +114,10 @@ class PetitionEntrypoints(EntrypointsBase):
     def submit_signature(
         self, session: Session, vault: Vault, body: schemas.SignatureRequest
     ) -> NoContent:
-        """Ask to sign, and get a code of twelve digits by mail. It works for 30 minutes.
+        """Ask to sign. A code of twelve digits is sent by mail, and is valid for 30 minutes.
 
-        A mailbox gets six mails a day, four for one client. The response does not show this.
-        After 100 forms for a petition in a day, a client gets status 429.
+        A mailbox gets at most six mails a day, and four from one client, which the response does
+        not reveal. After 100 forms for a petition in a day, a client gets status 429.
         """
         client, tree = context.current().client, self.unit_tree(session)
         signing.submit_form(session, tree, vault, body, client.address if client else "")
@@ -122,8 +125,8 @@ class PetitionEntrypoints(EntrypointsBase):
 
     @route("POST", "/signatures/confirm", None, max_body=MAX_BODY)
     def confirm_signature(self, vault: Vault, body: schemas.SignatureCodeRequest) -> NoContent:
-        """Confirm a form with any code that its address got for the petition in 30 minutes."""
-        # A transaction of its own: anybody can send guesses, and they must not lock the register.
+        """Confirm a signature with any code mailed for this petition in the last 30 minutes."""
+        # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
             is_right = signing.has_right_code(session, vault, body)
         if not is_right:
@@ -148,7 +151,7 @@ class PetitionEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_signer_letters(self, body: SignersRequest) -> SignerLetters:
-        """Read signers' addresses, codes and links."""
+        """Get the e-mail addresses, codes and links that are needed to mail signers."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)

@@ -15,16 +15,17 @@ from infra.validation.fields import Count, UnitCode
 from services.membership.events import MembershipFact
 
 RETENTION = timedelta(days=90)
-"""How long the signers' details are kept after the last day."""
+"""How long the signers' details are kept after the petition's last day."""
 
 MAX_PAPER = 1_000_000
 
 
 class Petition(Replayable):
-    """A demand to a `recipient`, who gets the list of names. `revision` counts its wordings.
+    """A demand to a `recipient`, who gets the list of names. `revision` rises when it is reworded.
 
     `online` counts the confirmed signatures, also after their details are deleted. `paper` counts
-    for goals on the day and in the unit of its first entry, so that a correction cancels exactly.
+    those on paper. Goals credit them to `paper_on` and `paper_unit`, which the first entry sets, so
+    that a correction applies to the same day and unit.
     """
 
     __tablename__ = "petition"
@@ -68,11 +69,11 @@ class SignerData(TypedDict):
 
 
 class Signature(MailedCode):
-    """A form, which counts from `signed_on` in `counted_in`, once its code has been entered.
+    """A signature form. Once confirmed, it counts on the day `signed_on` in the unit `counted_in`.
 
-    `personal` holds the name, the address and the choices. `token_digest` is the hash of the
-    browser's key, and `link_digest` that of the key in the signer's mail. A mailbox signs once, by
-    `mailbox_index`. Export and erasure find the row by `email_index` and `first_name_index`.
+    `personal` holds the encrypted SignerData. `token_digest` is the hash of the browser's token, and
+    `link_digest` of the token in the signer's mail. `mailbox_index` limits each mailbox to one
+    signature. Export and erasure find the row by `email_index` and `first_name_index`.
     """
 
     __tablename__ = "signature"
@@ -94,7 +95,7 @@ IS_SIGNED = Signature.signed_on.is_not(None)
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
-    """Somebody sent a petition's form, and waits for a mail. It is unverified: count nothing."""
+    """Somebody signed a petition and awaits a mailed code. It is unverified: do not count it."""
 
     signature_id: UUID
 

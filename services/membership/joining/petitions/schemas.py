@@ -18,7 +18,7 @@ LongText = Annotated[str, Text(high=5000)]
 
 @dataclass(frozen=True, kw_only=True)
 class PetitionRequest:
-    """`title` is the demand. `recipient` gets the list. People can sign until `last_day` ends."""
+    """A new petition. `title` is the demand, and `recipient` is who will get the signatures."""
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
@@ -30,7 +30,7 @@ class PetitionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PetitionPatch:
-    """`paper` is the total number of signatures on paper."""
+    """Changes to a petition. `paper` is the total number of signatures on paper."""
 
     title: str = UNSET
     text: LongText = UNSET
@@ -46,7 +46,7 @@ class OutcomeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PetitionResponse:
-    """All of this is public. The signers' details are deleted when `names_until` has passed."""
+    """A petition's public details. The signers' details are deleted after `names_until`."""
 
     id: UUID
     unit: UnitCode
@@ -71,9 +71,9 @@ class OpenPetitions:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureRequest:
-    """The page generates `token`. `revision` is that of the wording that the signer has read.
+    """A request to sign. The page generates `token`, and `revision` is the version that was read.
 
-    With `may_contact`, the signer becomes a prospect when the address is confirmed.
+    With `may_contact`, the signer becomes a prospect when the e-mail address is confirmed.
     """
 
     token: LinkToken
@@ -88,7 +88,7 @@ class SignatureRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureCodeRequest:
-    """`token` is the form's."""
+    """Confirms a signature with the mailed `code`. `token` is the token that the form sent."""
 
     token: LinkToken
     code: TypedCode
@@ -96,7 +96,7 @@ class SignatureCodeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureLinkRequest:
-    """`token` is the one in the link of the signer's mail."""
+    """Identifies a signature. `token` is the token in the link that was mailed to the signer."""
 
     token: LinkToken
 

@@ -78,7 +78,7 @@ def delete_expired_signatures(session: Session) -> bool:
     closed_units = select(Unit.code).where(~Unit.open, Unit.valid_from < cutoff)
     over = select(Petition.id).where((Petition.last_day < cutoff) | Petition.unit.in_(closed_units))
     is_stale = ~IS_SIGNED & (Signature.sent_at < clock.now() - LIFETIME)
-    # A unit's closing can be backdated.
+    # Check the signature's own age too, because a unit's closing can be backdated.
     is_old = Signature.petition_id.in_(over) & (Signature.signed_on < cutoff)
     expired = select(Signature.id).where(or_(is_stale, is_old))
     ids = session.scalars(expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True)).all()
@@ -87,9 +87,9 @@ def delete_expired_signatures(session: Session) -> bool:
 
 
 def erase_signatures(session: Session, person: Member | Prospect) -> None:
-    """Delete the signatures with the person's address and first name, in the caller's units.
+    """Delete the signatures with the person's e-mail address and first name, in the caller's units.
 
-    The counts stay, or erasing an invented record would reveal whether an address has signed.
+    The counts are kept, or erasing an invented record would reveal whether somebody has signed.
     """
     is_reached = is_within(Petition.unit, load_tree(session), caller_unit() or ROOT)
     is_theirs = has_sender(person, Signature)
@@ -100,7 +100,7 @@ def erase_signatures(session: Session, person: Member | Prospect) -> None:
 def export_signatures(
     session: Session, vault: Vault, person: Member | Prospect, *, is_own: bool = False
 ) -> list[Mapping[str, object]]:
-    """Return the signatures that the person's record can claim, as `export_applications` does."""
+    """Return the signatures with the person's e-mail address and first name, for their export."""
     tree, top = load_tree(session), None if is_own else caller_unit()
     author = person.identified_by if isinstance(person, Member) else None
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
@@ -113,8 +113,11 @@ def export_signatures(
 
 
 def withdraw_all_but(session: Session, kept: set[UUID], known_until: datetime) -> int:
-    """After a restore, withdraw the signatures that the replaced data no longer had."""
-    # These still count.
+    """After a restore from backup, withdraw again the signatures that had been withdrawn.
+
+    These are the signatures sent by `known_until` that are not in `kept`. Returns their number.
+    """
+    # Delete expired signatures first, because they must remain in the counts.
     while delete_expired_signatures(session):
         pass
     known = session.scalars(select(Signature.id).where(Signature.sent_at <= known_until, IS_SIGNED))

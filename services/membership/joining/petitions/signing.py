@@ -1,4 +1,4 @@
-"""Signing with a mailed code. No response or limit reveals whether an address has signed."""
+"""Signing a petition with a mailed code. No response or limit reveals who has already signed."""
 
 from uuid import UUID
 
@@ -32,11 +32,11 @@ from services.membership.member_details.identities import lock_identities, blind
 from services.membership.member_details.vault import Vault
 
 MAX_DAILY_FORMS_PER_CLIENT = 100
-"""For each petition. A whole meeting can sign on one network, but a robot gets no further."""
+"""The limit per petition. It lets a whole meeting sign from one IP address, but stops a bot."""
 
 MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 4
-"""For each mailbox, over all petitions. One client cannot use them up."""
+"""The limit per mailbox, over all petitions, so that one client cannot exhaust its daily mails."""
 
 
 def submit_form(
@@ -94,12 +94,15 @@ def _find_form(session: Session, token: str) -> Signature | None:
 
 
 def _link_token(vault: Vault, petition_id: UUID, email: str) -> str:
-    """Derive the key from the address, so that the link in any of its mails works."""
+    """Derive the link token from the e-mail address, so that every mail has the same link."""
     return vault.index("signature.link", f"{petition_id} {email.casefold()}").hex()[:32]
 
 
 def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest) -> bool:
-    """Whether the form is confirmed, or the code is one that its address got. Always commit."""
+    """Return whether the mailed code is right, or the form is already confirmed.
+
+    The caller must commit even if it is wrong, so that the failed attempt is counted.
+    """
     form = _find_form(session, request.token)
     if form is None or form.signed_on:
         return form is not None
@@ -109,8 +112,8 @@ def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest
 
 
 def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None:
-    """Count the form, whose code was right. If its mailbox has signed, it replaces the details."""
-    # An erasure locks a prospect and then signatures, and this does the opposite.
+    """Count a form whose code was right. If the mailbox has already signed, update its details."""
+    # Take this lock first, because an erasure locks prospects and signatures in the other order.
     lock_identities(session)
     signed = select(Signature.petition_id).filter_by(token_digest=digest(token))
     petition = session.scalar(select(Petition).where(Petition.id.in_(signed)).with_for_update())
@@ -140,7 +143,7 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None
 
 
 def count_signature(session: Session, petition: Petition, row: Signature, change: int) -> None:
-    """Change the counts by a confirmed signature. The caller has locked the petition."""
+    """Add `change` to the counts for a confirmed signature. The caller has locked the petition."""
     if row.signed_on and row.counted_in:
         petition.online += change
         event = SignaturesCounted(unit=row.counted_in, counted_on=row.signed_on, change=change)
@@ -148,7 +151,7 @@ def count_signature(session: Session, petition: Petition, row: Signature, change
 
 
 def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLetter]:
-    """Return what mail needs for the signatures, and for the forms whose code still works."""
+    """Return the mail details for confirmed signatures, and for forms whose code is still valid."""
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(Signature.id.in_(ids), IS_SIGNED | Signature.is_open())
     letters = []

@@ -1,4 +1,4 @@
-"""What officers do with a petition. The caller has locked it."""
+"""Creates, changes and closes petitions. The caller must lock a petition before changing it."""
 
 from datetime import date, timedelta
 
@@ -27,7 +27,7 @@ from services.membership.joining.petitions.schemas import (
 )
 
 MAX_DURATION = timedelta(days=365)
-"""Every petition closes, so that every signer's details are deleted."""
+"""The longest time that a petition stays open, so that signers' details are eventually deleted."""
 
 WORDING = ("title", "text", "recipient")
 
@@ -67,7 +67,7 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
             message = "People have signed this wording. Close the petition, and start a new one."
             raise Conflict("petition_signed", message, {name: [message] for name in reworded})
         petition.revision += 1
-        # Those who wait for a code have read the old wording.
+        # Delete the unconfirmed forms, because their senders read the old wording.
         session.execute(delete(Signature).filter_by(petition_id=petition.id))
     if "paper" in changes:
         day = petition.paper_on = petition.paper_on or clock.today()

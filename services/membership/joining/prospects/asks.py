@@ -75,7 +75,7 @@ def contact_prospect(
 
 
 def void_ask(session: Session, prospect: Prospect, ask: RecruitmentContact) -> None:
-    """Restore the prospect as if the ask never happened. The caller must hold both locks."""
+    """Void the record that a prospect was asked to join. The caller must have locked both rows."""
     if ask.voided:
         return
     if prospect.status == "joined":

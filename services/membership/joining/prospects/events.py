@@ -28,7 +28,7 @@ class ProspectAsked(MembershipFact, subject="prospect/{prospect_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
-    """An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that day."""
+    """A `prospect_asked` of that day was recorded by mistake, and subscribers should undo it."""
 
     prospect_id: UUID
     unit: UnitCode
@@ -37,9 +37,10 @@ class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectLinked(MembershipFact, subject="prospect/{prospect_id}"):
-    """A prospect proved to be a member who just joined. Their sign-ups and choices follow.
+    """A prospect is the same person as a new member, who inherits their sign-ups and choices.
 
-    One person can be several prospects. The one that `member_joined` names gets no such event.
+    One person can have several prospect records. This event is published for each of them, except
+    the record that `member_joined` names.
     """
 
     prospect_id: UUID
@@ -48,9 +49,9 @@ class ProspectLinked(MembershipFact, subject="prospect/{prospect_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectErased(MembershipFact, subject="prospect/{prospect_id}"):
-    """A prospect was erased, on request or by retention. Subscribers must forget the id.
+    """A prospect was erased, on request or because the retention period expired.
 
-    Counts stay as they are.
+    Subscribers must forget the id, but keep their counts.
     """
 
     prospect_id: UUID

@@ -1,6 +1,6 @@
 """The prospects who get invitations and mailings, and how they withdraw their consent.
 
-Anybody can type an address into the public form, in any number of units and spellings. So a
+Anybody can enter an e-mail address in the public form, in any number of units and spellings. So a
 mailbox gets one copy of a message, and one withdrawal covers every unit.
 """
 
@@ -22,13 +22,13 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import has_word
 
 WITHDRAWAL_PERIOD = timedelta(days=365)
-"""How long the public form cannot put a mailbox back on the list."""
+"""How long after a withdrawal the public form cannot subscribe the same mailbox again."""
 
 _IS_CONFIRMED = ~Prospect.from_public_form | Prospect.confirmed
 
 
 def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> ColumnElement[bool]:
-    """SQL condition: the prospect is in the audience, and gets their mailbox's copy."""
+    """SQL condition: the prospect is in the audience, and is the one chosen for their mailbox."""
     units = {code for unit in request.units for code in tree.subtree(unit)}
     has_agreed = exists().where(InterestToken.prospect_id == Prospect.id, InterestToken.wants_mail)
     order = (_IS_CONFIRMED.desc(), Prospect.registered_on, Prospect.id)
@@ -40,7 +40,7 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
         _IS_CONFIRMED | has_agreed,
         is_to_contact(),
         has_word(session, Prospect.interests, "interest", request.interest),
-        # Callers choose ids, and mail for a member's id goes to that member.
+        # Skip a prospect who was given a member's id, because the mail would go to that member.
         ~exists().where(Member.id == Prospect.id),
     )
     if request.member_ids is not None:
@@ -51,7 +51,7 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
 
 
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
-    """Erase the prospects with this one's address, and unconfirmed ones with another spelling."""
+    """Erase all prospects with this e-mail address, and unconfirmed ones with variants of it."""
     session.add(FormAttempt(blind_index=prospect.mailbox_index, expires_at=clock.now() + WITHDRAWAL_PERIOD))
     query = select(Prospect.id).where(
         Prospect.mailbox_index == prospect.mailbox_index,

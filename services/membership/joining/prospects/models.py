@@ -64,7 +64,7 @@ class Prospect(Base):
 
     `wish` and `confirmed` apply only to prospects from the public form. `wish` is their strongest
     choice on the form (see WISHES). `confirmed` is true if an officer also registered the person,
-    or they confirmed their address. They are then kept even if their submissions are removed.
+    or they confirmed their e-mail. They are then kept even if their submissions are removed.
 
     `invited_by` is the member whose personal link they followed. `mailbox_index` is the same for
     all spellings of one mailbox.
@@ -159,11 +159,11 @@ class Prospect(Base):
 class InterestToken(Base):
     """One submission of the public interest form.
 
-    The sender gets a secret key for withdrawing the submission. `digest` is the hash of that key.
-    `person_index` is a blind index that matches later submissions by the same person.
+    The sender gets a secret token for withdrawing the submission. `digest` is the hash of that
+    token. `person_index` is a blind index that matches later submissions by the same person.
 
     A prospect's submissions for the same activity share a `signup_id`. This row is deleted when the
-    prospect's personal data is erased. `wants_mail` puts the prospect on the list for mail.
+    prospect's personal data is erased. `wants_mail` subscribes the prospect to mailings.
     """
 
     __tablename__ = "interest_token"

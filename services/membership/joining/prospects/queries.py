@@ -52,7 +52,7 @@ def prospect_ids_of(session: Session, member_ids: Collection[UUID]) -> list[UUID
 
 
 def without_members(session: Session, prospect_ids: Collection[UUID]) -> list[UUID]:
-    """Leave out the ids that are also a member's.
+    """Return the prospect ids that are not also a member's id.
 
     Callers choose ids, so they could give a prospect a member's id to read or erase that member.
     """

@@ -115,7 +115,7 @@ def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None
     erase_prospect_names(session, prospects)
     own_ids = without_members(session, prospects)
     delete_flags(session, own_ids)
-    # A withdrawal has an event of its own.
+    # A withdrawal publishes ProspectWithdrawn instead.
     if others.get("status") != WITHDRAWN:
         outbox.append(session, *(ProspectErased(prospect_id=each) for each in own_ids))
     session.execute(delete(InterestToken).where(InterestToken.prospect_id.in_(prospects)))

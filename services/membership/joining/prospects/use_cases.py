@@ -218,7 +218,7 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
     # Lock in id order, to avoid a deadlock between two batches.
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
-    # Callers choose ids. A prospect with a member's id would hand over that member's choices.
+    # Skip a prospect who was given a member's id, or joining would take that member's choices.
     is_own_id = Prospect.joined_on.is_not(None) | ~exists().where(Member.id == Prospect.id)
     rows = session.execute(ordered.where(Prospect.status != WITHDRAWN, is_own_id).with_for_update())
     # If the prospect became a member who was later erased, the member id is gone. Use the
@@ -281,7 +281,7 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
 
 
 def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
-    """As `mark_joined`, for the locked prospects whom the member's join does not name."""
+    """Mark a new member's other prospect records as joined. The prospects must be locked."""
     copy_bounces(session, {each.id: member.id for each in prospects})
     for model in (InterestToken, ProspectNameWord):
         session.execute(delete(model).where(model.prospect_id.in_([each.id for each in prospects])))

@@ -1,1 +1,1 @@
-"""What mail and access ask about people: who is on a list, and their addresses."""
+"""Answers the mail and access services: who is on a list, and what their e-mail addresses are."""

@@ -26,7 +26,7 @@ from services.membership.roles.models import HeldRole
 from services.membership.register.lists.named_lists import has_words, lists_of_current_members
 
 MAX_INDEXED_UNITS = 50
-"""With more units, reading all members in order of id beats sorting theirs for each page."""
+"""Above this many units, scanning all members by id is faster than using the index on the unit."""
 
 
 def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudiencePage:

@@ -88,7 +88,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_recipients(self, body: RecipientsRequest) -> RecipientsResponse:
-        """Read the addresses of members and prospects, and record it in the access log."""
+        """Read members' and prospects' e-mail addresses, and record it in the access log."""
         vault = self.open_vault()
         with self.database.transaction() as session:
             tree = self.authorise_unit(session, ROOT)
@@ -97,7 +97,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
-        """Read the address that a change replaced, so that mail can report the change to it."""
+        """Read the e-mail address that a change replaced, so that a notice can be sent to it."""
         vault = self.open_vault()
         with self.database.transaction() as session:
             tree = self.authorise_unit(session, ROOT)
@@ -114,14 +114,14 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_list_officers(self, body: OfficersRequest) -> Officers:
-        """List the ids of the branches' officers, with their posts."""
+        """List the ids of the branches' officers, with their roles."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return list_officers(session, tree, body.unit)
 
     @internal("membership:identify")
     def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
-        """Find the members who have an address. This decrypts nothing."""
+        """Find the members who have an e-mail address. This decrypts nothing."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
@@ -129,7 +129,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
-        """Tell which ids are current members, and on request their names."""
+        """Return the current members among the ids, and their names if requested."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
@@ -137,7 +137,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_find_single_sign_on_member(self, body: SingleSignOnMemberRequest) -> SingleSignOnMember:
-        """Find the member of a party account. This decrypts nothing."""
+        """Find the member who owns a single sign-on account. This decrypts nothing."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
@@ -145,7 +145,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @route("GET", "/single-sign-on-matching", "ops")
     def get_single_sign_on_matching(self, session: Session) -> SingleSignOnMatching:
-        """Show what party accounts are matched on, and for how many members that fails."""
+        """Show the field that single sign-on matches on, and how many members it fails for."""
         self.authorise_unit(session, ROOT)
         return describe_matching(session, self.settings.single_sign_on_field)
 
@@ -153,7 +153,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     def remove_member_bounce(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> EmptyRequest:
-        """Send mail again to a member whose address is marked. Earlier bounces no longer count."""
+        """Remove a member's bounce flag, so that they get mail again."""
         remove_bounces(session, person_id=member.id)
         return body
 
@@ -161,7 +161,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     def remove_prospect_bounce(
         self, session: Session, prospect: Annotated[Prospect, check_prospect], body: EmptyRequest
     ) -> EmptyRequest:
-        """Send mail again to a prospect whose address is marked."""
+        """Remove a prospect's bounce flag, so that they get mail again."""
         remove_bounces(session, person_id=prospect.id)
         return body
 

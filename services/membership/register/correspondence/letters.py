@@ -1,4 +1,4 @@
-"""Addresses the letters to the members whom a message could not reach by e-mail."""
+"""Prepares paper letters for the members whom a message could not reach by e-mail."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -16,7 +16,7 @@ from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import PersonalData, Vault
 
 MAX_NAMES = 4
-"""More members at one postal address are neighbours, who must not learn of each other."""
+"""The most names on one envelope. More people at one address are neighbours, and get one each."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,10 +31,11 @@ class Letter:
 
 @dataclass(frozen=True, kw_only=True)
 class LettersResponse:
-    """`details` has the time and place of an invitation's occasion, and is empty for a mailing.
+    """The paper letters to print for a message.
 
-    `without_address` names the members who have no postal address either.
-    `is_formal` marks the notice of a meeting that decides.
+    `details` has an invitation's time and place, and is empty for a mailing. `without_address`
+    names the members who lack a postal address too. `is_formal` marks the notice of a decision
+    meeting.
     """
 
     details: str
@@ -46,7 +47,7 @@ class LettersResponse:
 def read_addressees(
     session: Session, vault: Vault, ids: Collection[UUID], reaches: Reaches
 ) -> dict[UUID, PersonalData]:
-    """Return the details of the current members whom the caller reaches. The route logs it."""
+    """Decrypt the current members in the caller's units. The route must log the access."""
     query = select(Member.id, Member.unit, Member.personal).where(Member.is_current())
     return {
         member.id: vault.decrypt(member.personal)
@@ -78,7 +79,7 @@ def address_letters(
 
 
 def _simplify(text: str) -> str:
-    """Registers write both "Main Street 5 B" and "MAIN STREET 5B"."""
+    """Normalise a postal address, so that "Main Street 5 B" equals "MAIN STREET 5B"."""
     return "".join(text.casefold().replace(",", " ").replace(".", " ").split())
 
 

@@ -1,6 +1,6 @@
-"""Finds people's addresses for mail and access, and stores what mail reports about them.
+"""Finds e-mail addresses for the mail and access services, and stores bounces and consents.
 
-Reports about erased and unknown people are dropped.
+Events about erased and unknown people are ignored.
 """
 
 from collections import defaultdict
@@ -53,13 +53,16 @@ from services.membership.welcome.trials.random_assignments import arms_of
 REPORTING = "Reporting a change of address"
 
 MAX_OWNERS = 8
-"""More members than a family has share only a placeholder address, which signs nobody in.
+"""The most members who can share an e-mail address and still sign in with it.
 
-The records that each unit entered are counted apart, so that they cannot lock out another unit's.
+Each unit's records are counted separately, so that one unit cannot lock out another's members.
 """
 
 MAX_HOUSEHOLD = 50
-"""An address that more members have is a placeholder, and one click must not unsubscribe them."""
+"""The most members at one e-mail address who count as a household.
+
+An address that more members share is a placeholder, and one click must not unsubscribe them all.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -90,7 +93,7 @@ class CallChoiceData:
 
 @dataclass(frozen=True)
 class Person:
-    """The row that holds the address of a current member or of a prospect."""
+    """A current member or a prospect, with the columns that are needed to mail them."""
 
     is_member: bool
     id: UUID
@@ -101,14 +104,14 @@ class Person:
 
 
 def address_id(person_id: UUID, email_index: bytes) -> UUID:
-    """Derive an id from the address's blind index. Two people never share one."""
+    """Derive an id for a person's e-mail address. People who share an address get different ids."""
     return UUID(bytes=sha256(person_id.bytes + email_index).digest()[:16], version=4)
 
 
 def get_recipients(
     session: Session, vault: Vault, request: RecipientsRequest, who: str
 ) -> RecipientsResponse:
-    """Return the addresses, and log the access to each member whose address is returned."""
+    """Return the e-mail addresses, and log the access to each member who is returned."""
     people = find_people(
         session,
         request.person_ids,
@@ -134,7 +137,7 @@ def get_recipients(
 
 
 def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes | None, list[UUID]]:
-    """Return the current members at each of these people's addresses."""
+    """Return the ids of the current members who share each e-mail address, by its blind index."""
     blind_indexes = {each.email_index for each in people if each.email_index}
     query = select(Member.email_index, Member.id).where(Member.email_index.in_(blind_indexes))
     households = defaultdict(list)
@@ -203,13 +206,13 @@ def _reach(
 
 
 def first_name(name: str) -> str | None:
-    """Registers write both "Åsa Öberg" and "Öberg, Åsa"."""
+    """Return the first name, from either "Åsa Öberg" or "Öberg, Åsa"."""
     before, _, after = name.partition(",")
     return next(iter(after.split() or before.split()), None)
 
 
 def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> FormerAddress:
-    """Raises NotFound if there was no address, or if it is no longer kept.
+    """Return the e-mail address that a change replaced. Raises NotFound if none is stored.
 
     The recipient has the change's id, so that no later merge or erasure stops the notice.
     """
@@ -247,7 +250,10 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
 
 
 def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -> Identities:
-    """Nothing is logged: an entry would tell one owner of an address that there is another."""
+    """Describe the current members among the requested ids, for signing in.
+
+    Nothing is logged, because an entry would tell a member that another shares their address.
+    """
     query = select(Member.id, Member.email_index, Member.personal, Member.unit, Member.confirmed_at)
     query = query.where(Member.status == "member")
     sharing = (
@@ -270,7 +276,7 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
 
 
 def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
-    """Mark the addresses, unless they were changed or had their mark removed since."""
+    """Set bounce flags, unless the e-mail address was changed or the flag removed since then."""
     for bounce in sorted(bounces, key=lambda each: each.person_id):
         if owner := _lock_owner(session, bounce.person_id, bounce.address_id):
             row = session.get(BouncedAddress, (owner.id, owner.email_index))
@@ -288,7 +294,10 @@ def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]
 
 
 def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -> None:
-    """Skip a changed address, or an officer could withdraw for anybody with their own link."""
+    """Erase the prospects who withdrew their consent, unless their e-mail address has changed.
+
+    Otherwise an officer could get a link, enter another's address, and withdraw in their name.
+    """
     for each in sorted(withdrawals, key=lambda each: each.prospect_id):
         owner = _lock_owner(session, each.prospect_id, each.address_id)
         if isinstance(owner, Prospect):
@@ -296,7 +305,7 @@ def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -
 
 
 def _lock_owner(session: Session, person_id: UUID, address: UUID) -> Member | Prospect | None:
-    """Return the person's row, if they still have the address with this id."""
+    """Lock and return the person, if they still have the e-mail address with this id."""
     person = _lock_person(session, person_id)
     if person is None or person.email_index is None:
         return None
@@ -315,9 +324,9 @@ def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> N
 
 
 def _lock_person(session: Session, person_id: UUID) -> Member | Prospect | None:
-    """Return the row that holds the person's details now, after any join and merges.
+    """Lock and return the person's current record, following a prospect's joining and any merges.
 
-    The lock keeps an erasure from missing the new mark.
+    The lock keeps a concurrent erasure from missing the flag that the caller is about to store.
     """
     person: Member | Prospect | None = session.get(Member, person_id, with_for_update=True)
     person = person or session.get(Prospect, person_id, with_for_update=True)

@@ -1,4 +1,4 @@
-"""Counts the people who wait for something in a unit, without decrypting anything."""
+"""Counts a unit's people who wait for a call, a course or a task, without decrypting anything."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
@@ -82,7 +82,7 @@ def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
 
 
 def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, Any]]:
-    """Select each group's unit, size and first day."""
+    """Return a query for each waiting group, which selects (unit, count, earliest date)."""
 
     def members(day: Any) -> Select[str, int, Any]:
         return (
@@ -99,7 +99,7 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
     is_unanswered = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
     )
-    # Those who are due for another call are on the list too, but have not been kept waiting.
+    # A prospect who is due for a repeat call is listed, but counts as waiting only from today.
     heard_on = case((is_unanswered, Prospect.heard_on), else_=clock.today())
     is_owed = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
     return {

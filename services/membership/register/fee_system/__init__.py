@@ -1,1 +1,1 @@
-"""What the party's fee system lacks: the joiners, and the changes made in Samtal."""
+"""Tracks the new members and the changes that the party's fee system does not know about yet."""

@@ -1,6 +1,6 @@
 """Remembers the values that were replaced in Samtal, until the fee system's file has the new ones.
 
-A file that still has a replaced value is behind. A file with any other value has news.
+An imported cell that equals a replaced value is outdated. Any other value is a real change.
 """
 
 from collections import defaultdict
@@ -25,11 +25,11 @@ from services.membership.member_details.member import (
 from services.membership.member_details.vault import PersonalData, Vault
 
 PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
-"""These are not encrypted in the member's row either."""
+"""The fields whose former values are stored as plain text, as they are in the member's row."""
 
 FORMER_IDENTITY = "name_email_index"
 RETIRED_NUMBERS = "retired_numbers"
-"""In this field, `former` is the id of a merged duplicate."""
+"""The pseudo-field for a merged duplicate's member number. `former` is the duplicate's id."""
 
 Replaced = Mapping[str, Collection[str]]
 """One member's replaced values by field, each as `blind_index_of` returns it."""
@@ -39,9 +39,9 @@ class UnsentChange(Base):
     """A value that was replaced in Samtal. `former` is a blind index, except in PLAIN_FIELDS.
 
     `status` is `sent` after a download. It is `assumed` once a later file has the member but no
-    column for the field. Such a change is no longer listed, but a file still cannot undo it.
-
-    A member without a number also keeps their former name and address here, for the file to find.
+    column for the field. An assumed change is no longer listed, but a file still cannot undo it.
+    For a member without a number, a row also indexes the former name and e-mail address, so that an
+    import can still match them.
     """
 
     __tablename__ = "unsent_change"
@@ -81,7 +81,7 @@ def details_of(member: Member, personal: PersonalData) -> dict[str, Any]:
 
 @contextmanager
 def note_update(session: Session, vault: Vault, member: Member) -> Iterator[None]:
-    """Note what the block changes in the member's details."""
+    """Record the `with` block's changes to the member's details as unsent changes."""
     before = details_of(member, vault.decrypt(member.personal))
     yield
     after = details_of(member, vault.decrypt(member.personal))
@@ -95,13 +95,13 @@ def note_details(
     before: Mapping[str, Any],
     after: Mapping[str, Any],
 ) -> None:
-    """Note the differences between two results of `details_of`."""
+    """Record the differences between two results of `details_of` as unsent changes."""
     formers = {
         name: blind_index_of(vault, member_id, name, value)
         for name, value in before.items()
         if (value or None) != (after[name] or None)
     }
-    # Not by telephone number, since anybody can enter a stranger's.
+    # Index the former name with the e-mail address only, since a phone number is unverified.
     if not before["member_number"] and formers.keys() & {"name", "email"}:
         blind_index = identity_indexes_of(vault, cast("PersonalData", before))[FORMER_IDENTITY]
         formers |= {FORMER_IDENTITY: blind_index.hex()} if blind_index else {}
@@ -110,14 +110,14 @@ def note_details(
 
 @contextmanager
 def note_membership(session: Session, member: Member) -> Iterator[None]:
-    """Note what the block changes in the member's PLAIN_FIELDS."""
+    """Record the `with` block's changes to the member's PLAIN_FIELDS as unsent changes."""
     before = {name: getattr(member, name) for name in PLAIN_FIELDS}
     yield
     formers = {
         name: str(value or "") for name, value in before.items() if value != getattr(member, name)
     }
     if member.missing_since:
-        # The fee system has dropped the member already. If it lists them again, that is news.
+        # The fee system has already dropped the member, so a later row for them is not outdated.
         formers.pop("left_on", None)
     _store(session, member.id, formers)
 
@@ -125,7 +125,7 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
 def note_merge(
     session: Session, vault: Vault, member_id: UUID, into_id: UUID, retired_number: str | None
 ) -> None:
-    """Note the duplicate's number, and those of the duplicates that were merged into it."""
+    """Record the member numbers that a merge retires, including those of earlier merges."""
     formers = _retired_ids(session, member_id)
     if retired_number:
         content = vault.encrypt(RetiredNumberContent(member_number=retired_number))

@@ -1,4 +1,4 @@
-"""Lists the joiners and changes that the fee system lacks. It shows what the caller may read."""
+"""Lists the new members and changes that the fee system lacks, within the caller's permissions."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -31,7 +31,7 @@ from services.membership.register.fee_system.changes import (
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS
 
 TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until", RETIRED_NUMBERS)
-"""What the fee lists show too, and numbers."""
+"""The fields that a treasurer may download: those of the fee lists, and retired member numbers."""
 
 CONTACT_FIELDS = ("email", "phone", "street", "postal_code", "city")
 ALL_FIELDS = (*TREASURERS_FIELDS, *CONTACT_FIELDS, "birth_date", "personal_number", "left_on")
@@ -42,7 +42,7 @@ HEADINGS = TEXTS["member_list"] | TEXTS["fee_system"]
 @dataclass(frozen=True, kw_only=True)
 class FeeSystemQuery(UnitQuery, Paging):
     since: date | None = None
-    """Leave out the changes before this day. Joiners are always listed."""
+    """Leave out the changes before this day. New members are always listed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -90,7 +90,7 @@ def fields_for(scopes: Collection[str]) -> tuple[str, ...]:
 
 
 def is_joiner() -> ColumnElement[bool]:
-    """Build a filter for those who have no member number, and were in no file with fees."""
+    """SQL condition: the member has no member number, and was never in an imported fee file."""
     return Member.member_number_index.is_(None) & Member.filed_on.is_(None)
 
 

@@ -105,7 +105,8 @@ class ListEntrypoints(EntrypointsBase):
     ) -> Raw:
         """Export a named list of at most 20,000 members as an Excel file, in order of name.
 
-        A person must have just used their passkey. It is audited, and mailed to the chair above.
+        An officer must have just used their passkey. The export is audited, and a chair is
+        notified.
         """
         self.caller.require_confirmation()
         with self.database.read_only() as session:
@@ -120,9 +121,10 @@ class ListEntrypoints(EntrypointsBase):
     def export_letters(
         self, tree: Tree, vault: Vault, message_id: UUID, headers: RequiredPurpose
     ) -> letters.LettersResponse:
-        """Export the postal addresses of those whom a message missed for want of an e-mail address.
+        """Export the postal addresses of a message's recipients who have no e-mail address.
 
-        A person must have just used their passkey. It is audited, and mailed to the chair above.
+        An officer must have just used their passkey. The export is audited, and a chair is
+        notified.
         """
         caller, request = self.caller, PaperRequest(message_id=message_id)
         reply = self.ask_services(["mail"], "get_paper_copy", request, PaperResponse).get("mail")
@@ -169,7 +171,7 @@ class ListEntrypoints(EntrypointsBase):
     def get_member_profile(
         self, session: Session, tree: Tree, vault: Vault, member: Member, headers: RequiredPurpose
     ) -> profiles.MemberProfile:
-        """Read what the caller's scopes allow of a member. The access log records it."""
+        """Read a member's profile, limited by the caller's scopes. The access is logged."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_member_profile(view, vault, tree, self.caller, member)
 
@@ -193,7 +195,7 @@ class ListEntrypoints(EntrypointsBase):
         prospect: Annotated[Prospect, check_prospect],
         headers: RequiredPurpose,
     ) -> profiles.ProspectProfile:
-        """Read what the caller's scopes allow of a prospect. The access log records it."""
+        """Read a prospect's profile, limited by the caller's scopes. The access is logged."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_prospect_profile(view, vault, tree, self.caller, prospect)
 
@@ -216,10 +218,11 @@ class ListEntrypoints(EntrypointsBase):
     def list_fee_system_changes(
         self, tree: Tree, vault: Vault, query: FeeSystemQuery, headers: RequiredPurpose
     ) -> Page[outgoing.FeeSystemChange]:
-        """List the joiners and changes that the fee system lacks. It needs `membership:personal`.
+        """List the new members and changes that the fee system lacks.
 
-        A joiner is listed until they have a member number, and a change until an imported file has
-        it. This is an export: it is audited and mailed to a chair, and each member's log has it.
+        A new member is listed until they have a member number, and a change until an imported file
+        has it. This needs `membership:personal`, and is audited and reported to a chair as an
+        export.
         """
         self.caller.require(PERSONAL_SCOPE)
         self.caller.require_confirmation()
@@ -230,10 +233,10 @@ class ListEntrypoints(EntrypointsBase):
     def export_fee_system_changes(
         self, tree: Tree, vault: Vault, query: UnitQuery, headers: RequiredPurpose
     ) -> Raw:
-        """Export what the fee system lacks as an Excel file, by the rules of an export.
+        """Export the new members and changes that the fee system lacks as an Excel file.
 
-        Without `membership:export` and `membership:personal`, it has only current members, with
-        their numbers and what the fee lists show.
+        The export is audited. Without `membership:export` and `membership:personal`, it has only
+        current members, with their numbers and what the fee lists show.
         """
         self.caller.require_confirmation()
         columns = outgoing.columns_of(outgoing.fields_for(self.caller.scopes))
@@ -276,7 +279,7 @@ class ListEntrypoints(EntrypointsBase):
         return body
 
     def _log_listed(self, ids: Iterable[UUID], purpose: str, what: str) -> None:
-        """Log in short transactions after the reading, so that decrypting blocks no writer."""
+        """Log the access in short transactions after reading, so that writers are not blocked."""
         for chunk in in_chunks(ids, ENTRIES_PER_TRANSACTION):
             with self.database.transaction() as session:
                 who = self.caller.subject

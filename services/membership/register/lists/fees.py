@@ -1,4 +1,4 @@
-"""The fee lists, and the recording of a payment. Neither shows more than a name and the days."""
+"""The fee lists, and the recording of a payment. Neither shows contact details."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -39,11 +39,12 @@ class FeesQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class FeeCounts:
-    """`unpaid` members have a fee that has run out. The next two lists have no recorded payment.
+    """The number of members on each fee list.
 
-    `never_paid` members joined in Samtal, or had no fee in a file with fees. Of the `unknown` ones,
-    nothing says whether they have paid. `missing` members were not in the latest complete file.
-    `lacking` is how many rows the caller's download for the fee system has.
+    `unpaid` members have a fee that has expired. `never_paid` members have no payment, and joined
+    in Samtal or had no fee in an imported fee file. `unknown` members were imported without any fee
+    data. `missing` members were not in the latest complete file. `lacking` is the number of rows in
+    the caller's download for the fee system.
     """
 
     unpaid: int
@@ -96,7 +97,7 @@ def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str])
 
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:
-    """Return a page in order of name. Above a branch, the newest members come first."""
+    """Return a page of a fee list, by name within a branch and otherwise newest members first."""
     is_listed = _owes_fees(tree, query.unit) & _lists().get(query.fee_list or "", true())
     if query.member_id:
         is_listed &= Member.id == query.member_id
@@ -125,7 +126,7 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
 
 
 def set_fee(session: Session, vault: Vault, member: Member, fee: Fee) -> None:
-    """The member must be locked. A payment confirms them, and removing it does not undo that."""
+    """Record a locked member's payment, which confirms them even if it is later removed."""
     if member.status != "member":
         raise Conflict(
             "not_current_member", "The membership has ended. The person must join again first."

@@ -42,7 +42,7 @@ from services.membership.welcome.onboarding import (
 )
 
 LISTS = (*get_args(MemberList), "unconfirmed", "no_email", "left")
-"""The lists that mail can write to, and three that it cannot."""
+"""All named lists. A mailing can go to any of them except the last three."""
 
 
 STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "first_task", "done")
@@ -50,7 +50,7 @@ STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "
 NAMES_PER_CHUNK = 1000
 
 MAX_EXPORTED_MEMBERS = 20_000
-"""More would take longer than a browser waits."""
+"""The largest export. A larger one would take so long that the browser times out."""
 
 
 PERSONAL_COLUMNS: Final = (
@@ -88,7 +88,7 @@ class MemberListSelection(MemberFilters):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberListQuery(MemberListSelection, Paging):
-    """`joined` puts the newest members first. `name` is possible only within a branch."""
+    """Selects a page of a member list. Ordering by `name` is possible only within a branch."""
 
     order: Literal["joined", "name"] = "joined"
 
@@ -97,10 +97,10 @@ class MemberListQuery(MemberListSelection, Paging):
 class MemberListCounts:
     """The number of members on each list.
 
-    `new` joined in the last six months. `never_came` has no recorded attendance, and leaves out
-    imported members who were no longer new. `unpaid` has a fee
-    that has run out, and leaves out members without a recorded payment. `wants_task` agreed to be
-    asked about tasks. `has_task` holds any role now. Only `left` has former members.
+    `new` members joined in the last six months. `never_came` members have no recorded attendance,
+    and exclude those who were imported after their first six months. `unpaid` members have a
+    recorded fee that has expired. `wants_task` members agreed to be asked about tasks, and
+    `has_task` members hold any role now. Only `left` has former members.
     """
 
     all: int
@@ -127,7 +127,7 @@ class ListedDetails:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedMember:
-    """`next_step` is the fee if it has run out, or else a step of the member's first year."""
+    """A member in a list. `next_step` is an expired fee, or else a step of their first year."""
 
     id: UUID
     name: str
@@ -175,13 +175,13 @@ def is_on_list(name: str) -> ColumnElement[bool]:
 def has_words(
     session: Session, interest: str | None, competence: str | None
 ) -> ColumnElement[bool]:
-    """Raises Invalid for a word that is not in the vocabulary."""
+    """SQL condition: the member has the interest and competence. Unknown words raise Invalid."""
     has_interest = has_word(session, Member.interests, "interest", interest)
     return has_interest & has_word(session, Member.competences, "competence", competence)
 
 
 def passes_filters(session: Session, tree: Tree, filters: MemberFilters) -> ColumnElement[bool]:
-    """Build the condition for the members in the unit and below."""
+    """SQL condition: the member is in the unit or below it, and matches the filters."""
     words = has_words(session, filters.interest, filters.competence)
     return is_within(Member.unit, tree, filters.unit) & words
 
@@ -219,7 +219,10 @@ def _page_by_name(
     query: MemberListQuery,
     is_listed: ColumnElement[bool],
 ) -> Page[UUID]:
-    """Decrypt every name on the list. The cursor is an id, since an address holds no name."""
+    """Return a page in order of name, which requires decrypting every name on the list.
+
+    The cursor is an id, because URLs are logged and must not contain names.
+    """
     if tree.check_known(query.unit).kind not in HOME_KINDS:
         raise invalid("order", "Names are sorted only within a branch. Use `joined`.")
     keys = _name_keys(session, vault, is_listed)
@@ -244,7 +247,11 @@ def _name_keys(
 def _key_of_cursor(
     session: Session, tree: Tree, vault: Vault, unit: str, cursor: str
 ) -> tuple[str, UUID]:
-    """The member may have left the list since. One of another unit must reveal nothing."""
+    """Return the sort key of the member whose id is the cursor.
+
+    The member may have left the list since, but must be in `unit`, or the cursor could reveal where
+    another unit's member falls in the alphabet.
+    """
     if HEX_ID.match(cursor):
         is_seen = is_within(Member.unit, tree, unit)
         for key in _name_keys(session, vault, Member.id == UUID(cursor), is_seen):
@@ -255,7 +262,7 @@ def _key_of_cursor(
 def describe_members(
     session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
 ) -> list[ListedMember]:
-    """Describe members whom the caller may see, in the order of `ids`. The route logs it."""
+    """Describe the members in the order of `ids`. The route checks access and logs it."""
     flags = has_bounced(Member.id, Member.email_index), refuses_calls(Member.id)
     query = select(Member, _next_step(), *flags).outerjoin(Journey, Journey.member_id == Member.id)
     query = query.where(Member.id.in_(ids))
@@ -282,7 +289,7 @@ def describe_members(
 
 
 def _next_step() -> Case[str | None]:
-    """The first step that is not done, as on the member's page."""
+    """SQL for the member's first unfinished step, which is the same as on the member's page."""
     owed = {
         "welcome_call": ((Member.joined_precision == "day") & ~has_talked(), "welcome_call"),
         "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),

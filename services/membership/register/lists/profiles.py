@@ -37,7 +37,7 @@ MAX_NAMES = 500
 
 @dataclass(frozen=True, kw_only=True)
 class NamesRequest:
-    """The people are looked for in `unit` and below, by default in the caller's unit.
+    """The people to name. They are looked up in `unit` and below, by default the caller's unit.
 
     `session_id` is a course session of the caller's units, and needs the scope `training:read`.
     Members with a seat there are found in any unit, until 90 days after the session.
@@ -57,7 +57,7 @@ class NamedPerson:
 
 @dataclass(frozen=True, kw_only=True)
 class NamesResponse:
-    """People who are unknown, erased or outside the unit are left out."""
+    """The names that were found. Unknown and erased people, and other units', are left out."""
 
     items: list[NamedPerson]
 

@@ -31,7 +31,7 @@ OWN_FIELDS: Final = (
 
 @dataclass(frozen=True, kw_only=True)
 class MeResponse:
-    """The member who has signed in. With `email_bounced`, they get only codes and notices."""
+    """The signed-in member. With `email_bounced`, they get only codes and security notices."""
 
     id: UUID
     name: str | None
@@ -85,7 +85,7 @@ class LeftResponse:
 
 @contextmanager
 def acting_for_self(session: Session) -> Iterator[Member]:
-    """Lock the member who has signed in, and act from their own unit without any post's rights.
+    """Lock the signed-in member, and act in their own unit without any officer permissions.
 
     No error can then reveal a member of another unit.
     """

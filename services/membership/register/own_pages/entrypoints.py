@@ -44,7 +44,7 @@ from services.membership.register.updates import update_member
 from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
-"""The purpose that a member sees if somebody's own change was refused as a duplicate of them."""
+"""The purpose that is logged for a member whom another member's own change would duplicate."""
 
 
 class OwnPageEntrypoints(EntrypointsBase):
@@ -68,11 +68,11 @@ class OwnPageEntrypoints(EntrypointsBase):
     def request_new_address(
         self, session: Session, vault: Vault, body: new_address.NewAddressRequest
     ) -> details.EmptyRequest:
-        """Mail a code to the address that the member who has signed in wants to change to.
+        """Mail a code to the e-mail address that the signed-in member wants to change to.
 
-        A member whose address is marked can give that one, and the code then removes the mark.
-        A member can ask five times a day, and a mailbox gets ten codes. More get status 429.
-        The holder of a post must have just used their passkey.
+        A member with a bounce flag can give their current address, and the code then removes the
+        flag. A member can ask five times a day, and a mailbox gets ten codes. More get status 429.
+        An officer must have just used their passkey.
         """
         with acting_for_self(session) as member:
             new_address.request_address(session, vault, member, body.email)
@@ -82,7 +82,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     def confirm_new_address(
         self, vault: Vault, body: new_address.AddressConfirmation
     ) -> details.MeResponse:
-        """Change the address with its code. Sessions that a mailed code opened then end."""
+        """Confirm the new e-mail address. This revokes sessions that began with a mailed code."""
         with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
             lock_identities(session)
             with acting_for_self(session) as member:
@@ -107,19 +107,19 @@ class OwnPageEntrypoints(EntrypointsBase):
 
     @route("GET", "/me/visibility", "me")
     def get_my_visibility(self, session: Session) -> contacts.Visibility:
-        """Read what the member who has signed in shows to those who have them as a contact."""
+        """Read which details the signed-in member shows to the members who can contact them."""
         return contacts.get_visibility(session, get_own_member(session).id)
 
     @route("PUT", "/me/visibility", "me")
     def set_my_visibility(self, session: Session, body: contacts.Visibility) -> contacts.Visibility:
-        """Choose what to show. Nobody else can choose this for a member."""
+        """Choose which of the signed-in member's details their contacts can see."""
         with acting_for_self(session) as member:
             contacts.set_visibility(session, member, body)
         return body
 
     @route("GET", "/me/willingness", "me")
     def get_my_willingness(self, session: Session) -> tasks.OwnWillingness:
-        """Read what the member who has signed in agreed to be asked about."""
+        """Read whether the signed-in member is willing to take tasks and elected offices."""
         consent = session.get(TaskConsent, get_own_member(session).id)
         if consent is None:
             return tasks.OwnWillingness(tasks=False, offices=False)
@@ -129,7 +129,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     def set_my_willingness(
         self, session: Session, body: tasks.OwnWillingness
     ) -> tasks.OwnWillingness:
-        """Agree to be asked about tasks and elected posts, or take that back."""
+        """Agree to be asked about tasks and elected offices, or withdraw that consent."""
         with acting_for_self(session) as member:
             stored = session.get(TaskConsent, member.id)
             if stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices):
@@ -164,7 +164,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     def leave_party(self, session: Session, body: details.EmptyRequest) -> details.LeftResponse:
         """End the membership of the member who has signed in, today and at their own request.
 
-        The holder of a post must have just used their passkey.
+        An officer must have just used their passkey.
         """
         request = DepartureRequest(left_on=clock.today(), reason="own_request")
         with acting_for_self(session) as member:
@@ -178,7 +178,7 @@ class OwnPageEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_address_code(self, body: AddressCodeRequest) -> AddressCode:
-        """Read a requested address and its code, so that mail can send the one to the other."""
+        """Get a member's requested e-mail address, and the code that must be mailed to it."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
@@ -190,7 +190,7 @@ class LeaderEntrypoints(EntrypointsBase):
     def find_public_leaders(
         self, vault: Vault, body: leaders.LeadersSearch
     ) -> Page[leaders.NamedLeader]:
-        """Name the leaders of coming open meetings who have agreed to that. No token is needed."""
+        """Name the leaders of upcoming open activities, if they agreed. No token is needed."""
         request = LeadersRequest(activity_ids=body.activity_ids)
         reply = self._ask_campaign("list_leaders", request, Leaders)
         with self.database.read_only() as session:
@@ -199,7 +199,7 @@ class LeaderEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_byline(self, body: BylineRequest) -> Byline:
-        """Name a leader for an invitation. Campaign has said that they agreed to that."""
+        """Get an activity leader's name and titles. Campaign has checked that they agreed."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
@@ -209,7 +209,7 @@ class LeaderEntrypoints(EntrypointsBase):
     def find_leaders(
         self, tree: Tree, vault: Vault, body: leaders.LeadersSearch
     ) -> Page[leaders.NamedLeader]:
-        """Name the leaders of meetings that the caller can come to, or organises."""
+        """Name the leaders of activities that the caller can attend or organises."""
         request = LeadersRequest(
             activity_ids=body.activity_ids,
             reader_id=self._own_id(),
@@ -228,7 +228,7 @@ class LeaderEntrypoints(EntrypointsBase):
     def list_leader_offers(
         self, tree: Tree, vault: Vault, query: leaders.OffersQuery
     ) -> Page[leaders.NamedOffer]:
-        """List the elected representatives of any unit who offer to lead meetings."""
+        """List the elected representatives of any unit who offer to lead activities."""
         tree.check_known(query.district, "district")
         offers = self._ask_campaign("list_leader_offers", OffersRequest(topic=query.topic), Offers)
         with self.database.transaction() as session:
@@ -237,7 +237,7 @@ class LeaderEntrypoints(EntrypointsBase):
 
     @route("GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",))
     def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:
-        """List who signed up for a meeting that the caller leads, from a week before to one after.
+        """List who signed up for an activity that the caller leads, within a week of its date.
 
         The access log records each name.
         """

@@ -1,4 +1,4 @@
-"""Names the leaders of meetings, and the people on a leader's sheet. Campaign says who may."""
+"""Looks up the names of activity leaders and attendees. The campaign service authorises this."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -40,9 +40,9 @@ class LeadersSearch:
 
 @dataclass(frozen=True, kw_only=True)
 class NamedLeader:
-    """`titles` are the leader's public offices.
+    """An activity's leader. `titles` are the leader's public offices.
 
-    The organisers and the unit's members get the `phone` and `email` that the leader shows.
+    The organisers and the unit's members get `phone` and `email`, if the leader shows them.
     """
 
     activity_id: UUID
@@ -54,7 +54,7 @@ class NamedLeader:
 
 @dataclass(frozen=True, kw_only=True)
 class OffersQuery(Paging):
-    """`district` is where the representative is a member."""
+    """Filters the offers to lead activities. `district` is where the representative is a member."""
 
     district: UnitCode = ROOT
     topic: VocabularyText | None = None
@@ -69,14 +69,14 @@ class NamedOffer(Offer):
 
 @dataclass(frozen=True, kw_only=True)
 class NamedEntry(SheetEntry):
-    """As for the organisers, `name` is null for people of other units. The leader's is null too."""
+    """A person on the attendance sheet. `name` is null for the leader and other units' people."""
 
     name: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class NamedSheet:
-    """The first entry is the leader. `guests` counts the guests who are not listed."""
+    """An attendance sheet, whose first entry is the leader. `guests` counts unlisted guests."""
 
     entries: list[NamedEntry]
     guests: int
@@ -95,7 +95,7 @@ def _titles(session: Session, member_id: UUID) -> list[str]:
 def name_leaders(
     view: MemberView, vault: Vault, reaches: Reaches, leaders: Collection[Leader]
 ) -> list[NamedLeader]:
-    """A leader who has accepted has agreed to be named. The other readings are logged."""
+    """Return the leaders' names. Reading a leader who has not yet accepted is logged."""
     session, named, asked = view.session, [], set()
     for leader in leaders:
         member, titles = session.get(Member, leader.member_id), _titles(session, leader.member_id)
@@ -156,7 +156,7 @@ def name_offers(
 def name_sheet(view: MemberView, vault: Vault, units: Collection[str], sheet: Sheet) -> NamedSheet:
     """Name the people who belong to the organiser's `units`, and log each reading."""
     others = sheet.entries[1:]
-    # Otherwise a leader could send the public form with an address, and read whose it is.
+    # Hide reused prospects, or a leader could submit an e-mail address and see who owns it.
     reused = reused_prospects(view.session, [each.id for each in others])
     request = NamesRequest(
         members=[each.id for each in others if each.is_member],

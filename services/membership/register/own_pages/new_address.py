@@ -1,7 +1,7 @@
-"""A member changes their e-mail address with a code that is mailed to the new one.
+"""A member changes their e-mail address with a code that is mailed to the new address.
 
-Without the code, a typing error would lock the member out, and give a stranger their pages.
-For the same reason, only the signed-in member can type it.
+Without the code, a typing error would lock the member out, and give a stranger access to their
+pages. For the same reason, only the signed-in member can enter the code.
 """
 
 from dataclasses import dataclass
@@ -47,7 +47,7 @@ class AddressConfirmation:
 
 
 def request_address(session: Session, vault: Vault, member: Member, email: str) -> None:
-    """Have a code mailed to a new or a marked address. The member must be locked."""
+    """Have a code mailed to a new or a bounced e-mail address. The member must be locked."""
     if not _is_present(vault, member, email):
         check_may_change(session, member)
     elif not is_flagged(session, member):
@@ -65,7 +65,10 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
 
 
 def confirm_address(session: Session, vault: Vault, member: Member, code: str) -> bool:
-    """Change to the address that the code went to. The member must be locked. Always commit."""
+    """Change a locked member's e-mail address to the one that got the code, if it is right.
+
+    The caller must commit even if the code is wrong, so that the failed attempt is counted.
+    """
     where = (AddressRequest.member_id == member.id) & AddressRequest.wanted.is_not(None)
     request = try_code(session, AddressRequest, code, vault.index, where=where, is_own=true())
     if request is None:
@@ -82,7 +85,7 @@ def _is_present(vault: Vault, member: Member, email: str) -> bool:
 
 
 def get_address_code(session: Session, vault: Vault, request_id: UUID) -> AddressCode:
-    """Raises NotFound if the request no longer waits for its code."""
+    """Return the requested e-mail address and its code. Raises NotFound once the code is spent."""
     query = select(AddressRequest).where(AddressRequest.id == request_id, AddressRequest.is_open())
     request = session.scalar(query)
     if request is None or request.wanted is None:

@@ -29,7 +29,7 @@ ROLE = "local"
 
 @dataclass(frozen=True, kw_only=True)
 class OwnWillingness:
-    """Whether the member may be asked to take tasks, and to stand for elected posts."""
+    """Whether the member may be asked to take tasks, and to stand for elected offices."""
 
     tasks: bool
     offices: bool
@@ -49,7 +49,7 @@ class OfferedTask:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnTask:
-    """A task that the member holds. `id` is that of the assignment."""
+    """A task that the member holds. `id` identifies the member's role, and `task_id` the task."""
 
     id: UUID
     task_id: UUID | None
@@ -62,10 +62,10 @@ class OwnTask:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnTasks:
-    """The member's tasks, and the open ones of their unit and the units above, best match first.
+    """The tasks that the member holds, and the unassigned tasks they can take, best match first.
 
-    `officers` says whom to ask about the tasks of each unit. `roles` are all that the member holds,
-    each of which can have a guide.
+    `officers` says whom to ask about the tasks of each unit. `roles` lists all the member's roles,
+    so that the page can show their guides.
     """
 
     held: list[OwnTask]
@@ -126,7 +126,7 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
 
 
 def hand_back(session: Session, member: Member, role_id: UUID) -> None:
-    """End the member's task. One that began today is voided, so that it counts as no first task."""
+    """End the member's task. A task begun today is voided, so it is not counted as their first."""
     query = select(HeldRole).filter_by(id=role_id, member_id=member.id, role=ROLE)
     held_role = session.scalar(query.with_for_update())
     if held_role is None:

@@ -33,8 +33,8 @@ SEGMENT_PARTS = {
 }
 """The number of categories per segment. Category 0 holds the members in the segment.
 
-`young` and `women` have only those whose age or gender is known. Nobody states that they are in no
-union, so the last category of the union segments is the unknown.
+`young` and `women` cover only members whose age or gender is known. Nobody states that they are in
+no union, so the last category of the union segments means "unknown".
 """
 
 
@@ -69,8 +69,8 @@ class SegmentRun(Base):
 class Tally:
     """Accumulates segment counts as of one day.
 
-    The `holders` argument contains the ids of members with an elected post. The `members` attribute
-    is the number of members counted so far.
+    The `holders` argument contains the ids of members with an elected office. The `members`
+    attribute is the number of members counted so far.
     """
 
     def __init__(self, today: date, young_age: int, holders: Collection[UUID] = ()) -> None:
@@ -145,7 +145,7 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
 
 
 def holders_of_offices(session: Session) -> set[UUID]:
-    """Return the ids of members who currently hold an elected post."""
+    """Return the ids of members who currently hold an elected office."""
     is_held = (HeldRole.role == "elected_office", HeldRole.ended_on.is_(None))
     return set(session.scalars(select(HeldRole.member_id).where(*is_held)))
 

@@ -27,15 +27,15 @@ CATEGORIES = {
     "age_unknown": ("age_unknown", 0),
     "union_unknown": ("union_active", 1),
 }
-"""The cell's segment and the category that each published count comes from."""
+"""Maps each published count to the segment and the category index that it is taken from."""
 
 SEGMENTS = (*CATEGORIES, *(f"{name}_recruited" for name in CATEGORIES))
 
 BASES = {"young": "age_known", "women": "gender_known", "union_active": "", "union_official": ""}
-"""Maps each sensitive segment to the segment of the members whom it splits."""
+"""Maps each sensitive segment to its base: the group of members that it is a share of."""
 
 UNKNOWNS = ("age_unknown", "gender_unknown")
-"""That a value is missing says nothing about it, so these counts are not held back."""
+"""Counts of missing values. They reveal nothing sensitive, so they are updated without delay."""
 
 Segment = Annotated[str, Word(*SEGMENTS)]
 
@@ -74,7 +74,7 @@ class Cell(NamedTuple):
 
     @property
     def base(self) -> "Cell | None":
-        """The cell of the members whom this one splits, if it is sensitive."""
+        """The cell of the group that this sensitive segment is a share of, or else None."""
         return Cell(self.population, BASES[self.segment]) if self.segment in BASES else None
 
 
@@ -178,7 +178,7 @@ class Publication:
                     self._update_splits(group, cell, current)
 
     def _update_splits(self, group: str, everybody: Cell, current: NumbersByCell) -> None:
-        """Update the count of `everybody`, and the counts of the segments that split them."""
+        """Update the count of the base cell `everybody`, and of the segments within it."""
         before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
         now = sum(total(self._of_group(group, current[everybody]).values()))
         # Callers can already see how many members joined, left or lack a value, so the timing of
@@ -272,11 +272,11 @@ def _numbers_of_holders(session: Session, unit: str, segment: str) -> Numbers:
 
 
 def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
-    """Count the members who hold elected posts in a unit and its sub-units.
+    """Count the members who hold elected offices in a unit and its sub-units.
 
     The result also gives the fractions of young members, union members and women. These fractions
     come from the latest published segment counts. They group officials by the unit of their
-    membership, not by the unit of their post.
+    membership, not by the unit of their office.
     """
     query = select_elected(tree, unit).with_only_columns(func.count(distinct(HeldRole.member_id)))
     return Holders(

@@ -19,7 +19,7 @@ class Difference:
 
 
 def compare_shares(first: tuple[int, int], second: tuple[int, int]) -> Difference:
-    """Each argument is (people with the outcome, people). Neither group may be empty."""
+    """Compare two shares, each given as (people with the outcome, people). Neither may be empty."""
     (share, below, above), (other, other_below, other_above) = _wilson(*first), _wilson(*second)
     value = share - other
     low, high = value - hypot(below, other_above), value + hypot(above, other_below)

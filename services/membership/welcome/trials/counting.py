@@ -1,4 +1,4 @@
-"""Counts a trial's groups from what the register already records. Nothing here is published."""
+"""Counts each trial arm's members and outcomes from the register's data. No event is published."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -25,7 +25,7 @@ Person = Row[*tuple[Any, ...]]
 
 
 def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False) -> list[Group]:
-    """Count everybody in the group that they drew, whether or not the way was followed."""
+    """Count each member in their assigned trial arm, even if its instruction was not followed."""
     outcome = _has_outcome(trial.outcome) if with_outcomes else false()
     people = _read_people(session, outcome, RandomAssignment.trial_id == trial.id)
     stored = select(RandomAssignment.arm, *(getattr(RandomAssignment, name) for name in FLAGS))
@@ -49,7 +49,7 @@ def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False)
 
 
 def note_payments(session: Session) -> None:
-    """Mark the members who have paid while their days run."""
+    """Record the outcome for the members who have paid during their observation period."""
     is_new = (Trial.outcome == "paid", ~RandomAssignment.has_outcome, ~RandomAssignment.opted_out, _has_outcome("paid"))
     paid = session.scalars(select_assignments(RandomAssignment.id).where(*is_new)).all()
     for ids in in_chunks(paid, UPDATE_BATCH_SIZE):
@@ -57,10 +57,10 @@ def note_payments(session: Session) -> None:
 
 
 def erase_random_assignments(session: Session, member_id: UUID) -> None:
-    """Keep the member in their group's counts, without anything that points to them.
+    """Anonymise an erased member's random assignment, but keep them in their trial arm's counts.
 
-    Dropping them would flatter the way that makes people leave. Call this before their calls,
-    courses and tasks are erased.
+    Dropping them would favour an arm that makes people leave. Call this before their calls, courses
+    and tasks are erased.
     """
     is_own = Member.id == member_id
     assignments = session.execute(select_assignments(RandomAssignment.id, Trial).where(is_own)).all()
@@ -78,7 +78,7 @@ def erase_random_assignments(session: Session, member_id: UUID) -> None:
 def _read_people(
     session: Session, outcome: ColumnElement[bool], *conditions: ColumnElement[bool]
 ) -> Sequence[Person]:
-    """Return FLAGS for each person's first lot, or for the lot with which they opted out."""
+    """Return FLAGS for each person's first random assignment, or the one they opted out of."""
     call = (MemberCall.member_id, MemberCall.called_on, ~MemberCall.voided)
     has_address = Member.email_index.is_not(None) & ~has_bounced(Member.id, Member.email_index)
     query = select_assignments(
@@ -103,9 +103,9 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
     completion = (done.member_id, done.completed_on, done.count > 0)
     is_running = RandomAssignment.last_day >= clock.today()
     is_paid = Member.paid_until.is_not(None) & (Member.paid_until >= RandomAssignment.enrolled_on)
-    # A rejoin clears `paid_until`, but takes no payment back.
+    # Rejoining clears `paid_until`, but the earlier payment still counts.
     has_rejoined = Member.previous_left_on.is_not(None) & (Member.previous_left_on >= RandomAssignment.enrolled_on)
-    # A meeting on the day of the draw is mostly the one at which the member joined.
+    # An activity on the day of enrolment is usually the one at which the member joined.
     is_later_activity = (done.kind == "activity") & (done.completed_on > RandomAssignment.enrolled_on)
     was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
     return {
@@ -118,7 +118,10 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
 
 
 def _in_time(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
-    """The days run from the draw, so a corrected joining day cannot move them."""
+    """SQL condition: the member has a row whose `day` is in their observation period.
+
+    The period starts at enrolment, so correcting the joining date cannot move it.
+    """
     return exists().where(member_id == Member.id, day.between(RandomAssignment.enrolled_on, RandomAssignment.last_day), *rules)
 
 

@@ -25,9 +25,9 @@ from services.membership.welcome.trials.use_cases import describe_trial
 class TrialEntrypoints(EntrypointsBase):
     @route("POST", "/trials", "membership:appoint")
     def start_trial(self, session: Session, body: TrialRequest) -> Created[TrialResponse]:
-        """Start a trial of two ways to welcome. It draws the next new members of the whole party.
+        """Start a trial of two ways to welcome, which enrols the party's next new members.
 
-        Imported and returning members are not drawn. Only one trial draws at a time.
+        Imported and returning members are not enrolled. Only one trial enrols at a time.
         """
         self.authorise_unit(session, ROOT)
         trial, is_new = use_cases.start_trial(session, body)
@@ -43,7 +43,7 @@ class TrialEntrypoints(EntrypointsBase):
         "POST", "/trials/<uuid:trial_id>/stop", "membership:appoint", checks_itself=("trial_id",)
     )
     def stop_trial(self, session: Session, trial_id: UUID, body: EmptyRequest) -> TrialResponse:
-        """Stop a trial for good. It stays in the list, and never gets a result."""
+        """Stop a trial permanently. It is still listed, but never gets a result."""
         self.authorise_unit(session, ROOT)
         return describe_trial(session, use_cases.stop_trial(session, trial_id))
 
@@ -55,12 +55,12 @@ class TrialEntrypoints(EntrypointsBase):
 
     @route("GET", "/me/trials", "me")
     def list_my_trials(self, session: Session) -> Page[OwnTrial]:
-        """List the running trial that the member who has signed in was drawn for, if any."""
+        """List the running trial that the signed-in member is enrolled in, if any."""
         return Page(random_assignments.list_own_trials(session, get_own_member(session).id), None)
 
     @route("POST", "/me/trials/opt-out", "me")
     def opt_out_of_trials(self, session: Session, body: EmptyRequest) -> EmptyRequest:
-        """Leave the trial for good. Nobody else can choose this for a member."""
+        """Opt the signed-in member out of their trial permanently. Only they can do this."""
         with acting_for_self(session) as member:
             random_assignments.opt_out(session, member.id)
         return body

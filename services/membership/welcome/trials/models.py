@@ -13,9 +13,10 @@ RUNNING: tuple[Status, ...] = ("enrolling", "waiting")
 
 
 class Trial(Replayable):
-    """A trial draws `size` new members, and then waits until the last has had their `days`.
+    """A trial, which enrols `size` new members and then observes each of them for `days` days.
 
-    `ends_on` is set by the last draw, or by a stop. `groups` has the frozen counts after the end.
+    `ends_on` is set by the last enrolment, or by a stop. `groups` has the counts, frozen at the
+    end.
     """
 
     __tablename__ = "trial"
@@ -34,11 +35,11 @@ class Trial(Replayable):
 
 
 class RandomAssignment(Base):
-    """The way that a new member drew, as an index of `Trial.arms`. The trial's end deletes it.
+    """A member's random assignment to a trial arm, by index. It is deleted when the trial ends.
 
-    A merge leaves the row with the duplicate, so undoing the merge needs no change here.
-    An erasure keeps only the way and the flags. Until then, `has_outcome` is kept only for a
-    payment, which has no day of its own.
+    A merge leaves the row with the duplicate, so undoing the merge needs no change here. An erasure
+    keeps only the arm and the flags. Until then, `has_outcome` is stored only for a payment, which
+    has no date of its own.
     """
 
     __tablename__ = "random_assignment"

@@ -1,4 +1,4 @@
-"""Draws new members, and finds the way that each of them drew."""
+"""Enrols new members in a trial by random assignment, and looks up each member's trial arm."""
 
 import secrets
 from collections.abc import Collection, Mapping, Sequence
@@ -16,16 +16,16 @@ from services.membership.welcome.trials.models import RandomAssignment, Trial
 from services.membership.welcome.trials.schemas import JoiningRate, OwnTrial, TrialArm
 
 WELCOME_PERIOD = timedelta(days=30)
-"""A join that is registered later than this gets no welcome mail, so it is not drawn."""
+"""A member who is registered later than this after joining gets no welcome, and is not enrolled."""
 
 MIN_RATE_DAYS, MAX_RATE_DAYS = 14, 90
 
 
 def enrol_in_trial(session: Session, members: Sequence[Member]) -> None:
-    """Draw records that this transaction has just created. It must hold `lock_identities`.
+    """Enrol newly created members in the current trial. The caller must hold `lock_identities`.
 
-    A record is created once, so no replay, correction or rejoin draws again. Each lot is a new toss
-    of the system's coin: blocks or a hash of the id would let somebody predict it.
+    A record is created once, so no replay, correction or rejoining enrols it again. Each assignment
+    is an independent coin toss, because blocks or a hash of the id would make it predictable.
     """
     today = clock.today()
     joiners = [
@@ -49,7 +49,7 @@ def enrol_in_trial(session: Session, members: Sequence[Member]) -> None:
 
 
 def measure_joining_rate(session: Session) -> JoiningRate:
-    """A new installation is measured from its first join, but not from before it was used."""
+    """Count the new members of the last 14 to 90 days, depending on how long Samtal was used."""
     today = clock.today()
     is_joiner = (
         Member.imported_on.is_(None),
@@ -65,7 +65,7 @@ def measure_joining_rate(session: Session) -> JoiningRate:
 
 
 def select_assignments(*columns: Any) -> Select[*tuple[Any, ...]]:
-    """Select from lots, earliest first, each joined with the `Member` who remains after merges."""
+    """Select random assignments, earliest first, each joined to its `Member` after any merges."""
     chain = select(RandomAssignment.id, RandomAssignment.member_id).cte("chain", recursive=True)
     step = select(chain.c.id, Member.merged_into).join_from(
         chain, Member, Member.id == chain.c.member_id
@@ -78,7 +78,7 @@ def select_assignments(*columns: Any) -> Select[*tuple[Any, ...]]:
 
 
 def arms_of(session: Session, member_ids: Collection[UUID]) -> dict[UUID, TrialArm]:
-    """Return the way of each member whose days are running."""
+    """Return the trial arm of each member whose observation period is still running."""
     return {
         member_id: TrialArm(**trial.arms[assignment.arm])
         for member_id, assignment, trial in reversed(_counted_assignments(session, member_ids))
@@ -87,7 +87,7 @@ def arms_of(session: Session, member_ids: Collection[UUID]) -> dict[UUID, TrialA
 
 
 def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
-    """Only a merge can give a member a second trial."""
+    """Return the member's running trials. A member has several only after a merge."""
     return [
         from_attributes(
             OwnTrial, assignment, name=trial.name, arm=trial.arms[assignment.arm]["name"], outcome=trial.outcome
@@ -97,7 +97,7 @@ def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
 
 
 def _counted_assignments(session: Session, member_ids: Collection[UUID]) -> list[tuple[UUID, RandomAssignment, Trial]]:
-    """Return each member's first lot in each trial, or the lot with which they opted out."""
+    """Return each member's first random assignment per trial, or the one they opted out of."""
     counted: dict[tuple[UUID, UUID], tuple[UUID, RandomAssignment, Trial]] = {}
     query = select_assignments(Member.id, RandomAssignment, Trial).where(Member.id.in_(member_ids))
     for member_id, assignment, trial in session.execute(query):
@@ -108,7 +108,7 @@ def _counted_assignments(session: Session, member_ids: Collection[UUID]) -> list
 
 
 def opt_out(session: Session, member_id: UUID) -> None:
-    """Give the member the ordinary welcome, and leave their outcome out. This is final."""
+    """Opt the member out for good: they get the ordinary welcome, and no outcome is counted."""
     ids = session.scalars(select_assignments(RandomAssignment.id).where(Member.id == member_id)).all()
     session.execute(update(RandomAssignment).where(RandomAssignment.id.in_(ids)).values(opted_out=True, has_outcome=False))
 

@@ -16,9 +16,9 @@ Outcome = Literal["did_introduction", "attended", "took_task", "paid", "stayed"]
 
 @dataclass(frozen=True, kw_only=True)
 class TrialArm:
-    """What a group gets in addition to the ordinary welcome.
+    """A trial arm: what its members get in addition to the ordinary welcome.
 
-    The caller sees `instruction`. The welcome mail has `mail_text` after its greeting.
+    The calling officer sees `instruction`. The welcome mail has `mail_text` after its greeting.
     """
 
     name: Annotated[str, Text(high=60)]
@@ -28,7 +28,7 @@ class TrialArm:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialRequest:
-    """`size` counts both groups. An outcome counts until `days` days after a member's draw."""
+    """A new trial of `size` members in all. Outcomes count for `days` days after enrolment."""
 
     id: NewId = field(default_factory=new_id)
     name: str
@@ -47,11 +47,11 @@ class TrialRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Group:
-    """The people who drew one way. Somebody with two merged records counts once.
+    """The counts for one trial arm. Somebody with two merged records counts once.
 
-    `counted` leaves out only those who opted out, and the three counts after it are parts of it.
-    The erased count with what they had done by then. `erased` is null while the trial runs, since
-    it tells who left. `with_outcome` is null unless the trial has a result.
+    `counted` excludes members who opted out, and `called`, `reached` and `with_address` are parts
+    of it. Erased members count with what they had done by then. `erased` is null while the trial
+    runs, since it reveals who left. `with_outcome` is null unless the trial has a result.
     """
 
     enrolled: int
@@ -66,7 +66,7 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialResponse:
-    """`groups` has the order of `arms`. `ends_on` is null until the last member is drawn.
+    """A trial, with one item in `groups` for each arm. `ends_on` is null until it is full.
 
     Only a finished trial has a `difference`, and only if each group counts at least five people.
     """
@@ -87,7 +87,7 @@ class TrialResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningRate:
-    """How many members a trial could have drawn in the last `days` days."""
+    """How many members a trial could have enrolled in the last `days` days."""
 
     joiners: int
     days: int
@@ -95,7 +95,7 @@ class JoiningRate:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnTrial:
-    """A running trial, and the name of the way that the member drew."""
+    """A running trial, and the name of the trial arm that the member was assigned to."""
 
     name: str
     arm: str

@@ -1,4 +1,4 @@
-"""Starts, ends and describes trials. `lock_identities` keeps all of it apart from the draws."""
+"""Starts, ends and describes trials. `lock_identities` serialises changes with enrolments."""
 
 from dataclasses import asdict, replace
 from uuid import UUID
@@ -22,7 +22,7 @@ from services.membership.welcome.trials.schemas import Group, TrialRequest, Tria
 
 
 def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
-    """Return (trial, created). Nothing can change the plan afterwards."""
+    """Start a trial, whose plan cannot be changed afterwards. Returns (trial, created)."""
 
     def check() -> None:
         if request.outcome == "did_introduction" and not PROGRAMME.introduction:
@@ -45,7 +45,7 @@ def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
 
 
 def stop_trial(session: Session, trial_id: UUID) -> Trial:
-    """End a trial without a result, so that nobody can stop at a lucky moment."""
+    """End a trial early. It gets no result, so that nobody can stop at a lucky moment."""
     lock_identities(session)
     trial = get_row(session, Trial, trial_id, lock=True)
     if trial.status != "stopped":

@@ -141,7 +141,7 @@ def set_parts(
 def _check_parts(
     goal: Goal, current: schemas.BreakDownResponse, parts: Sequence[schemas.PartRequest], field: str
 ) -> dict[str, float]:
-    """Return the targets by unit. Raises Invalid for an item of `field`."""
+    """Validate the child units' targets and return them by unit. Errors refer to `field`."""
     children = {child.unit for child in current.children}
     values: dict[str, float] = {}
     for index, part in enumerate(parts):
@@ -155,7 +155,7 @@ def _check_parts(
 
 
 def _check_sum(current: schemas.BreakDownResponse, parts: Mapping[str, float], field: str) -> int:
-    """Return what the parts leave of the target. Raises Conflict if they add up to more."""
+    """Return the target minus the sum of `parts`. Raises Conflict if that is negative."""
     if current.target is None:
         raise Conflict("no_target", "The unit has no target in that year. Set one first.")
     rest = int(current.target - sum(parts.values()))

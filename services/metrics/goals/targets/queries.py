@@ -1,4 +1,4 @@
-"""Reads a unit's targets, their changes, and the register that they are divided by."""
+"""Reads a unit's targets, their history, and the member counts by which targets are divided."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -52,7 +52,7 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
 
 
 def count_members(reader: GoalReader, units: Sequence[str]) -> dict[str, int]:
-    """Return each unit's members today, whatever the reader's year."""
+    """Return each unit's number of members today, regardless of the year that `reader` is for."""
     today = reader.period.day
     return replace(reader, period=Period(today.year, today)).members(units)
 

@@ -59,7 +59,7 @@ class PartRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownRequest:
-    """How to divide a target. The units in `fixed` get their targets, and the others the rest."""
+    """How to divide a target. Units in `fixed` get the given targets, and others share the rest."""
 
     by: Annotated[str, Word(*BREAKDOWN_KEYS)]
     fixed: Annotated[list[PartRequest], Length(max=MAX_PARTS)] = field(default_factory=list)
@@ -104,7 +104,7 @@ class GoalChange:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangedGoals:
-    """The goals that a request changed. It has no figures, since those need `metrics:read`."""
+    """The goals that a request changed. Values are omitted, as reading needs `metrics:read`."""
 
     keys: list[str]
 
@@ -129,7 +129,7 @@ class TargetResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PartResponse(UnitResponse):
-    """A child unit's share of a target. A closed unit is listed only while it has one."""
+    """A child unit's part of a target. A closed unit is listed only while it has a part."""
 
     open: bool
     members: int
@@ -152,7 +152,7 @@ class BreakDownResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangeResponse(UnitResponse):
-    """A change. `changed_by` is `officer:<unit of the role>:<session>`, or a system's name."""
+    """A changed target or baseline. `changed_by` is `officer:<unit>:<session>` or a system."""
 
     number: int
     goal: str

@@ -159,7 +159,7 @@ def upgrade() -> None:
     op.create_index(
         "obligation_by_deadline", "obligation", ["due_order", "id"], **where("status = 'open'")
     )
-    # Has every column that the summary reads.
+    # A covering index: it has every column that the summary of obligations reads.
     summed = ["kind", "due_order", "offered_on", "completed_on", "member_id", "opened_on"]
     op.create_index("obligation_summary", "obligation", ["unit", "status", *summed])
     # SQLite prefers the newest of two equally good indexes, so this one is created last.

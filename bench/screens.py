@@ -15,8 +15,8 @@ from playwright.sync_api import Browser, Page
 
 from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
-from infra.secrets import stored_data_keys
 from infra.domain.texts import ADDRESSES
+from infra.secrets import stored_data_keys
 from samtal.demo.state import DEFAULT_SCALE
 from tests.access.authenticator import Authenticator
 from tests.support import browser, process
@@ -131,7 +131,9 @@ def sign_in(page: Page, running: Running, unit: str) -> None:
     chair = holders["items"][0]
     setup = running.call("POST", "access", "/invitations/setup", {"member_id": chair["member_id"]})
     token = setup.json()["token"]
-    options = page.request.post("/access/invitations/preview", data={"token": token}).json()["options"]
+    options = page.request.post("/access/invitations/preview", data={"token": token}).json()[
+        "options"
+    ]
     credential = Authenticator(site_of(running)).create(options)
     body = {"token": token, "credential": credential, "is_own_device": True}
     response = page.request.post("/access/invitations/accept", data=body)

@@ -72,13 +72,13 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  access.keys_revoked.v1:
-    address: keys_revoked
-    title: access.keys_revoked.v1
-    description: Exchange `access.events`, routing key `keys_revoked`.
+  access.passkey_registered.v1:
+    address: passkey_registered
+    title: access.passkey_registered.v1
+    description: Exchange `access.events`, routing key `passkey_registered`.
     messages:
       event:
-        $ref: '#/components/messages/access.keys_revoked.v1'
+        $ref: '#/components/messages/access.passkey_registered.v1'
     bindings:
       amqp:
         is: routingKey
@@ -89,13 +89,13 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  access.passkey_registered.v1:
-    address: passkey_registered
-    title: access.passkey_registered.v1
-    description: Exchange `access.events`, routing key `passkey_registered`.
+  access.tokens_revoked.v1:
+    address: tokens_revoked
+    title: access.tokens_revoked.v1
+    description: Exchange `access.events`, routing key `tokens_revoked`.
     messages:
       event:
-        $ref: '#/components/messages/access.passkey_registered.v1'
+        $ref: '#/components/messages/access.tokens_revoked.v1'
     bindings:
       amqp:
         is: routingKey
@@ -684,57 +684,6 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  membership.assignment_ended.v1:
-    address: assignment_ended
-    title: membership.assignment_ended.v1
-    description: Exchange `membership.events`, routing key `assignment_ended`.
-    messages:
-      event:
-        $ref: '#/components/messages/membership.assignment_ended.v1'
-    bindings:
-      amqp:
-        is: routingKey
-        exchange:
-          name: membership.events
-          type: topic
-          durable: true
-          autoDelete: false
-          vhost: /
-        bindingVersion: 0.3.0
-  membership.assignment_started.v1:
-    address: assignment_started
-    title: membership.assignment_started.v1
-    description: Exchange `membership.events`, routing key `assignment_started`.
-    messages:
-      event:
-        $ref: '#/components/messages/membership.assignment_started.v1'
-    bindings:
-      amqp:
-        is: routingKey
-        exchange:
-          name: membership.events
-          type: topic
-          durable: true
-          autoDelete: false
-          vhost: /
-        bindingVersion: 0.3.0
-  membership.assignment_voided.v1:
-    address: assignment_voided
-    title: membership.assignment_voided.v1
-    description: Exchange `membership.events`, routing key `assignment_voided`.
-    messages:
-      event:
-        $ref: '#/components/messages/membership.assignment_voided.v1'
-    bindings:
-      amqp:
-        is: routingKey
-        exchange:
-          name: membership.events
-          type: topic
-          durable: true
-          autoDelete: false
-          vhost: /
-        bindingVersion: 0.3.0
   membership.commitment_fulfilled.v1:
     address: commitment_fulfilled
     title: membership.commitment_fulfilled.v1
@@ -1194,13 +1143,13 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  membership.recipient_alerted.v1:
-    address: recipient_alerted
-    title: membership.recipient_alerted.v1
-    description: Exchange `membership.events`, routing key `recipient_alerted`.
+  membership.report_recipient_alerted.v1:
+    address: report_recipient_alerted
+    title: membership.report_recipient_alerted.v1
+    description: Exchange `membership.events`, routing key `report_recipient_alerted`.
     messages:
       event:
-        $ref: '#/components/messages/membership.recipient_alerted.v1'
+        $ref: '#/components/messages/membership.report_recipient_alerted.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1211,13 +1160,13 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  membership.recipient_changed.v1:
-    address: recipient_changed
-    title: membership.recipient_changed.v1
-    description: Exchange `membership.events`, routing key `recipient_changed`.
+  membership.report_recipient_changed.v1:
+    address: report_recipient_changed
+    title: membership.report_recipient_changed.v1
+    description: Exchange `membership.events`, routing key `report_recipient_changed`.
     messages:
       event:
-        $ref: '#/components/messages/membership.recipient_changed.v1'
+        $ref: '#/components/messages/membership.report_recipient_changed.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1228,13 +1177,64 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  membership.recipient_reset.v1:
-    address: recipient_reset
-    title: membership.recipient_reset.v1
-    description: Exchange `membership.events`, routing key `recipient_reset`.
+  membership.report_recipient_reset.v1:
+    address: report_recipient_reset
+    title: membership.report_recipient_reset.v1
+    description: Exchange `membership.events`, routing key `report_recipient_reset`.
     messages:
       event:
-        $ref: '#/components/messages/membership.recipient_reset.v1'
+        $ref: '#/components/messages/membership.report_recipient_reset.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.role_ended.v1:
+    address: role_ended
+    title: membership.role_ended.v1
+    description: Exchange `membership.events`, routing key `role_ended`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.role_ended.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.role_started.v1:
+    address: role_started
+    title: membership.role_started.v1
+    description: Exchange `membership.events`, routing key `role_started`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.role_started.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.role_voided.v1:
+    address: role_voided
+    title: membership.role_voided.v1
+    description: Exchange `membership.events`, routing key `role_voided`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.role_voided.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1659,12 +1659,12 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  access.publishes.access.keys_revoked.v1:
+  access.publishes.access.passkey_registered.v1:
     action: send
     channel:
-      $ref: '#/channels/access.keys_revoked.v1'
+      $ref: '#/channels/access.passkey_registered.v1'
     messages:
-    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
+    - $ref: '#/channels/access.passkey_registered.v1/messages/event'
     tags:
     - name: access
     bindings:
@@ -1672,12 +1672,12 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  access.publishes.access.passkey_registered.v1:
+  access.publishes.access.tokens_revoked.v1:
     action: send
     channel:
-      $ref: '#/channels/access.passkey_registered.v1'
+      $ref: '#/channels/access.tokens_revoked.v1'
     messages:
-    - $ref: '#/channels/access.passkey_registered.v1/messages/event'
+    - $ref: '#/channels/access.tokens_revoked.v1/messages/event'
     tags:
     - name: access
     bindings:
@@ -2127,45 +2127,6 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  membership.publishes.membership.assignment_ended.v1:
-    action: send
-    channel:
-      $ref: '#/channels/membership.assignment_ended.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
-    tags:
-    - name: membership
-    bindings:
-      amqp:
-        deliveryMode: 2
-        mandatory: true
-        bindingVersion: 0.3.0
-  membership.publishes.membership.assignment_started.v1:
-    action: send
-    channel:
-      $ref: '#/channels/membership.assignment_started.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_started.v1/messages/event'
-    tags:
-    - name: membership
-    bindings:
-      amqp:
-        deliveryMode: 2
-        mandatory: true
-        bindingVersion: 0.3.0
-  membership.publishes.membership.assignment_voided.v1:
-    action: send
-    channel:
-      $ref: '#/channels/membership.assignment_voided.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
-    tags:
-    - name: membership
-    bindings:
-      amqp:
-        deliveryMode: 2
-        mandatory: true
-        bindingVersion: 0.3.0
   membership.publishes.membership.commitment_fulfilled.v1:
     action: send
     channel:
@@ -2517,12 +2478,12 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  membership.publishes.membership.recipient_alerted.v1:
+  membership.publishes.membership.report_recipient_alerted.v1:
     action: send
     channel:
-      $ref: '#/channels/membership.recipient_alerted.v1'
+      $ref: '#/channels/membership.report_recipient_alerted.v1'
     messages:
-    - $ref: '#/channels/membership.recipient_alerted.v1/messages/event'
+    - $ref: '#/channels/membership.report_recipient_alerted.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2530,12 +2491,12 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  membership.publishes.membership.recipient_changed.v1:
+  membership.publishes.membership.report_recipient_changed.v1:
     action: send
     channel:
-      $ref: '#/channels/membership.recipient_changed.v1'
+      $ref: '#/channels/membership.report_recipient_changed.v1'
     messages:
-    - $ref: '#/channels/membership.recipient_changed.v1/messages/event'
+    - $ref: '#/channels/membership.report_recipient_changed.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2543,12 +2504,51 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  membership.publishes.membership.recipient_reset.v1:
+  membership.publishes.membership.report_recipient_reset.v1:
     action: send
     channel:
-      $ref: '#/channels/membership.recipient_reset.v1'
+      $ref: '#/channels/membership.report_recipient_reset.v1'
     messages:
-    - $ref: '#/channels/membership.recipient_reset.v1/messages/event'
+    - $ref: '#/channels/membership.report_recipient_reset.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.role_ended.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.role_ended.v1'
+    messages:
+    - $ref: '#/channels/membership.role_ended.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.role_started.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.role_started.v1'
+    messages:
+    - $ref: '#/channels/membership.role_started.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.role_voided.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.role_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.role_voided.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2869,42 +2869,6 @@ operations:
     tags:
     - name: membership
     description: Reads `invitation_id`, `member_id`, `unit`, `cause`, `sender_id`.
-  campaign.revoke_keys.access.keys_revoked.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/access.keys_revoked.v1'
-    messages:
-    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
-    tags:
-    - name: campaign
-    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
-  mail.revoke_keys.access.keys_revoked.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/access.keys_revoked.v1'
-    messages:
-    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
-    tags:
-    - name: mail
-    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
-  membership.revoke_keys.access.keys_revoked.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/access.keys_revoked.v1'
-    messages:
-    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
-    tags:
-    - name: membership
-    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
-  training.revoke_keys.access.keys_revoked.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/access.keys_revoked.v1'
-    messages:
-    - $ref: '#/channels/access.keys_revoked.v1/messages/event'
-    tags:
-    - name: training
-    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
   mail.warn_of_passkeys.access.passkey_registered.v1:
     action: receive
     channel:
@@ -2923,6 +2887,42 @@ operations:
     tags:
     - name: membership
     description: Reads `passkey_id`, `member_id`, `unit`.
+  campaign.revoke_tokens.access.tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.tokens_revoked.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
+  mail.revoke_tokens.access.tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.tokens_revoked.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
+  membership.revoke_tokens.access.tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.tokens_revoked.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
+  training.revoke_tokens.access.tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.tokens_revoked.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `member_id`, `revoked_at`, `includes_own`, `kept_units`.
   membership.follow_activities.campaign.activity_attended.v1:
     action: receive
     channel:
@@ -3183,7 +3183,7 @@ operations:
     - $ref: '#/channels/membership.address_changed.v1/messages/event'
     tags:
     - name: access
-    description: Reads `member_id`, `way`.
+    description: Reads `member_id`, `cause`.
   mail.warn_former_addresses.membership.address_changed.v1:
     action: receive
     channel:
@@ -3192,7 +3192,7 @@ operations:
     - $ref: '#/channels/membership.address_changed.v1/messages/event'
     tags:
     - name: mail
-    description: Reads `change_id`, `had_address`, `way`.
+    description: Reads `change_id`, `had_address`, `cause`.
   mail.send_address_codes.membership.address_requested.v1:
     action: receive
     channel:
@@ -3220,118 +3220,6 @@ operations:
     tags:
     - name: mail
     description: Reads `application_id`.
-  access.sync_posts.membership.assignment_ended.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_ended.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
-    tags:
-    - name: access
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
-  campaign.follow_boards.membership.assignment_ended.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_ended.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
-    tags:
-    - name: campaign
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`, `sphere`.
-  metrics.count_assignments.membership.assignment_ended.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_ended.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
-    tags:
-    - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
-  training.follow_posts.membership.assignment_ended.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_ended.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_ended.v1/messages/event'
-    tags:
-    - name: training
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
-  access.sync_posts.membership.assignment_started.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_started.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_started.v1/messages/event'
-    tags:
-    - name: access
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
-      `uninvited`.
-  campaign.follow_boards.membership.assignment_started.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_started.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_started.v1/messages/event'
-    tags:
-    - name: campaign
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
-      `sphere`.
-  metrics.count_assignments.membership.assignment_started.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_started.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_started.v1/messages/event'
-    tags:
-    - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
-      `first`, `days_since_joined`.
-  training.follow_posts.membership.assignment_started.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_started.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_started.v1/messages/event'
-    tags:
-    - name: training
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`.
-  access.sync_posts.membership.assignment_voided.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_voided.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
-    tags:
-    - name: access
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`.
-  campaign.follow_boards.membership.assignment_voided.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_voided.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
-    tags:
-    - name: campaign
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `sphere`.
-  metrics.count_assignments.membership.assignment_voided.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_voided.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
-    tags:
-    - name: metrics
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`,
-      `first`, `days_since_joined`.
-  training.follow_posts.membership.assignment_voided.v1:
-    action: receive
-    channel:
-      $ref: '#/channels/membership.assignment_voided.v1'
-    messages:
-    - $ref: '#/channels/membership.assignment_voided.v1/messages/event'
-    tags:
-    - name: training
-    description: Reads `assignment_id`, `member_id`, `unit`, `role`, `revision`.
   metrics.count_commitments.membership.commitment_fulfilled.v1:
     action: receive
     channel:
@@ -3368,7 +3256,7 @@ operations:
     tags:
     - name: campaign
     description: Reads `member_id`, `confirmed_at`.
-  access.sync_posts.membership.member_erased.v1:
+  access.sync_roles.membership.member_erased.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_erased.v1'
@@ -3404,7 +3292,7 @@ operations:
     tags:
     - name: training
     description: Reads `member_id`.
-  campaign.store_joins.membership.member_joined.v1:
+  campaign.store_new_memberships.membership.member_joined.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_joined.v1'
@@ -3442,7 +3330,7 @@ operations:
     - name: training
     description: Reads `member_id`, `revision`, `unit`, `joined_on`, `previous_left_on`, `source`, `has_code_name`,
       `imported`, `imported_on`.
-  access.sign_out_leavers.membership.member_left.v1:
+  access.sign_out_former_members.membership.member_left.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_left.v1'
@@ -3451,7 +3339,7 @@ operations:
     tags:
     - name: access
     description: Reads `member_id`, `rejoined`.
-  campaign.store_leaves.membership.member_left.v1:
+  campaign.store_departures.membership.member_left.v1:
     action: receive
     channel:
       $ref: '#/channels/membership.member_left.v1'
@@ -3778,33 +3666,143 @@ operations:
     tags:
     - name: mail
     description: Reads `unit`, `day`, `chair_ids`.
-  mail.alert_recipients.membership.recipient_alerted.v1:
+  mail.alert_recipients.membership.report_recipient_alerted.v1:
     action: receive
     channel:
-      $ref: '#/channels/membership.recipient_alerted.v1'
+      $ref: '#/channels/membership.report_recipient_alerted.v1'
     messages:
-    - $ref: '#/channels/membership.recipient_alerted.v1/messages/event'
+    - $ref: '#/channels/membership.report_recipient_alerted.v1/messages/event'
     tags:
     - name: mail
     description: Reads `member_id`.
-  access.sync_posts.membership.recipient_changed.v1:
+  access.sync_roles.membership.report_recipient_changed.v1:
     action: receive
     channel:
-      $ref: '#/channels/membership.recipient_changed.v1'
+      $ref: '#/channels/membership.report_recipient_changed.v1'
     messages:
-    - $ref: '#/channels/membership.recipient_changed.v1/messages/event'
+    - $ref: '#/channels/membership.report_recipient_changed.v1/messages/event'
     tags:
     - name: access
     description: Reads `member_id`, `is_recipient`.
-  mail.warn_recipients.membership.recipient_reset.v1:
+  mail.warn_recipients.membership.report_recipient_reset.v1:
     action: receive
     channel:
-      $ref: '#/channels/membership.recipient_reset.v1'
+      $ref: '#/channels/membership.report_recipient_reset.v1'
     messages:
-    - $ref: '#/channels/membership.recipient_reset.v1/messages/event'
+    - $ref: '#/channels/membership.report_recipient_reset.v1/messages/event'
     tags:
     - name: mail
     description: Reads `partner_ids`.
+  access.sync_roles.membership.role_ended.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_ended.v1'
+    messages:
+    - $ref: '#/channels/membership.role_ended.v1/messages/event'
+    tags:
+    - name: access
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
+  campaign.follow_boards.membership.role_ended.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_ended.v1'
+    messages:
+    - $ref: '#/channels/membership.role_ended.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`, `sphere`.
+  metrics.count_roles.membership.role_ended.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_ended.v1'
+    messages:
+    - $ref: '#/channels/membership.role_ended.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
+  training.follow_offices.membership.role_ended.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_ended.v1'
+    messages:
+    - $ref: '#/channels/membership.role_ended.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
+  access.sync_roles.membership.role_started.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_started.v1'
+    messages:
+    - $ref: '#/channels/membership.role_started.v1/messages/event'
+    tags:
+    - name: access
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `uninvited`.
+  campaign.follow_boards.membership.role_started.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_started.v1'
+    messages:
+    - $ref: '#/channels/membership.role_started.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `sphere`.
+  metrics.count_roles.membership.role_started.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_started.v1'
+    messages:
+    - $ref: '#/channels/membership.role_started.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `first`,
+      `days_since_joined`.
+  training.follow_offices.membership.role_started.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_started.v1'
+    messages:
+    - $ref: '#/channels/membership.role_started.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`.
+  access.sync_roles.membership.role_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.role_voided.v1/messages/event'
+    tags:
+    - name: access
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`.
+  campaign.follow_boards.membership.role_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.role_voided.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `sphere`.
+  metrics.count_roles.membership.role_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.role_voided.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `first`,
+      `days_since_joined`.
+  training.follow_offices.membership.role_voided.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_voided.v1'
+    messages:
+    - $ref: '#/channels/membership.role_voided.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`.
   metrics.count_segments.membership.segment_counted.v1:
     action: receive
     channel:
@@ -4149,7 +4147,7 @@ components:
     access.address_confirmed.v1:
       name: access.address_confirmed.v1
       title: address_confirmed
-      summary: Somebody signed in with a code that was mailed to a member's address, which had bounced.
+      summary: Somebody signed in with a code sent to a member's e-mail address that had bounced before.
       contentType: application/json
       payload:
         allOf:
@@ -4185,7 +4183,7 @@ components:
     access.connection_changed.v1:
       name: access.connection_changed.v1
       title: connection_changed
-      summary: Another system's access was given, changed or ended. `actor_id` is null for the operator.
+      summary: A system's access was granted, changed or revoked. `actor_id` is null for the operator.
       contentType: application/json
       payload:
         allOf:
@@ -4223,7 +4221,7 @@ components:
     access.invitation_issued.v1:
       name: access.invitation_issued.v1
       title: invitation_issued
-      summary: A member was invited to register a passkey for their posts in `unit` and below.
+      summary: A member was invited to register a passkey for their roles in `unit` and below.
       contentType: application/json
       payload:
         allOf:
@@ -4259,50 +4257,10 @@ components:
             sender_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    access.keys_revoked.v1:
-      name: access.keys_revoked.v1
-      title: keys_revoked
-      summary: A member's earlier tokens ended, because an address, a post or their passkeys did.
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /access
-            type:
-              const: access.keys_revoked.v1
-            dataschema:
-              const: urn:samtal:access.keys_revoked.v1
-            data:
-              $ref: '#/components/schemas/access.keys_revoked.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /access
-          type: access.keys_revoked.v1
-          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:access.keys_revoked.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            revoked_at: '2026-05-01T16:20:31.482913Z'
-            includes_own: false
-            kept_units:
-            - '1280'
-            - SE
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     access.passkey_registered.v1:
       name: access.passkey_registered.v1
       title: passkey_registered
-      summary: A member registered a passkey that opens their posts in `unit` and below.
+      summary: A member registered a passkey that gives access to their roles in `unit` and below.
       contentType: application/json
       payload:
         allOf:
@@ -4334,6 +4292,46 @@ components:
             passkey_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    access.tokens_revoked.v1:
+      name: access.tokens_revoked.v1
+      title: tokens_revoked
+      summary: A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /access
+            type:
+              const: access.tokens_revoked.v1
+            dataschema:
+              const: urn:samtal:access.tokens_revoked.v1
+            data:
+              $ref: '#/components/schemas/access.tokens_revoked.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /access
+          type: access.tokens_revoked.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:access.tokens_revoked.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            revoked_at: '2026-05-01T16:20:31.482913Z'
+            includes_own: false
+            kept_units:
+            - '1280'
+            - SE
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.activity_attended.v1:
@@ -5099,7 +5097,7 @@ components:
     campaign.seat_released.v1:
       name: campaign.seat_released.v1
       title: seat_released
-      summary: A member or a prospect lost their seat in an upcoming activity, and was not erased.
+      summary: A member or a prospect lost their seat in an upcoming activity, other than by erasure.
       contentType: application/json
       payload:
         allOf:
@@ -5141,7 +5139,7 @@ components:
     campaign.signup_recorded.v1:
       name: campaign.signup_recorded.v1
       title: signup_recorded
-      summary: A member or a prospect signed up, or got a sign-up back because a leave was voided.
+      summary: A member or a prospect signed up, or a voided departure restored their sign-up.
       contentType: application/json
       payload:
         allOf:
@@ -5339,7 +5337,7 @@ components:
     mail.address_bounced.v1:
       name: mail.address_bounced.v1
       title: address_bounced
-      summary: Mail to a member or prospect came back on three occasions in a row, the first at `since`.
+      summary: Mail to a member or prospect bounced on three occasions in a row, the first at `since`.
       contentType: application/json
       payload:
         allOf:
@@ -5413,7 +5411,7 @@ components:
     mail.consent_withdrawn.v1:
       name: mail.consent_withdrawn.v1
       title: consent_withdrawn
-      summary: A prospect unsubscribed from a message that went to the address with this id.
+      summary: A prospect unsubscribed from a message that went to the e-mail address `address_id`.
       contentType: application/json
       payload:
         allOf:
@@ -5557,7 +5555,7 @@ components:
             change_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             had_address: false
-            way: edit
+            cause: edit
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.address_requested.v1:
@@ -5634,7 +5632,7 @@ components:
     membership.application_submitted.v1:
       name: membership.application_submitted.v1
       title: application_submitted
-      summary: 'Somebody sent the form for joining, and waits for a mail. It is unverified: count nothing.'
+      summary: Somebody sent the joining form and awaits a code. It is unverified, so do not count it.
       contentType: application/json
       payload:
         allOf:
@@ -5664,139 +5662,6 @@ components:
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             application_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    membership.assignment_ended.v1:
-      name: membership.assignment_ended.v1
-      title: assignment_ended
-      summary: An assignment ended.
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /membership
-            type:
-              const: membership.assignment_ended.v1
-            dataschema:
-              const: urn:samtal:membership.assignment_ended.v1
-            data:
-              $ref: '#/components/schemas/membership.assignment_ended.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /membership
-          type: membership.assignment_ended.v1
-          subject: assignment/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:membership.assignment_ended.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            assignment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            unit: '1280'
-            role: elected_post
-            sphere: party
-            ended_on: '2026-05-01'
-            first: false
-            days_since_joined: 0
-            revision: 1
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    membership.assignment_started.v1:
-      name: membership.assignment_started.v1
-      title: assignment_started
-      summary: A member started an assignment (a role or a task) in a unit.
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /membership
-            type:
-              const: membership.assignment_started.v1
-            dataschema:
-              const: urn:samtal:membership.assignment_started.v1
-            data:
-              $ref: '#/components/schemas/membership.assignment_started.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /membership
-          type: membership.assignment_started.v1
-          subject: assignment/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:membership.assignment_started.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            assignment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            unit: '1280'
-            role: elected_post
-            sphere: party
-            started_on: '2026-05-01'
-            first: false
-            days_since_joined: 0
-            revision: 1
-            uninvited: false
-            veteran: false
-          position: 9007199254740991
-          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    membership.assignment_voided.v1:
-      name: membership.assignment_voided.v1
-      title: assignment_voided
-      summary: The earlier events about an assignment were wrong.
-      contentType: application/json
-      payload:
-        allOf:
-        - $ref: '#/components/schemas/envelope'
-        - type: object
-          properties:
-            source:
-              const: /membership
-            type:
-              const: membership.assignment_voided.v1
-            dataschema:
-              const: urn:samtal:membership.assignment_voided.v1
-            data:
-              $ref: '#/components/schemas/membership.assignment_voided.v1'
-      examples:
-      - payload:
-          specversion: '1.0'
-          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          source: /membership
-          type: membership.assignment_voided.v1
-          subject: assignment/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-          time: '2026-05-01T16:20:31.482913Z'
-          datacontenttype: application/json
-          dataschema: urn:samtal:membership.assignment_voided.v1
-          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
-          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
-          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
-          data:
-            assignment_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
-            unit: '1280'
-            role: elected_post
-            sphere: party
-            started_on: '2026-05-01'
-            first: false
-            days_since_joined: 0
-            revision: 1
-            ended_on: '2026-05-01'
-            veteran: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.commitment_fulfilled.v1:
@@ -6509,7 +6374,7 @@ components:
     membership.prospect_ask_voided.v1:
       name: membership.prospect_ask_voided.v1
       title: prospect_ask_voided
-      summary: An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that day.
+      summary: A `prospect_asked` of that day was recorded by mistake, and subscribers should undo it.
       contentType: application/json
       payload:
         allOf:
@@ -6583,7 +6448,7 @@ components:
     membership.prospect_erased.v1:
       name: membership.prospect_erased.v1
       title: prospect_erased
-      summary: A prospect was erased, on request or by retention. Subscribers must forget the id.
+      summary: A prospect was erased, on request or because the retention period expired.
       contentType: application/json
       payload:
         allOf:
@@ -6618,7 +6483,7 @@ components:
     membership.prospect_linked.v1:
       name: membership.prospect_linked.v1
       title: prospect_linked
-      summary: A prospect proved to be a member who just joined. Their sign-ups and choices follow.
+      summary: A prospect is the same person as a new member, who inherits their sign-ups and choices.
       contentType: application/json
       payload:
         allOf:
@@ -6842,9 +6707,9 @@ components:
             - ffffffff-ffff-ffff-ffff-ffffffffffff
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    membership.recipient_alerted.v1:
-      name: membership.recipient_alerted.v1
-      title: recipient_alerted
+    membership.report_recipient_alerted.v1:
+      name: membership.report_recipient_alerted.v1
+      title: report_recipient_alerted
       summary: A member has new harassment reports to read. Published at 09:00, however many there are.
       contentType: application/json
       payload:
@@ -6855,21 +6720,21 @@ components:
             source:
               const: /membership
             type:
-              const: membership.recipient_alerted.v1
+              const: membership.report_recipient_alerted.v1
             dataschema:
-              const: urn:samtal:membership.recipient_alerted.v1
+              const: urn:samtal:membership.report_recipient_alerted.v1
             data:
-              $ref: '#/components/schemas/membership.recipient_alerted.v1'
+              $ref: '#/components/schemas/membership.report_recipient_alerted.v1'
       examples:
       - payload:
           specversion: '1.0'
           id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           source: /membership
-          type: membership.recipient_alerted.v1
+          type: membership.report_recipient_alerted.v1
           subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
-          dataschema: urn:samtal:membership.recipient_alerted.v1
+          dataschema: urn:samtal:membership.report_recipient_alerted.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
@@ -6877,9 +6742,9 @@ components:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    membership.recipient_changed.v1:
-      name: membership.recipient_changed.v1
-      title: recipient_changed
+    membership.report_recipient_changed.v1:
+      name: membership.report_recipient_changed.v1
+      title: report_recipient_changed
       summary: A member was named to receive harassment reports, or can no longer read any.
       contentType: application/json
       payload:
@@ -6890,21 +6755,21 @@ components:
             source:
               const: /membership
             type:
-              const: membership.recipient_changed.v1
+              const: membership.report_recipient_changed.v1
             dataschema:
-              const: urn:samtal:membership.recipient_changed.v1
+              const: urn:samtal:membership.report_recipient_changed.v1
             data:
-              $ref: '#/components/schemas/membership.recipient_changed.v1'
+              $ref: '#/components/schemas/membership.report_recipient_changed.v1'
       examples:
       - payload:
           specversion: '1.0'
           id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           source: /membership
-          type: membership.recipient_changed.v1
+          type: membership.report_recipient_changed.v1
           subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
-          dataschema: urn:samtal:membership.recipient_changed.v1
+          dataschema: urn:samtal:membership.report_recipient_changed.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
@@ -6913,10 +6778,10 @@ components:
             is_recipient: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    membership.recipient_reset.v1:
-      name: membership.recipient_reset.v1
-      title: recipient_reset
-      summary: A recipient of harassment reports had their passkeys reset, or their address changed.
+    membership.report_recipient_reset.v1:
+      name: membership.report_recipient_reset.v1
+      title: report_recipient_reset
+      summary: A recipient of harassment reports had their passkeys reset, or their e-mail address changed.
       contentType: application/json
       payload:
         allOf:
@@ -6926,21 +6791,21 @@ components:
             source:
               const: /membership
             type:
-              const: membership.recipient_reset.v1
+              const: membership.report_recipient_reset.v1
             dataschema:
-              const: urn:samtal:membership.recipient_reset.v1
+              const: urn:samtal:membership.report_recipient_reset.v1
             data:
-              $ref: '#/components/schemas/membership.recipient_reset.v1'
+              $ref: '#/components/schemas/membership.report_recipient_reset.v1'
       examples:
       - payload:
           specversion: '1.0'
           id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           source: /membership
-          type: membership.recipient_reset.v1
+          type: membership.report_recipient_reset.v1
           subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
-          dataschema: urn:samtal:membership.recipient_reset.v1
+          dataschema: urn:samtal:membership.report_recipient_reset.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
@@ -6949,6 +6814,139 @@ components:
             partner_ids:
             - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             - ffffffff-ffff-ffff-ffff-ffffffffffff
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.role_ended.v1:
+      name: membership.role_ended.v1
+      title: role_ended
+      summary: A member's role or task ended.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.role_ended.v1
+            dataschema:
+              const: urn:samtal:membership.role_ended.v1
+            data:
+              $ref: '#/components/schemas/membership.role_ended.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.role_ended.v1
+          subject: role/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.role_ended.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            role_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            role: elected_office
+            sphere: party
+            ended_on: '2026-05-01'
+            first: false
+            days_since_joined: 0
+            revision: 1
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.role_started.v1:
+      name: membership.role_started.v1
+      title: role_started
+      summary: A member started a role or a task in a unit.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.role_started.v1
+            dataschema:
+              const: urn:samtal:membership.role_started.v1
+            data:
+              $ref: '#/components/schemas/membership.role_started.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.role_started.v1
+          subject: role/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.role_started.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            role_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            role: elected_office
+            sphere: party
+            started_on: '2026-05-01'
+            first: false
+            days_since_joined: 0
+            revision: 1
+            uninvited: false
+            veteran: false
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.role_voided.v1:
+      name: membership.role_voided.v1
+      title: role_voided
+      summary: The earlier events about a member's role were wrong.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.role_voided.v1
+            dataschema:
+              const: urn:samtal:membership.role_voided.v1
+            data:
+              $ref: '#/components/schemas/membership.role_voided.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.role_voided.v1
+          subject: role/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.role_voided.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            role_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            role: elected_office
+            sphere: party
+            started_on: '2026-05-01'
+            first: false
+            days_since_joined: 0
+            revision: 1
+            ended_on: '2026-05-01'
+            veteran: false
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.segment_counted.v1:
@@ -6992,7 +6990,7 @@ components:
     membership.signature_submitted.v1:
       name: membership.signature_submitted.v1
       title: signature_submitted
-      summary: 'Somebody sent a petition''s form, and waits for a mail. It is unverified: count nothing.'
+      summary: 'Somebody signed a petition and awaits a mailed code. It is unverified: do not count it.'
       contentType: application/json
       payload:
         allOf:
@@ -7107,7 +7105,7 @@ components:
     membership.unit_merged.v1:
       name: membership.unit_merged.v1
       title: unit_merged
-      summary: A unit was closed, and the unit `into` takes over what it has planned from `merged_on`.
+      summary: A unit was closed on `merged_on`, and the unit `into` takes over everything it had planned.
       contentType: application/json
       payload:
         allOf:
@@ -7186,7 +7184,7 @@ components:
     membership.welcome_voided.v1:
       name: membership.welcome_voided.v1
       title: welcome_voided
-      summary: A call was voided, or a join was corrected or merged.
+      summary: 'A welcome no longer counts: its call was voided, or its membership corrected or merged.'
       contentType: application/json
       payload:
         allOf:
@@ -7382,7 +7380,7 @@ components:
     training.enrolment_recorded.v1:
       name: training.enrolment_recorded.v1
       title: enrolment_recorded
-      summary: A member enrolled in a session that has a day and is not over.
+      summary: A member enrolled in a course session that has a date and is not over.
       contentType: application/json
       payload:
         allOf:
@@ -7727,7 +7725,7 @@ components:
     training.seat_released.v1:
       name: training.seat_released.v1
       title: seat_released
-      summary: A member lost their seat in an upcoming course session, and was not erased.
+      summary: A member lost their seat in an upcoming course session, other than by erasure.
       contentType: application/json
       payload:
         allOf:
@@ -7905,8 +7903,8 @@ components:
       - epoch
     access.address_confirmed.v1:
       title: access.address_confirmed.v1
-      description: Somebody signed in with a code that was mailed to a member's address, which had bounced.
-        `address_id` tells membership which address it was, and means nothing to others.
+      description: Somebody signed in with a code sent to a member's e-mail address that had bounced before.
+        `address_id` identifies the e-mail address, and is opaque except to the membership service.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -7921,7 +7919,7 @@ components:
       - address_id
     access.connection_changed.v1:
       title: access.connection_changed.v1
-      description: Another system's access was given, changed or ended. `actor_id` is null for the operator.
+      description: A system's access was granted, changed or revoked. `actor_id` is null for the operator.
       x-subject: connection/{name}
       type: object
       properties:
@@ -7951,8 +7949,8 @@ components:
       - change
     access.invitation_issued.v1:
       title: access.invitation_issued.v1
-      description: A member was invited to register a passkey for their posts in `unit` and below. A `reset`
-        and a `setup` also end the member's passkeys and sessions. `sender_id` is the member who asked
+      description: A member was invited to register a passkey for their roles in `unit` and below. A `reset`
+        and a `setup` also revoke the member's passkeys and sessions. `sender_id` is the member who asked
         for a reset, unless another system did.
       x-subject: member/{member_id}
       type: object
@@ -7989,11 +7987,38 @@ components:
       - member_id
       - unit
       - cause
-    access.keys_revoked.v1:
-      title: access.keys_revoked.v1
-      description: A member's earlier tokens ended, because an address, a post or their passkeys did.
-        So did the links that they made as an officer, except in `kept_units` and below. With `includes_own`,
-        so did their own calendar addresses and the links in their mail.
+    access.passkey_registered.v1:
+      title: access.passkey_registered.v1
+      description: A member registered a passkey that gives access to their roles in `unit` and below.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        passkey_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+      required:
+      - passkey_id
+      - member_id
+      - unit
+    access.tokens_revoked.v1:
+      title: access.tokens_revoked.v1
+      description: A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
+        The links that they created as an officer were revoked too, except in `kept_units` and below.
+        With `includes_own`, so were their own calendar URLs and the links in their mail.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8023,33 +8048,6 @@ components:
       - revoked_at
       - includes_own
       - kept_units
-    access.passkey_registered.v1:
-      title: access.passkey_registered.v1
-      description: A member registered a passkey that opens their posts in `unit` and below.
-      x-subject: member/{member_id}
-      type: object
-      properties:
-        passkey_id:
-          type: string
-          format: uuid
-        member_id:
-          type: string
-          format: uuid
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-      required:
-      - passkey_id
-      - member_id
-      - unit
     campaign.activity_attended.v1:
       title: campaign.activity_attended.v1
       description: A member attended an activity of the unit, perhaps as a guest before joining.
@@ -8856,7 +8854,7 @@ components:
       - signup_id
     campaign.seat_released.v1:
       title: campaign.seat_released.v1
-      description: A member or a prospect lost their seat in an upcoming activity, and was not erased.
+      description: A member or a prospect lost their seat in an upcoming activity, other than by erasure.
         `seat_changes` counts the events about the activity's sign-ups, including this one.
       x-subject: activity/{activity_id}
       type: object
@@ -8888,8 +8886,8 @@ components:
       - seat_changes
     campaign.signup_recorded.v1:
       title: campaign.signup_recorded.v1
-      description: A member or a prospect signed up, or got a sign-up back because a leave was voided.
-        `waiting` is true if they are on the waiting list.
+      description: A member or a prospect signed up, or a voided departure restored their sign-up. `waiting`
+        is true if they are on the waiting list.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -9069,8 +9067,8 @@ components:
       - version
     mail.address_bounced.v1:
       title: mail.address_bounced.v1
-      description: Mail to a member or prospect came back on three occasions in a row, the first at `since`.
-        `address_id` tells membership which address it was, and means nothing to others.
+      description: Mail to a member or prospect bounced on three occasions in a row, the first at `since`.
+        `address_id` tells membership which e-mail address it was, and means nothing to others.
       x-subject: person/{person_id}
       type: object
       properties:
@@ -9109,7 +9107,7 @@ components:
       - version
     mail.consent_withdrawn.v1:
       title: mail.consent_withdrawn.v1
-      description: A prospect unsubscribed from a message that went to the address with this id.
+      description: A prospect unsubscribed from a message that went to the e-mail address `address_id`.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -9172,8 +9170,8 @@ components:
       title: membership.address_changed.v1
       description: 'A member''s e-mail address was added, replaced or removed after the registration.
         A merge and its undoing publish this for both records. `had_address` says that there is an address
-        to notify. The ways `number_added` and `number_changed` leave the address as it is: they concern
-        the number that party accounts are matched on.'
+        to notify. The causes `number_added` and `number_changed` leave the address as it is: they concern
+        the number that single sign-on matches on.'
       x-subject: member/{member_id}
       type: object
       properties:
@@ -9185,7 +9183,7 @@ components:
           format: uuid
         had_address:
           type: boolean
-        way:
+        cause:
           type: string
           enum:
           - edit
@@ -9199,7 +9197,7 @@ components:
       - change_id
       - member_id
       - had_address
-      - way
+      - cause
     membership.address_requested.v1:
       title: membership.address_requested.v1
       description: A member asked for a new e-mail address, and waits for a code there. Nothing has changed.
@@ -9228,8 +9226,8 @@ components:
       - application_id
     membership.application_submitted.v1:
       title: membership.application_submitted.v1
-      description: 'Somebody sent the form for joining, and waits for a mail. It is unverified: count
-        nothing.'
+      description: Somebody sent the joining form and awaits a code. It is unverified, so do not count
+        it.
       x-subject: application/{application_id}
       type: object
       properties:
@@ -9238,195 +9236,6 @@ components:
           format: uuid
       required:
       - application_id
-    membership.assignment_ended.v1:
-      title: membership.assignment_ended.v1
-      description: An assignment ended. `first` and `days_since_joined` have the same values as in the
-        start event.
-      x-subject: assignment/{assignment_id}
-      type: object
-      properties:
-        assignment_id:
-          type: string
-          format: uuid
-        member_id:
-          type: string
-          format: uuid
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-        role:
-          type: string
-          minLength: 1
-          maxLength: 40
-          examples:
-          - elected_post
-          - mentor
-        sphere:
-          type: string
-          enum:
-          - party
-          - off_board
-          - public
-          description: This list may grow within the version. Accept values that you do not know.
-        ended_on:
-          type: string
-          format: date
-        first:
-          type: boolean
-        days_since_joined:
-          type: integer
-          minimum: 0
-          maximum: 9007199254740991
-        revision:
-          type: integer
-          minimum: 1
-          maximum: 9007199254740991
-      required:
-      - assignment_id
-      - member_id
-      - unit
-      - role
-      - ended_on
-      - first
-    membership.assignment_started.v1:
-      title: membership.assignment_started.v1
-      description: 'A member started an assignment (a role or a task) in a unit. `first` is true for the
-        member''s first assignment. `days_since_joined` counts from the member''s latest join date, and
-        is omitted for an imported member or an unknown day. `uninvited` is true if the holder gets no
-        invitation now: the assignment came from a file, or their address is not theirs alone. `veteran`
-        is true for an imported assignment that is not known to have begun in the last six months. Its
-        holder''s training is unknown.'
-      x-subject: assignment/{assignment_id}
-      type: object
-      properties:
-        assignment_id:
-          type: string
-          format: uuid
-        member_id:
-          type: string
-          format: uuid
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-        role:
-          type: string
-          minLength: 1
-          maxLength: 40
-          examples:
-          - elected_post
-          - mentor
-        sphere:
-          type: string
-          enum:
-          - party
-          - off_board
-          - public
-          description: This list may grow within the version. Accept values that you do not know.
-        started_on:
-          type: string
-          format: date
-        first:
-          type: boolean
-        days_since_joined:
-          type: integer
-          minimum: 0
-          maximum: 9007199254740991
-        revision:
-          type: integer
-          minimum: 1
-          maximum: 9007199254740991
-        uninvited:
-          type: boolean
-        veteran:
-          type: boolean
-      required:
-      - assignment_id
-      - member_id
-      - unit
-      - role
-      - started_on
-      - first
-    membership.assignment_voided.v1:
-      title: membership.assignment_voided.v1
-      description: The earlier events about an assignment were wrong. Subscribers should undo its start
-        and end events. If the assignment was corrected rather than removed, new events with this `revision`
-        follow. `veteran` is as in the start event.
-      x-subject: assignment/{assignment_id}
-      type: object
-      properties:
-        assignment_id:
-          type: string
-          format: uuid
-        member_id:
-          type: string
-          format: uuid
-        unit:
-          type: string
-          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
-          minLength: 1
-          maxLength: 64
-          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
-          examples:
-          - '1280'
-          - SE
-          - stockholms-lan
-          - 1280-rosengard
-        role:
-          type: string
-          minLength: 1
-          maxLength: 40
-          examples:
-          - elected_post
-          - mentor
-        sphere:
-          type: string
-          enum:
-          - party
-          - off_board
-          - public
-          description: This list may grow within the version. Accept values that you do not know.
-        started_on:
-          type: string
-          format: date
-        first:
-          type: boolean
-        days_since_joined:
-          type: integer
-          minimum: 0
-          maximum: 9007199254740991
-        revision:
-          type: integer
-          minimum: 1
-          maximum: 9007199254740991
-        ended_on:
-          type: string
-          format: date
-        veteran:
-          type: boolean
-      required:
-      - assignment_id
-      - member_id
-      - unit
-      - role
-      - started_on
-      - first
-      - revision
     membership.commitment_fulfilled.v1:
       title: membership.commitment_fulfilled.v1
       description: A unit fulfilled a commitment of the programme.
@@ -9546,14 +9355,14 @@ components:
       - member_id
     membership.member_joined.v1:
       title: membership.member_joined.v1
-      description: A person joined or rejoined the party. `joined_on` is a day, a month or a year. It
-        is omitted if it is unknown, and such a member is no recruit. Only a member with an exact day
-        is owed a welcome. `rejoined` is true for a former member. `was_prospect` is true if the person
-        was a prospect before joining. `prospect_id` is omitted when a correction republishes this event.
-        `has_code_name` is true if a correction concerns a record that is owed no education. `imported`
-        is true if the membership came from a file. Such a member gets no welcome by mail. `imported_on`
-        is the day on which a membership that began elsewhere entered the register. `confirmed_at` is
-        omitted while a person who joined by themselves is unconfirmed.
+      description: A person joined or rejoined the party. `joined_on` is a day, a month or a year. If
+        it is unknown, it is omitted and the member does not count as recruited. Only a member with an
+        exact day is owed a welcome. `rejoined` is true for a former member. `was_prospect` is true if
+        the person was a prospect before joining. `prospect_id` is omitted when a correction republishes
+        this event. `has_code_name` is true if a correction concerns a pseudonymised member, who is owed
+        no training. `imported` is true if the membership came from a file, and then no welcome mail is
+        sent. `imported_on` is the day on which a membership that began elsewhere entered the register.
+        `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -9820,8 +9629,8 @@ components:
     membership.member_welcomed.v1:
       title: membership.member_welcomed.v1
       description: Somebody called a new member before the deadline, with or without a reply. `unit` and
-        `joined_on` are those of the join. Each join is welcomed at most once, and joins with the source
-        `import` never are.
+        `joined_on` are where and when the membership began. Each membership is welcomed at most once,
+        and memberships with the source `import` never are.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10159,8 +9968,8 @@ components:
       - signature_ids
     membership.prospect_ask_voided.v1:
       title: membership.prospect_ask_voided.v1
-      description: An ask was recorded by mistake. Subscribers should undo one `prospect_asked` of that
-        day.
+      description: A `prospect_asked` of that day was recorded by mistake, and subscribers should undo
+        it.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -10214,8 +10023,8 @@ components:
       - asked_on
     membership.prospect_erased.v1:
       title: membership.prospect_erased.v1
-      description: A prospect was erased, on request or by retention. Subscribers must forget the id.
-        Counts stay as they are.
+      description: A prospect was erased, on request or because the retention period expired. Subscribers
+        must forget the id, but keep their counts.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -10226,8 +10035,9 @@ components:
       - prospect_id
     membership.prospect_linked.v1:
       title: membership.prospect_linked.v1
-      description: A prospect proved to be a member who just joined. Their sign-ups and choices follow.
-        One person can be several prospects. The one that `member_joined` names gets no such event.
+      description: A prospect is the same person as a new member, who inherits their sign-ups and choices.
+        One person can have several prospect records. This event is published for each of them, except
+        the record that `member_joined` names.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -10393,8 +10203,8 @@ components:
       - unit
       - day
       - chair_ids
-    membership.recipient_alerted.v1:
-      title: membership.recipient_alerted.v1
+    membership.report_recipient_alerted.v1:
+      title: membership.report_recipient_alerted.v1
       description: A member has new harassment reports to read. Published at 09:00, however many there
         are.
       x-subject: member/{member_id}
@@ -10405,8 +10215,8 @@ components:
           format: uuid
       required:
       - member_id
-    membership.recipient_changed.v1:
-      title: membership.recipient_changed.v1
+    membership.report_recipient_changed.v1:
+      title: membership.report_recipient_changed.v1
       description: A member was named to receive harassment reports, or can no longer read any.
       x-subject: member/{member_id}
       type: object
@@ -10419,10 +10229,10 @@ components:
       required:
       - member_id
       - is_recipient
-    membership.recipient_reset.v1:
-      title: membership.recipient_reset.v1
-      description: A recipient of harassment reports had their passkeys reset, or their address changed.
-        `partner_ids` are the members who receive reports with them, and are to be told.
+    membership.report_recipient_reset.v1:
+      title: membership.report_recipient_reset.v1
+      description: A recipient of harassment reports had their passkeys reset, or their e-mail address
+        changed. `partner_ids` are the members who receive reports with them, and are to be told.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10437,6 +10247,194 @@ components:
       required:
       - member_id
       - partner_ids
+    membership.role_ended.v1:
+      title: membership.role_ended.v1
+      description: A member's role or task ended. `first` and `days_since_joined` have the same values
+        as in the start event.
+      x-subject: role/{role_id}
+      type: object
+      properties:
+        role_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        role:
+          type: string
+          minLength: 1
+          maxLength: 40
+          examples:
+          - elected_office
+          - mentor
+        sphere:
+          type: string
+          enum:
+          - party
+          - off_board
+          - public
+          description: This list may grow within the version. Accept values that you do not know.
+        ended_on:
+          type: string
+          format: date
+        first:
+          type: boolean
+        days_since_joined:
+          type: integer
+          minimum: 0
+          maximum: 9007199254740991
+        revision:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+      required:
+      - role_id
+      - member_id
+      - unit
+      - role
+      - ended_on
+      - first
+    membership.role_started.v1:
+      title: membership.role_started.v1
+      description: A member started a role or a task in a unit. `first` is true for the member's first
+        role. `days_since_joined` counts from the member's latest join date, and is omitted for an imported
+        member or an unknown day. `uninvited` is true if the holder gets no invitation now, because the
+        role was imported or their e-mail address is shared. `veteran` is true for an imported role that
+        is not known to have begun in the last six months, so that its holder's training is unknown.
+      x-subject: role/{role_id}
+      type: object
+      properties:
+        role_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        role:
+          type: string
+          minLength: 1
+          maxLength: 40
+          examples:
+          - elected_office
+          - mentor
+        sphere:
+          type: string
+          enum:
+          - party
+          - off_board
+          - public
+          description: This list may grow within the version. Accept values that you do not know.
+        started_on:
+          type: string
+          format: date
+        first:
+          type: boolean
+        days_since_joined:
+          type: integer
+          minimum: 0
+          maximum: 9007199254740991
+        revision:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+        uninvited:
+          type: boolean
+        veteran:
+          type: boolean
+      required:
+      - role_id
+      - member_id
+      - unit
+      - role
+      - started_on
+      - first
+    membership.role_voided.v1:
+      title: membership.role_voided.v1
+      description: The earlier events about a member's role were wrong. Subscribers should undo its start
+        and end events. If the role was corrected rather than removed, new events with this `revision`
+        follow. `veteran` is as in the start event.
+      x-subject: role/{role_id}
+      type: object
+      properties:
+        role_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        role:
+          type: string
+          minLength: 1
+          maxLength: 40
+          examples:
+          - elected_office
+          - mentor
+        sphere:
+          type: string
+          enum:
+          - party
+          - off_board
+          - public
+          description: This list may grow within the version. Accept values that you do not know.
+        started_on:
+          type: string
+          format: date
+        first:
+          type: boolean
+        days_since_joined:
+          type: integer
+          minimum: 0
+          maximum: 9007199254740991
+        revision:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+        ended_on:
+          type: string
+          format: date
+        veteran:
+          type: boolean
+      required:
+      - role_id
+      - member_id
+      - unit
+      - role
+      - started_on
+      - first
+      - revision
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
       description: The number of members in a segment on a given day, for a district or the party. Segments
@@ -10484,7 +10482,8 @@ components:
       - count
     membership.signature_submitted.v1:
       title: membership.signature_submitted.v1
-      description: 'Somebody sent a petition''s form, and waits for a mail. It is unverified: count nothing.'
+      description: 'Somebody signed a petition and awaits a mailed code. It is unverified: do not count
+        it.'
       x-subject: signature/{signature_id}
       type: object
       properties:
@@ -10588,8 +10587,8 @@ components:
       - valid_from
     membership.unit_merged.v1:
       title: membership.unit_merged.v1
-      description: A unit was closed, and the unit `into` takes over what it has planned from `merged_on`.
-        The closing, each child unit's move and each member's transfer have their own events.
+      description: A unit was closed on `merged_on`, and the unit `into` takes over everything it had
+        planned. The closing, each child unit's move and each member's transfer have their own events.
       x-subject: unit/{code}
       type: object
       properties:
@@ -10688,8 +10687,8 @@ components:
       - valid_from
     membership.welcome_voided.v1:
       title: membership.welcome_voided.v1
-      description: A call was voided, or a join was corrected or merged. Subscribers should undo one `member_welcomed`
-        with the same fields.
+      description: 'A welcome no longer counts: its call was voided, or its membership corrected or merged.
+        Subscribers should undo one `member_welcomed` with the same fields.'
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10918,9 +10917,9 @@ components:
       - completed_on
     training.enrolment_recorded.v1:
       title: training.enrolment_recorded.v1
-      description: A member enrolled in a session that has a day and is not over. `waiting` is true if
-        they are on the waiting list. After a withdrawal or a voided leave, the event is published again
-        with the same `enrolment_id`.
+      description: A member enrolled in a course session that has a date and is not over. `waiting` is
+        true if they are on the waiting list. If the member enrols again after withdrawing, or a departure
+        is voided, the event is published again with the same `enrolment_id`.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -10943,7 +10942,7 @@ components:
     training.obligation_cancelled.v1:
       title: training.obligation_cancelled.v1
       description: A training obligation was cancelled. The member left the party, no longer holds an
-        elected post, or was merged or erased.
+        elected office, or was merged or erased.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -11073,7 +11072,7 @@ components:
     training.obligation_moved.v1:
       title: training.obligation_moved.v1
       description: The unit or opening date of a training obligation changed. Either the member moved
-        to another unit, or an elected post with an earlier start date was recorded.
+        to another unit, or an elected office with an earlier start date was recorded.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -11266,7 +11265,7 @@ components:
     training.obligation_reopened.v1:
       title: training.obligation_reopened.v1
       description: A training obligation was reopened. Either the training offer was withdrawn, or the
-        member has a new elected post.
+        member has a new elected office.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -11349,8 +11348,8 @@ components:
       - member_id
     training.seat_released.v1:
       title: training.seat_released.v1
-      description: A member lost their seat in an upcoming course session, and was not erased. `seat_changes`
-        is higher in each such event of the session.
+      description: A member lost their seat in an upcoming course session, other than by erasure. `seat_changes`
+        increases with each of these events for the same course session.
       x-subject: session/{session_id}
       type: object
       properties:

@@ -12,8 +12,8 @@ from marshmallow.validate import OneOf, Range, Regexp
 from infra.errors import ConfigError
 from infra.mail_settings import MailSettings, read_mail_settings
 from infra.map_tiles import MapTiles, read_map_tiles
-from infra.validation.origins import PROTECTED_ORIGIN, PROTECTED_URL
 from infra.secrets import Secrets, embedded_secrets
+from infra.validation.origins import PROTECTED_ORIGIN, PROTECTED_URL
 
 DEFAULT_PORTS = {
     "membership": 8001,
@@ -171,7 +171,9 @@ def _read(env: Env, decrypts: bool) -> Config:
         gateway_address=env.str("SAMTAL_GATEWAY_ADDRESS", None, validate=ADDRESS),
         acme_directory=env.str("SAMTAL_ACME_DIRECTORY", "") or None,
         openid_client=_read_openid_client(env),
-        single_sign_on_field=env.str("SAMTAL_OIDC_MEMBER_FIELD", "id", validate=OneOf(SINGLE_SIGN_ON_FIELDS)),
+        single_sign_on_field=env.str(
+            "SAMTAL_OIDC_MEMBER_FIELD", "id", validate=OneOf(SINGLE_SIGN_ON_FIELDS)
+        ),
         map_tiles=read_map_tiles(
             env.str("SAMTAL_MAP_TILES", None), env.str("SAMTAL_MAP_ATTRIBUTION", None)
         ),

@@ -10,8 +10,8 @@ from urllib.parse import unquote, urlsplit
 
 from environs import Env
 
-from infra.errors import ConfigError
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import ConfigError
 from infra.validation.origins import PROTECTED_ORIGIN
 
 SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}

@@ -12,8 +12,8 @@ from infra import config, context
 from infra.config import Config
 from infra.context import Context
 from infra.database import Database
-from infra.errors import DeclarationConflict
 from infra.domain.programme.faults import ProgrammeError
+from infra.errors import DeclarationConflict
 from infra.security.auth import Tokens
 
 SETTINGS_KEY = "SAMTAL_SETTINGS"

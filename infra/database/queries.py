@@ -17,8 +17,8 @@ from sqlalchemy import (
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra.database import Base
-from infra.errors import NotFound
 from infra.domain.tree import ROOT, Tree
+from infra.errors import NotFound
 
 Row = TypeVar("Row", bound=Base)
 

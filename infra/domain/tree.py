@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
 
-from infra.errors import invalid
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import LEVELS
+from infra.errors import invalid
 
 KINDS = LEVELS
 ACTIVE_KINDS = tuple(kind for kind in KINDS if kind != "side_organisation")

@@ -40,9 +40,13 @@ class ProcessedEvents(Base):
 PROCESSED_EVENTS = cast("Table", ProcessedEvents.__table__)
 FEED_COLUMNS = tuple_(PROCESSED_EVENTS.c.source, PROCESSED_EVENTS.c.epoch)
 FEED_PARAMETERS = tuple_(bindparam("source", type_=String), bindparam("epoch", type_=String))
-BLOCKS = select(PROCESSED_EVENTS).where(PROCESSED_EVENTS.c.subscription == bindparam("subscription"))
+BLOCKS = select(PROCESSED_EVENTS).where(
+    PROCESSED_EVENTS.c.subscription == bindparam("subscription")
+)
 LAST_BLOCK = BLOCKS.order_by(
-    PROCESSED_EVENTS.c.source.desc(), PROCESSED_EVENTS.c.epoch.desc(), PROCESSED_EVENTS.c.block.desc()
+    PROCESSED_EVENTS.c.source.desc(),
+    PROCESSED_EVENTS.c.epoch.desc(),
+    PROCESSED_EVENTS.c.block.desc(),
 ).limit(1)
 LAST_BLOCK_OF_PREVIOUS_FEED = LAST_BLOCK.where(FEED_COLUMNS < FEED_PARAMETERS)
 LOCK_BLOCKS = (
@@ -72,11 +76,15 @@ def mark_processed(
             blocks[key][byte] |= mask
             changed.add(key)
             new.append(event)
-    upsert_all(session, ProcessedEvents, [_row(subscription, key, blocks[key]) for key in changed], "bits")
+    upsert_all(
+        session, ProcessedEvents, [_row(subscription, key, blocks[key]) for key in changed], "bits"
+    )
     return new
 
 
-def processed(session: Session, subscription: str, events: Sequence[Event[Any]]) -> list[Event[Any]]:
+def processed(
+    session: Session, subscription: str, events: Sequence[Event[Any]]
+) -> list[Event[Any]]:
     keys = {_place(event.source, event.epoch, event.position)[0] for event in events}
     blocks = _read_blocks(session, subscription, keys)
     return [e for e in events if is_processed(blocks, e.source, e.epoch, e.position)]

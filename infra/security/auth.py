@@ -7,12 +7,12 @@ from typing import Any
 
 import jwt
 
-from infra.errors import ConfigError, Forbidden, Unauthorized
 from infra.domain.tree import ROOT
+from infra.errors import ConfigError, Forbidden, Unauthorized
+from infra.secrets import Secrets
 from infra.security.caller import Caller, LinkSession, Person
 from infra.security.public_keys import MAX_AGE_SECONDS, SERVICE_PREFIX, PublicKeys
 from infra.security.scopes import CALLING_SCOPES, INCLUDED_SCOPES
-from infra.secrets import Secrets
 
 AUDIENCE = "samtal"
 SERVICE_TOKEN_SECONDS = 3600

@@ -7,8 +7,8 @@ from typing import Any
 from uuid import UUID
 
 from infra import clock
-from infra.errors import Forbidden
 from infra.domain.tree import ROOT, Tree
+from infra.errors import Forbidden
 
 NO_UNIT = ""
 """The unit in a token for a member's own pages. Such a token gives access to no unit."""

@@ -6,7 +6,7 @@ It opens transactions with `self.database.transaction()` and `self.database.read
 
 from infra.service.base import Service
 from infra.service.dependencies import Provider
-from infra.service.token_revocations import TokenRevocations
 from infra.service.subscribe import subscribe
+from infra.service.token_revocations import TokenRevocations
 
-__all__ = ["TokenRevocations", "Provider", "Service", "subscribe"]
+__all__ = ["Provider", "Service", "TokenRevocations", "subscribe"]

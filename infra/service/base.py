@@ -10,13 +10,13 @@ from sqlalchemy.orm import Session
 
 from infra.config import Config
 from infra.database import Database, migrate
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import ROOT
 from infra.errors import Forbidden, Unavailable
 from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
 from infra.http import Raw, Route, not_found, openapi, route
-from infra.domain.tree import ROOT
-from infra.domain.programme.current import PROGRAMME
 from infra.security.caller import Caller
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes

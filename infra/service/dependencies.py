@@ -10,10 +10,10 @@ from infra import context
 from infra.config import Config
 from infra.context import Context
 from infra.database import DATABASE_ERRORS, Database, migrate
+from infra.domain.organisation.units import TREE_CHANGED, Units
 from infra.errors import ConfigError, Unavailable
 from infra.events import local_bus
 from infra.events.relay import Relay
-from infra.domain.organisation.units import TREE_CHANGED, Units
 from infra.rabbitmq.publisher import Publisher
 from infra.security.auth import Tokens
 from infra.security.caller import Caller

@@ -14,8 +14,8 @@ from infra.database import DATABASE_ERRORS, Database
 from infra.events import dead_letters
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Subscription
-from infra.rabbitmq.unpublished import unpublished
 from infra.observability import outages, telemetry
+from infra.rabbitmq.unpublished import unpublished
 
 READ_TIMEOUT_SECONDS = 3.0
 """How long a scrape waits for fresh values. Prometheus times out after ten seconds."""

@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.http import exports
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import Units
+from infra.domain.tree import Tree
+from infra.http import exports
 from infra.security.caller import Caller
 
 

@@ -2,9 +2,9 @@
 
 from sqlalchemy.orm import Session
 
-from infra.events.event import Event
 from infra.domain.organisation import units
 from infra.domain.organisation.units import UnitData
+from infra.events.event import Event
 from infra.service.base import Service
 from infra.service.subscribe import subscribe
 

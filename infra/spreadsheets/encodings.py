@@ -4,9 +4,9 @@ import codecs
 
 from charset_normalizer import from_bytes
 
+from infra.domain.texts import TEXTS
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.files import File
-from infra.domain.texts import TEXTS
 
 OLD_ENCODINGS = {
     "cp1252": "Windows",

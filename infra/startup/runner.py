@@ -25,9 +25,9 @@ from nameko.containers import ServiceContainer  # noqa: E402
 
 from infra.config import Config  # noqa: E402
 from infra.database import psycopg_eventlet  # noqa: E402
+from infra.domain.programme.faults import ProgrammeError  # noqa: E402
 from infra.errors import DeclarationConflict  # noqa: E402
 from infra.observability import logging, outages, telemetry, tracing  # noqa: E402
-from infra.domain.programme.faults import ProgrammeError  # noqa: E402
 from infra.service import Service  # noqa: E402
 from infra.workers import container_config  # noqa: E402
 

@@ -18,8 +18,8 @@ from infra.config import SERVICES
 from infra.database import migrate
 from infra.observability.remedies import is_compose
 from infra.security.encryption import Cipher
-from samtal.installation import build
 from samtal.backup import encryption
+from samtal.installation import build
 
 MANIFEST = "manifest.json"
 SUBSCRIBERS = "subscribers.json"

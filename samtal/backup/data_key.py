@@ -7,9 +7,9 @@ import click
 from cryptography.fernet import InvalidToken
 from sqlalchemy import Connection, select
 
+from infra import secrets
 from infra.config import DEFAULT_HOME, Config
 from infra.observability.remedies import is_compose
-from infra import secrets
 from infra.security.encryption import Cipher
 from samtal.backup.encryption import Header
 from samtal.keys.data_key import is_configured

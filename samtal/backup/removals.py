@@ -16,8 +16,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.config import Config
 from infra.database import insert_ignore
-from infra.events.feed_table import FeedHead
 from infra.domain.organisation.units import load_tree
+from infra.events.feed_table import FeedHead
 from infra.security.encryption import Cipher
 from samtal.backup.archive import move
 from samtal.installation.migrate import open_database
@@ -189,7 +189,9 @@ def _keep_out(session: Session, removals: Removals) -> None:
             identified_by=identified_by,
             was_pseudonymised=was_pseudonymised,
         )
-        for index_id, blind_index, new_from, unit, identified_by, was_pseudonymised in removals["indexes"]
+        for index_id, blind_index, new_from, unit, identified_by, was_pseudonymised in removals[
+            "indexes"
+        ]
     ]
     insert_ignore(session, ErasedIndex, indexes)
     for application in session.scalars(select(Application)).all():

@@ -31,9 +31,9 @@ from samtal.backup import (
 )
 from samtal.backup.archive import Manifest
 from samtal.backup.catch_up import catch_up
-from samtal.feeds.begin_epoch import begin_epoch
-from samtal.demo.server_process import Stopped
 from samtal.broker.management_api import ManagementApi
+from samtal.demo.server_process import Stopped
+from samtal.feeds.begin_epoch import begin_epoch
 from samtal.installation.migrate import first_line, open_database
 from samtal.installation.preflight import UNFINISHED_RESTORE
 

@@ -16,11 +16,11 @@ from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
 from infra.security.encryption import Cipher
-from samtal.installation import build
 from samtal.backup import archive, data_key, last_backup, postgres, sqlite, subscribers, token_key
 from samtal.backup.archive import Manifest
 from samtal.backup.snapshots import open_snapshots
 from samtal.broker.management_api import ManagementApi
+from samtal.installation import build
 from samtal.installation.migrate import first_line, open_database
 
 FILE_NAME = "samtal-%Y%m%dT%H%M%SZ.backup"

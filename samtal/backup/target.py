@@ -5,10 +5,10 @@ from sqlalchemy import inspect, literal, select, table
 
 from infra.config import SERVICES, Config
 from infra.rabbitmq.topology import queue_of
-from samtal.broker.amqp import connect, queue_counts
 from samtal.backup import postgres, sqlite
-from samtal.client import Client
+from samtal.broker.amqp import connect, queue_counts
 from samtal.broker.management_api import ManagementApi
+from samtal.client import Client
 from samtal.installation.migrate import open_database
 
 DATA_TABLES = {"feed", "outbox", "unit"}

@@ -3,8 +3,8 @@
 import click
 from cryptography.fernet import InvalidToken
 
-from infra.config import Config
 from infra import secrets
+from infra.config import Config
 from infra.security.encryption import Cipher, KeyData
 
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from infra import clock
 from infra.domain.tree import ROOT
-from samtal.demo import people, annual_plan
+from samtal.demo import annual_plan, people
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan

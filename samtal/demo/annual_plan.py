@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from datetime import date
 
-from infra.domain.tree import ROOT
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import ROOT
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
 from samtal.installation.first_annual_plan import material_of
@@ -47,9 +47,16 @@ def templates(plan: Plan) -> Iterator[Fact]:
 def annual_plans(plan: Plan) -> Iterator[Fact]:
     """Yield the annual plans from the year of the first run. Each is published a year ahead."""
     for year in range(plan.started_on.year, plan.today.year + 2):
-        annual_plan = {"id": plan.id("annual_plan", year), "unit": ROOT, "title": "Partiets årshjul"}
+        annual_plan = {
+            "id": plan.id("annual_plan", year),
+            "unit": ROOT,
+            "title": "Partiets årshjul",
+        }
         term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}
-        path, steps = f"/annual-plans/{annual_plan['id']}", [Request("campaign", "/annual-plans", {**annual_plan, **term})]
+        path, steps = (
+            f"/annual-plans/{annual_plan['id']}",
+            [Request("campaign", "/annual-plans", {**annual_plan, **term})],
+        )
         for kind, seasons in SEASONS.items():
             for first, last in seasons:
                 entry = {

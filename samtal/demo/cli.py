@@ -8,12 +8,12 @@ import click
 from infra import clock, config
 from infra.config import DEMO_CALLER, SERVICES, Config
 from infra.domain.tree import ROOT
-from samtal.installation import preflight
 from samtal.client import Client, Refused
 from samtal.demo import separation, state
 from samtal.demo.progress import Progress
 from samtal.demo.server_process import LOG_FILE, Process, Stopped, serving, wait_until_ready
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
+from samtal.installation import preflight
 
 SCOPES = (
     *("membership:read", "membership:write", "campaign:write", "training:read", "training:write"),

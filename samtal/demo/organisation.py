@@ -20,7 +20,11 @@ TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations
 ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
 """The programme has no conversation target for election years, so this one is invented."""
 
-BASELINES = {"members_recruited": YEARLY_NEW_MEMBERS, "members_total": MEMBERS, "members_left": 3_900}
+BASELINES = {
+    "members_recruited": YEARLY_NEW_MEMBERS,
+    "members_total": MEMBERS,
+    "members_left": 3_900,
+}
 """The figure for `members_left` is invented."""
 
 WELCOMED_TARGET = 0.75
@@ -93,7 +97,9 @@ def targets(plan: Plan) -> Iterator[Fact]:
     for year in plan.years[:2]:
         counts: Counter[str] = Counter()
         for branch in activities.yearly_counts(plan, year):
-            counts.update(dict.fromkeys(branch.path, activities.usual_count(plan, branch, year - 1)))
+            counts.update(
+                dict.fromkeys(branch.path, activities.usual_count(plan, branch, year - 1))
+            )
         for unit, target in counts.items():
             yield Fact(plan.first_day, [_target("local_activities", year, unit, target)])
 

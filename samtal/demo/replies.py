@@ -160,7 +160,13 @@ def _sign(petition_id: str, client: Client) -> None:
     list(mailbox.read_new(client))  # An interrupted run can have left a code.
     for name in SIGNERS[client.get("membership", f"/petitions/{petition_id}")["online"] :]:
         token, email = uuid4().hex, f"{name.split()[0].lower()}@example.org"
-        form = {"token": token, "petition_id": petition_id, "revision": 1, "name": name, "email": email}
+        form = {
+            "token": token,
+            "petition_id": petition_id,
+            "revision": 1,
+            "name": name,
+            "email": email,
+        }
         client.post("membership", "/signatures", form)
         code = mailbox.wait_for_new(client)[-1]
         client.post("membership", "/signatures/confirm", {"token": token, "code": code})

@@ -72,7 +72,9 @@ def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[Hel
         roles += [(CHAIR, (ROOT,)), ("registrar", (ROOT,))]
     for member, (role, path) in zip(active, roles, strict=False):
         is_recent = (role, path) == ("welcome_officer", branch.path) and branch not in plan.featured
-        yield HeldRole(member, role, path, plan.welcomes_from(branch) if is_recent else annual_meeting)
+        yield HeldRole(
+            member, role, path, plan.welcomes_from(branch) if is_recent else annual_meeting
+        )
     if branch in plan.featured:
         yield HeldRole(active[0], ELECTED, branch.path, annual_meeting, "Ordförande")
     if branch.is_demo:
@@ -106,7 +108,11 @@ def appointment(plan: Plan, held_role: HeldRole) -> Fact:
 
 def mentorships(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[Fact]:
     """Give some of the demo branch's new members a mentor."""
-    mentors = [held_role for held_role in roles if held_role.role == "mentor" and held_role.path == plan.demo.path]
+    mentors = [
+        held_role
+        for held_role in roles
+        if held_role.role == "mentor" and held_role.path == plan.demo.path
+    ]
     rng = plan.random("mentorships")
     for mentee in members:
         if mentee.is_recruit and not mentee.left_on and rng.random() < 0.15:

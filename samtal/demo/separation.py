@@ -10,10 +10,10 @@ from shlex import quote
 import click
 
 from infra.config import Config
-from infra.errors import ConfigError
-from infra.domain.tree import ROOT
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.loader import DEFAULT, SHIPPED
+from infra.domain.tree import ROOT
+from infra.errors import ConfigError
 from samtal.client import Client, Refused, Unreachable
 
 

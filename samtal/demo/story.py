@@ -5,16 +5,16 @@ from itertools import chain
 
 from infra.config import SERVICES
 from samtal.demo import (
+    activities,
+    annual_plan,
     conversations,
     education,
-    activities,
     members,
     organisation,
-    roles,
     replies,
+    roles,
     trials,
     voice,
-    annual_plan,
 )
 from samtal.demo.facts import Fact, Stage
 from samtal.demo.members import Member
@@ -33,7 +33,11 @@ def stages(plan: Plan) -> list[Stage]:
         by_branch[member.branch].append(member)
     own, size = by_branch[plan.demo], plan.demo.size
     held = roles.generate(plan, by_branch)
-    first_roles = [held_role for held_role in held if held_role.member.branch.is_demo and held_role.member.is_active]
+    first_roles = [
+        held_role
+        for held_role in held
+        if held_role.member.branch.is_demo and held_role.member.is_active
+    ]
     other_roles = [held_role for held_role in held if held_role not in first_roles]
     calendar = activities.generate(plan)
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]

@@ -8,12 +8,12 @@ from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from samtal.client import TOKEN_LIFE_SECONDS, Client
-from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.activities import Activity
+from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.roles import ELECTED_IN_DEMO, HeldRole
 from samtal.demo.profiles import CHAIR
+from samtal.demo.roles import ELECTED_IN_DEMO, HeldRole
 
 BRANCH, DISTRICT, PARTY = range(3)
 """Positions in the path of the demo branch."""
@@ -140,7 +140,9 @@ def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 def harassment(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
     """Name two chairs as recipients of harassment reports, and give them one to read."""
-    chairs = {held_role.path[0]: held_role.member.id for held_role in roles if held_role.role == CHAIR}
+    chairs = {
+        held_role.path[0]: held_role.member.id for held_role in roles if held_role.role == CHAIR
+    }
     reporter, *recipients = (chairs[unit] for unit in plan.demo.path)
     report = {"id": plan.id("harassment report"), "unit": ROOT, "text": HARASSMENT}
     token = partial(_own_token, reporter)
@@ -155,7 +157,9 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
     """Let the demo branch's officers and mentors show how to reach them."""
     body = {"shows_name": True, "shows_phone": True, "shows_email": True}
     begun = [held_role for held_role in roles if held_role.started_on <= plan.started_on]
-    for holder in sorted({held_role.member.id for held_role in begun if held_role.path == plan.demo.path}):
+    for holder in sorted(
+        {held_role.member.id for held_role in begun if held_role.path == plan.demo.path}
+    ):
         request = Request("membership", "/me/visibility", body, "PUT", partial(_own_token, holder))
         yield Fact(plan.started_on, [request])
 
@@ -173,7 +177,10 @@ def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) 
     answer = {"accepts": True, "is_public": True}
     for held_role, activity in zip(chosen, open_activities, strict=False):
         hosts = {"leader_id": held_role.member.id, "partners": ["abf"]}
-        path, token = f"/me/led-activities/{activity.id}/answer", partial(_own_token, held_role.member.id)
+        path, token = (
+            f"/me/led-activities/{activity.id}/answer",
+            partial(_own_token, held_role.member.id),
+        )
         steps.append(Request("campaign", f"/activities/{activity.id}", hosts, "PATCH"))
         steps.append(Request("campaign", path, answer, token=token))
     yield Fact(plan.started_on, steps)

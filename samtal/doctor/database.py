@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
-from infra.rabbitmq.unpublished import unpublished
 from infra.observability.remedies import explain_outage
+from infra.rabbitmq.unpublished import unpublished
 from samtal.broker.amqp import advice_for
 from samtal.doctor.finding import Finding, about, check
 from samtal.doctor.machine import check_clock, check_disk

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from contextlib import closing
 
 from infra.config import Config
-from samtal.keys.data_key import exposure
 from samtal.doctor.finding import Finding
+from samtal.keys.data_key import exposure
 
 
 def findings(settings: Config) -> Iterator[Finding]:

@@ -9,11 +9,11 @@ from infra.config import SERVICES, Config
 from infra.rabbitmq.topology import dead_letter_queue_of, exchange_of, queue_of
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.amqp import connect
-from samtal.feeds.catalogue import facts
+from samtal.broker.management_api import ManagementApi
 from samtal.client import Client
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import GB
-from samtal.broker.management_api import ManagementApi
+from samtal.feeds.catalogue import facts
 from samtal.feeds.subscriptions import subscriptions
 
 Binding = tuple[str, str]

@@ -7,8 +7,8 @@ import click
 
 from infra.config import SERVICES, Config
 from infra.rabbitmq import users
-from samtal.doctor.finding import Finding
 from samtal.broker.management_api import ManagementApi
+from samtal.doctor.finding import Finding
 
 KINDS = ("configure", "write", "read")
 

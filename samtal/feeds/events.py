@@ -7,8 +7,8 @@ from rich.table import Table
 
 from infra import config
 from infra.config import SERVICES
-from samtal.feeds.catalogue import describe, facts
 from samtal.client import Client
+from samtal.feeds.catalogue import describe, facts
 from samtal.terminal import stdout_console
 
 POLL_SECONDS = 0.5

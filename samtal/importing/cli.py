@@ -14,7 +14,6 @@ from infra.spreadsheets.fields import types_of
 from infra.spreadsheets.tables import Layout, Table, read
 from infra.validation.schema import schema_of
 from samtal.client import Client, Json
-from samtal.keys.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.importing.answers import (
     check_answers,
@@ -32,6 +31,7 @@ from samtal.importing.options import (
 from samtal.importing.rejects import open_rejects
 from samtal.importing.summary import Summary
 from samtal.importing.upload import Upload
+from samtal.keys.data_key import exposure
 from samtal.terminal import progress
 from services.campaign.conversations.schemas import ConversationRequest
 from services.membership.importing.files.columns import (

@@ -7,8 +7,8 @@ from typing import BinaryIO
 import click
 import orjson
 
-from infra.errors import describe_errors, invalid
 from infra.domain.tree import ROOT
+from infra.errors import describe_errors, invalid
 from infra.spreadsheets.fields import BodyFields
 from infra.spreadsheets.rejects import header_line, rejected_line
 from infra.spreadsheets.tables import Row, Table

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import click
 
-from infra.ids import new_id
 from infra.domain.programme.current import PROGRAMME
+from infra.ids import new_id
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.tables import Layout
 from samtal.client import Client, Json, Refused, Unreachable

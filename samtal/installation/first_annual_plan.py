@@ -4,9 +4,9 @@ from datetime import date, timedelta
 from uuid import UUID, uuid5
 
 from infra import clock
-from infra.domain.tree import ROOT
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.model import Template
+from infra.domain.tree import ROOT
 from samtal.client import Client, Json
 
 NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")
@@ -36,7 +36,9 @@ def create_first_annual_plan(client: Client, year: int) -> bool:
         # Head office has turned the complete annual plan back into a draft.
         return False
     template_ids = [_create_template(client, template) for template in PROGRAMME.templates]
-    if PROGRAMME.annual_plan is None or not any(template.months for template in PROGRAMME.templates):
+    if PROGRAMME.annual_plan is None or not any(
+        template.months for template in PROGRAMME.templates
+    ):
         return False
     title = PROGRAMME.annual_plan[PROGRAMME.language].replace("{year}", str(year))
     term = {"starts_on": date(year, 1, 1), "ends_on": date(year, 12, 31)}

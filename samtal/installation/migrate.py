@@ -9,10 +9,10 @@ from sqlalchemy.exc import OperationalError, SQLAlchemyError
 from infra import config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
-from infra.observability.remedies import explain_outage
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.programme.model import Programme
+from infra.observability.remedies import explain_outage
 
 RETRY_SECONDS = 0.5
 

@@ -10,8 +10,8 @@ from sqlalchemy.exc import DatabaseError
 
 from infra.config import Config
 from infra.database import migrate
-from infra.errors import ConfigError
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import ConfigError
 from samtal.installation.migrate import check_data
 
 MIN_FREE_MB = 100

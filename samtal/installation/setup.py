@@ -5,17 +5,17 @@ import time
 import click
 
 from infra import clock, config
-from infra.ids import new_id
 from infra.domain.organisation.roles import FIRST_LEADER
-from infra.domain.tree import ROOT
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.names import fill_names
+from infra.domain.tree import ROOT
+from infra.ids import new_id
 from infra.spreadsheets.cells import restore_unit_code
 from samtal.client import Client, Json
-from samtal.keys.data_key import exposure
 from samtal.demo.separation import check_not_demo
 from samtal.doctor.sign_in import check_address
 from samtal.installation.first_annual_plan import create_first_annual_plan
+from samtal.keys.data_key import exposure
 from services.membership.importing.files.unit_names import UnitNames
 from services.membership.importing.rows.first_chair import SETUP, is_same_name
 from services.membership.member_details.formats import normalise_email

@@ -11,14 +11,14 @@ from rich.table import Table
 
 from infra import config
 from infra.config import Config
-from infra.events.event import Fact
 from infra.domain.tree import ROOT
+from infra.events.event import Fact
 from infra.rabbitmq import topology, users
-from samtal.integrations import connection
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.amqp import connect
-from samtal.feeds.catalogue import facts
 from samtal.broker.management_api import ManagementApi
+from samtal.feeds.catalogue import facts
+from samtal.integrations import connection
 from samtal.terminal import stdout_console
 
 LOOPBACK = ("localhost", "127.0.0.1")

@@ -6,8 +6,8 @@ from infra import config
 from infra.config import Config
 from infra.database import Database
 from infra.errors import Unavailable
-from infra.security.encryption import Cipher
 from infra.secrets import derive_webhook_keys
+from infra.security.encryption import Cipher
 from samtal.installation.migrate import open_database
 from samtal.terminal import progress
 from services.access.webhooks.models import Webhook

@@ -22,8 +22,8 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from infra.config import SERVICES
 from infra.errors import ConfigError
 from infra.rabbitmq import users
-from infra.security.public_keys import key_set
 from infra.secrets import Secrets, derive_webhook_keys
+from infra.security.public_keys import key_set
 
 MAX_CONNECTIONS = 250
 """The connection limit per service, so that one service cannot starve the others."""

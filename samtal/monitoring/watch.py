@@ -20,7 +20,6 @@ import structlog
 from infra import clock, config
 from infra.config import Config
 from infra.observability import logging
-from samtal.keys import certificate
 from samtal.backup.nightly import back_up_if_due
 from samtal.client import Client, Json
 from samtal.doctor.checks import Examination
@@ -33,6 +32,7 @@ from samtal.doctor.finding import (
     list_causes,
     state_of,
 )
+from samtal.keys import certificate
 from services.access.pages.status import MAX_PROBLEM_LENGTH, MAX_PROBLEMS, PARTS, Part
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import Envelope, ServerDown, mailbox_path, open_transport

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from prometheus_client.metrics import MetricWrapperBase
 
-from infra.observability import telemetry
 from infra.domain import mailed_codes
+from infra.observability import telemetry
 from services.mail.messages import deliveries
 from services.metrics.goals import entrypoints
 

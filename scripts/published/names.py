@@ -12,8 +12,8 @@ from infra.config import SERVICES
 from infra.database import AdvisoryLock
 from infra.error_codes import ERROR_CODES
 from infra.http import openapi
-from samtal.main import cli
 from samtal.installation.run import service_class
+from samtal.main import cli
 from scripts.published import metric_names
 
 

@@ -6,8 +6,6 @@ from uuid import UUID
 
 from infra.domain.correspondence.sign_in import (
     Accepted,
-    SingleSignOnMember,
-    SingleSignOnMemberRequest,
     AddressOwners,
     AddressRequest,
     Identities,
@@ -18,6 +16,8 @@ from infra.domain.correspondence.sign_in import (
     MailStatus,
     MailStatusRequest,
     SecretMessage,
+    SingleSignOnMember,
+    SingleSignOnMemberRequest,
 )
 from infra.errors import Forbidden, Unauthorized, Unavailable
 from infra.rpc.client import RpcClient

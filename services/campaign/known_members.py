@@ -14,8 +14,6 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import AdvisoryLock, Base, Instant, advisory_lock, insert_ignore, upsert_all
-from infra.errors import Conflict, Forbidden, Invalid
-from infra.events.event import Event
 from infra.domain.organisation.departures import (
     Changes,
     Departure,
@@ -28,6 +26,8 @@ from infra.domain.organisation.departures import (
 )
 from infra.domain.organisation.merges import UNDO_PERIOD, ChainEnd, follow_merges
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Forbidden, Invalid
+from infra.events.event import Event
 from infra.security.caller import Caller
 
 Data = TypeVar("Data", bound=MemberData)

@@ -1,14 +1,14 @@
 from infra.service.unit_handlers import UnitHandlers
+from services.campaign.activities.entrypoints import ActivityEntrypoints
+from services.campaign.activities.led_activities.entrypoints import LeaderEntrypoints
+from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
 from services.campaign.areas.entrypoints import AreaEntrypoints
 from services.campaign.campaigns.entrypoints import CampaignEntrypoints
 from services.campaign.consultations.entrypoints import ConsultationEntrypoints
 from services.campaign.conversations.entrypoints import ConversationEntrypoints
 from services.campaign.door_knocking.entrypoints import DoorKnockingEntrypoints
-from services.campaign.activities.entrypoints import ActivityEntrypoints
-from services.campaign.activities.led_activities.entrypoints import LeaderEntrypoints
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.proposals.entrypoints import ProposalEntrypoints
-from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
 
 
 class CampaignService(

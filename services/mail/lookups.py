@@ -35,8 +35,8 @@ from infra.domain.correspondence.recipients import (
     SignerLetters,
     SignersRequest,
 )
-from infra.errors import Invalid, NotFound, Problem, Unavailable
 from infra.domain.privacy.leaders import Byline, BylineRequest
+from infra.errors import Invalid, NotFound, Problem, Unavailable
 from infra.validation.schema import dump, schema_of
 
 Result = TypeVar("Result")

@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 
 from infra import context
 from infra.config import Config
-from infra.errors import Problem, Unavailable
-from infra.http import Route
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import VersionCache, load_tree
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.errors import Problem, Unavailable
+from infra.http import Route
 from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
@@ -73,7 +73,10 @@ class EntrypointsBase(Service):
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
         check_key(session, Cipher(settings.secrets.data_keys))
-        if settings.single_sign_on_field == "personal_number" and not PROGRAMME.country.personal_number:
+        if (
+            settings.single_sign_on_field == "personal_number"
+            and not PROGRAMME.country.personal_number
+        ):
             raise Unavailable(
                 "The programme has no personal numbers. "
                 "Set SAMTAL_OIDC_MEMBER_FIELD to id or member_number."

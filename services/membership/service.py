@@ -6,13 +6,13 @@ from services.membership.joining.petitions.entrypoints import PetitionEntrypoint
 from services.membership.member_details.entrypoints import MemberRecordEntrypoints
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
 from services.membership.panel.entrypoints import PanelEntrypoints
-from services.membership.roles.entrypoints import RoleEntrypoints
 from services.membership.privacy.entrypoints import PrivacyEntrypoints
 from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
 from services.membership.register.entrypoints import RegisterEntrypoints
 from services.membership.register.lists.entrypoints import ListEntrypoints
 from services.membership.register.own_pages.entrypoints import LeaderEntrypoints, OwnPageEntrypoints
 from services.membership.register.segments.entrypoints import SegmentEntrypoints
+from services.membership.roles.entrypoints import RoleEntrypoints
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
 from services.membership.welcome.trials.entrypoints import TrialEntrypoints
 

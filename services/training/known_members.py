@@ -14,9 +14,9 @@ from sqlalchemy import ColumnElement, String, exists, false, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
-from infra.events.event import Event
 from infra.domain.organisation.departures import Departure, MemberData, departed
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges
+from infra.events.event import Event
 
 
 class KnownMember(Base):
@@ -109,7 +109,9 @@ def former_members(session: Session, members: Collection[UUID]) -> set[UUID]:
 
 def departure_days(session: Session, members: Collection[UUID]) -> defaultdict[UUID, list[date]]:
     days: defaultdict[UUID, list[date]] = defaultdict(list)
-    query = select(MembershipEnd).where(MembershipEnd.member_id.in_(members), ~is_void(MembershipEnd))
+    query = select(MembershipEnd).where(
+        MembershipEnd.member_id.in_(members), ~is_void(MembershipEnd)
+    )
     for end in session.scalars(query):
         days[end.member_id].append(end.left_on)
     return days

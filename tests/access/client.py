@@ -112,7 +112,9 @@ class Member(Device):
         ok(self.system.call("POST", "membership", f"/roles/{held_role['id']}/end", ended))
         eventually(lambda: self.holder(held_role) is None, "access knows that the role has ended")
 
-    def accept(self, link_token: str | None = None, *, is_own_device: bool = True) -> requests.Response:
+    def accept(
+        self, link_token: str | None = None, *, is_own_device: bool = True
+    ) -> requests.Response:
         """Register a new passkey with an invitation, by default the next one in the mailbox."""
         link_token = link_token or invitation_sent_to(self.system, self.email)
         options = ok(self.preview_invitation(link_token))["options"]

@@ -9,7 +9,9 @@ def token_of_a_link(given: Given, consultation_id: str, member_id: str) -> str:
     """Create a consultation link, and return the link's token."""
     token = consultation_link_token(given.api.system.running["access"], consultation_id, member_id)
     call = given.api.system.call
-    return str(call("POST", "access", "/consultation-links/token", {"token": token}).json()["token"])
+    return str(
+        call("POST", "access", "/consultation-links/token", {"token": token}).json()["token"]
+    )
 
 
 def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: Api) -> None:

@@ -66,7 +66,9 @@ def test_link_and_its_cookie_sign_no_person_in(system: System) -> None:
     for cookie in phone.http.cookies:
         cookie.name = cookie.name.replace("phone", "session")
     assert phone.post("/access/me/token").status_code == 401
-    assert phone.post("/access/invitations/preview", {"token": phone.link["token"]}).status_code == 404
+    assert (
+        phone.post("/access/invitations/preview", {"token": phone.link["token"]}).status_code == 404
+    )
 
 
 def test_volunteer_cannot_exceed_reporting_limits(system: System) -> None:

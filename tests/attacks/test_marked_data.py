@@ -268,7 +268,9 @@ def open_links(site: Site, member_id: str) -> list[str]:
     opened = site.ask("POST", "access", "/sessions", {"token": token, "id": str(uuid4())})
     cookie = opened.headers["Set-Cookie"].partition(";")[0]
     assert site.tell("POST", "access", "/token", {}, Cookie=cookie).ok
-    answer_link_token = consultation_link_token(site.system.running["access"], str(uuid4()), member_id)
+    answer_link_token = consultation_link_token(
+        site.system.running["access"], str(uuid4()), member_id
+    )
     assert site.tell("POST", "access", "/consultation-links/token", {"token": answer_link_token}).ok
     return [token, cookie.partition("=")[2], answer_link_token]
 

@@ -137,7 +137,9 @@ def test_party_wide_token_sees_reason_for_leaving(worlds: list[System]) -> None:
     }
 
 
-def test_district_token_cannot_compare_branches_by_number_of_departures(worlds: list[System]) -> None:
+def test_district_token_cannot_compare_branches_by_number_of_departures(
+    worlds: list[System],
+) -> None:
     path = f"/weak-units?goal=members_left&unit={DISTRICT}&year={YEAR}"
     (behind,) = comparable_response(worlds[0], path, CHAIR, "SE")["units"]
     assert (behind["unit"], behind["compared_with"]) == (BRANCH, "like")

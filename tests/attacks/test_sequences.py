@@ -180,7 +180,9 @@ class HostileBranch(RuleBasedStateMachine):
     def no_leader_outside_is_named(self) -> None:
         if self.activities:
             token, body = self.cast["chair"].session()["token"], {"activity_ids": self.activities}
-            names = ok(send(self.system, token, "membership POST /me/activity-leaders/search", body))
+            names = ok(
+                send(self.system, token, "membership POST /me/activity-leaders/search", body)
+            )
             assert SECRET not in str(names)
 
     @rule(role=WRITERS, record=RECORDS)

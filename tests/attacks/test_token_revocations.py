@@ -67,7 +67,9 @@ def test_recovering_an_account_ends_its_tokens(system: System, officer: Officers
 
     def statuses() -> list[int]:
         responses = [member.post("/access/me/token"), member.http.get(calendar)]
-        responses += [member.post(path, {"token": link_token}) for path, link_token in links.items()]
+        responses += [
+            member.post(path, {"token": link_token}) for path, link_token in links.items()
+        ]
         return [each.status_code for each in responses]
 
     assert statuses() == [200] * 4

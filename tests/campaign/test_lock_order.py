@@ -12,14 +12,14 @@ from sqlalchemy import Select, event
 from sqlalchemy.orm import ORMExecuteState, Session
 
 from services.campaign import known_members
-from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
-from services.campaign.conversations.models import Conversation
-from services.campaign.conversations.schemas import CorrectionRequest, VoidRequest
 from services.campaign.activities import schemas
 from services.campaign.activities.series import SeriesRequest
 from services.campaign.activities.signups import SignupCancelRequest, SignupRequest
-from services.campaign.service import CampaignService
 from services.campaign.annual_plans.conferences import ConferenceRequest
+from services.campaign.areas.schemas import AreaAssignmentRequest, AreaChange
+from services.campaign.conversations.models import Conversation
+from services.campaign.conversations.schemas import CorrectionRequest, VoidRequest
+from services.campaign.service import CampaignService
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.visits import (

@@ -13,9 +13,9 @@ from typing import Any
 import requests
 
 from infra.config import SERVICES
+from infra.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
-from infra.secrets import Secrets
 from tests.chaos.clock import Clock
 from tests.chaos.disk import Disk
 from tests.chaos.proxy import Network

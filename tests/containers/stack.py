@@ -14,9 +14,9 @@ from uuid import uuid4
 
 import requests
 
+from infra.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
-from infra.secrets import Secrets
 from samtal.keys.secrets import KeyFile, contents
 from tests.servers import free_ports
 from tests.support.process import PROJECT, eventually

@@ -18,10 +18,10 @@ from jsonschema import Draft202012Validator, FormatChecker
 
 from infra import clock, context
 from infra.config import SERVICES
+from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.security.caller import Person
-from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from samtal.feeds.catalogue import facts
 from scripts.published import documents
 from services.mail.choices.unsubscribe_links import unsubscribe
@@ -35,7 +35,7 @@ from tests.contract.given import Given
 from tests.contract.given.petitions import closed_petition
 from tests.contract.given.values import LONG_AGO, RECENT, TODAY, TOMORROW, Body
 from tests.contract.stored import Stored
-from tests.mail.factories import token_sent_to, stored_delivery, stored_token, stored_message
+from tests.mail.factories import stored_delivery, stored_message, stored_token, token_sent_to
 from tests.membership.factories.mail import flag_address
 from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
@@ -707,7 +707,11 @@ def handled(given: Given) -> Iterator[str]:
     yield api.send(join, body=person(**{PERSON["email"]: PERSON["name"]})).text
     register = api.operation("membership POST /prospects")
     prospect_body = {name: PERSON[name] for name in ("name", "email", "phone", "union")}
-    for changes in (prospect_body, {**prospect_body, "unit": PERSON["name"]}, {"source": PERSON["email"]}):
+    for changes in (
+        prospect_body,
+        {**prospect_body, "unit": PERSON["name"]},
+        {"source": PERSON["email"]},
+    ):
         yield api.send(register, body={**given.body(register), **changes}).text
     for path in (f"/members/{PERSON['email']}", f"/units/{PERSON['name']}", f"/{PERSON['phone']}"):
         yield api.system.call("GET", "membership", path).text

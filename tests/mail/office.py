@@ -12,6 +12,7 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.config import Config
+from infra.database import Database
 from infra.domain.correspondence.occasions import OccasionDetails, Participants
 from infra.domain.correspondence.recipients import (
     AudiencePage,
@@ -21,10 +22,9 @@ from infra.domain.correspondence.recipients import (
     RecipientsResponse,
     Unreachable,
 )
-from infra.database import Database
+from infra.domain.tree import Node, Tree
 from infra.errors import NotFound, Unavailable
 from infra.mail_settings import read_mail_settings
-from infra.domain.tree import Node, Tree
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK
 from services.mail.messages.models import new_message

@@ -11,10 +11,10 @@ from sqlalchemy import select
 
 from infra import clock, context
 from infra.domain.organisation.units import load_tree
+from infra.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from infra.security.encryption import Cipher
-from infra.secrets import Secrets
 from infra.validation.schema import load
 from services.access.roles.scopes import scopes_of
 from services.membership.importing.rows.schemas import RegisterRow

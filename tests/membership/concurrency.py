@@ -7,8 +7,8 @@ from sqlalchemy.orm import Session
 
 from infra.api.arguments import PathRow
 from infra.database import Base
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import VersionCache, load_tree
+from infra.domain.tree import Tree
 
 
 def locked_tree(session: Session) -> Tree:

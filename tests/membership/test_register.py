@@ -32,22 +32,16 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database, migrate
-from infra.errors import Conflict
-from infra.events.outbox import OutboxRow
 from infra.domain.organisation.units import load_tree
 from infra.domain.programme.vocabulary import SOURCES
+from infra.errors import Conflict
+from infra.events.outbox import OutboxRow
 from infra.security.encryption import Cipher
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree
-from services.membership.roles.held_roles import (
-    RoleRequest,
-    start_role,
-    void_role,
-)
-from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_member
 from services.membership.register import new_memberships
 from services.membership.register.corrections import (
@@ -64,6 +58,12 @@ from services.membership.register.memberships import (
     transfer_member,
 )
 from services.membership.register.merges import merge_members, void_merge
+from services.membership.roles.held_roles import (
+    RoleRequest,
+    start_role,
+    void_role,
+)
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import MemberCallRequest, record_call, void_call
 from services.metrics.counting.counters import YearCounter
 from tests.membership.concurrency import locked

@@ -14,9 +14,9 @@ from uuid import UUID, uuid4
 from hypothesis import strategies as st
 from sqlalchemy.orm import Session
 
+from infra.domain.organisation import units
 from infra.events.event import Event
 from infra.events.feed_table import Entry
-from infra.domain.organisation import units
 from services.metrics.counting.counters import Increment, add_increments, load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

@@ -16,8 +16,8 @@ import click
 import pytest
 
 from infra.config import SERVICES
-from samtal.party.goals import format_number
 from samtal.main import COMMANDS, cli
+from samtal.party.goals import format_number
 from tests.samtal import in_process
 from tests.samtal.in_process import operate
 from tests.support import fork_server, process

@@ -12,10 +12,10 @@ from uuid import UUID
 
 from infra import clock
 from infra.database import Database
+from infra.domain.programme.vocabulary import ARENAS
 from infra.events import outbox, partitions
 from infra.events.feed_table import FeedHead
 from infra.events.inbox import BLOCK_POSITIONS
-from infra.domain.programme.vocabulary import ARENAS
 from services.campaign.conversations.events import ConversationLogged
 from tests.servers import PostgresServer
 

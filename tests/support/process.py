@@ -13,10 +13,10 @@ from typing import Any
 import requests
 
 from infra.config import SERVICES
+from infra.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.caller import LinkSession, Person
 from infra.security.scopes import SCOPES
-from infra.secrets import Secrets
 from tests.servers import free_ports
 
 TOKEN_KEY = "a key for tests alone, of more than 32 bytes"

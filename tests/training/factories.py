@@ -13,14 +13,14 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.queries import get_row
+from infra.domain.organisation import units
+from infra.domain.organisation.departures import LeftData, MemberData
+from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData
+from infra.domain.organisation.merges import MergeData
+from infra.domain.organisation.units import UnitData
+from infra.domain.tree import Tree
 from infra.events.event import Event
 from infra.events.outbox import OutboxRow
-from infra.domain.organisation import units
-from infra.domain.organisation.held_roles import RoleData, EndedData, StartedData
-from infra.domain.organisation.departures import LeftData, MemberData
-from infra.domain.organisation.merges import MergeData
-from infra.domain.tree import Tree
-from infra.domain.organisation.units import UnitData
 from services.training.courses.catalogue import CourseRequest, create_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionRequest, plan_session
@@ -150,9 +150,7 @@ def resigned(
     unit: str = "1280",
     role: str = "elected_office",
 ) -> Event[EndedData]:
-    data = EndedData(
-        role_id=role_id, member_id=member_id, unit=unit, role=role, ended_on=ended_on
-    )
+    data = EndedData(role_id=role_id, member_id=member_id, unit=unit, role=role, ended_on=ended_on)
     return membership_event("role_ended", data)
 
 

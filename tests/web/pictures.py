@@ -12,8 +12,8 @@ from uuid import UUID, uuid4
 from playwright.sync_api import Browser, Page
 
 from infra import config
-from infra.domain.correspondence.recipients import AnswerLinksRequest
 from infra.database import Database
+from infra.domain.correspondence.recipients import AnswerLinksRequest
 from samtal.client import Client
 from services.access.links.consultations import create_links
 from services.access.sign_in.demo_roles import DEMO_BRANCH as BRANCH

@@ -277,7 +277,12 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     unit = "2104"
     path = create_activity(embedded, unit, "Kaffe i hamnen", "2040-01-10")
     member_id = add_member(embedded, unit, "Li Sund")
-    prospect_body = {"unit": unit, "name": "Bo Ny", "source": "digital", "consent_at": rfc3339(now())}
+    prospect_body = {
+        "unit": unit,
+        "name": "Bo Ny",
+        "source": "digital",
+        "consent_at": rfc3339(now()),
+    }
     prospect_id = ok(embedded.call("POST", "membership", "/prospects", prospect_body))["id"]
     embedded.settle()
     for each in (prospect_id, str(uuid4())):

@@ -251,7 +251,9 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     assert goal(embedded, KIL)["value"] == 0
 
 
-def test_one_id_follows_a_new_membership_from_form_to_welcome(visitor: Page, embedded: System) -> None:
+def test_one_id_follows_a_new_membership_from_form_to_welcome(
+    visitor: Page, embedded: System
+) -> None:
     address = f"{uuid4().hex[:8]}@example.se"
     visitor.goto(f"/bli-medlem/{MUNKFORS}")
     with visitor.expect_response("**/membership/joining") as form:

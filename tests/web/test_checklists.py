@@ -8,6 +8,7 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
+from tests.web.test_activities import call, create_activity
 from tests.web.test_doors import click
 from tests.web.test_first_day import (
     empty,
@@ -16,7 +17,6 @@ from tests.web.test_first_day import (
     new_device,
     set_contact_address,
 )
-from tests.web.test_activities import call, create_activity
 from tests.web.test_tasks import choose
 
 __all__ = ["empty"]

@@ -56,7 +56,9 @@ def test_member_answers_once_and_officer_follows_turnout(
         expect(phone.get_by_role("listitem").filter(has_text=QUESTION)).to_contain_text("Svarat")
 
     link_token = consultation_link_token(embedded.running["access"], asked, member.member_id)
-    token = ok(embedded.call("POST", "access", "/consultation-links/token", {"token": link_token}))["token"]
+    token = ok(embedded.call("POST", "access", "/consultation-links/token", {"token": link_token}))[
+        "token"
+    ]
     again = embedded.call(
         "POST", "campaign", f"/consultations/{asked}/answers", {"option": 0}, token
     )

@@ -11,8 +11,8 @@ from tests.support.process import eventually
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, new_page, share_cookies, sign_in
 from tests.web.menus import choose_more
-from tests.web.test_bli_medlem import enter_code, send_details
 from tests.web.test_activities import click, field, save
+from tests.web.test_bli_medlem import enter_code, send_details
 from tests.web.test_mot_oss import plan_activity, prospects
 
 BRANCH, OTHER_BRANCH = "2460", "2462"

@@ -18,9 +18,9 @@ from tests.web.head_office import (
     set_scene,
 )
 from tests.web.menus import choose_list
+from tests.web.test_annual_report import freeze, print_on_a4
 from tests.web.test_calls import press
 from tests.web.test_first_day import follow
-from tests.web.test_annual_report import freeze, print_on_a4
 
 FIKA = "Fika för nya medlemmar"
 

@@ -286,7 +286,9 @@ def test_irish_installation_runs_three_stories_without_anything_swedish(
         expect_on_board(leader.page, system, new_members=1, public_meetings=1)
         expect(leader.page.locator("[data-goal=public_meetings]")).to_contain_text("target 80")
         expect(leader.page.locator("[data-goal]")).to_have_count(5)
-        assert {"/settings", "/annual-report", "/units/*"} <= leftovers.follow_links(leader.page, "/")
+        assert {"/settings", "/annual-report", "/units/*"} <= leftovers.follow_links(
+            leader.page, "/"
+        )
 
     wait_for_mail(system, "sean@example.org", "Welcome")
     wait_for_mail(system, "eoin@example.org", TEMPLATE)

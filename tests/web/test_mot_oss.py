@@ -25,7 +25,9 @@ def plan_activity(
     times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
     activity = {"unit": unit, "kind": "theme_meeting", "title": title, "mode": "physical"}
     path = "/activities/series" if series else "/activities"
-    response = system.call("POST", "campaign", path, {**activity, **times, "place": place, **series})
+    response = system.call(
+        "POST", "campaign", path, {**activity, **times, "place": place, **series}
+    )
     assert response.ok, response.text
     return str(response.json()["id"])
 

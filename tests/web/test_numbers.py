@@ -129,7 +129,9 @@ def demo_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         yield running.url("access").replace("127.0.0.1", "localhost")
 
 
-@pytest.mark.parametrize(("role", "unit"), [each for each in DEMO_ROLES if each[0] in OFFICER_ROLES])
+@pytest.mark.parametrize(
+    ("role", "unit"), [each for each in DEMO_ROLES if each[0] in OFFICER_ROLES]
+)
 def test_linked_numbers_equal_their_lists(
     browser: Browser, demo_site: str, role: str, unit: str
 ) -> None:

@@ -11,9 +11,9 @@ from tests.conftest import System
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web import leaders
 from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
+from tests.web.test_activities import click, field, save
 from tests.web.test_bli_medlem import enter_code, send_details
 from tests.web.test_friends import invite_prospects, mailed_path, share
-from tests.web.test_activities import click, field, save
 from tests.web.test_petitions import sign_petition, start_petition
 
 BRANCH = "1382"

@@ -106,7 +106,9 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
     expect(page.locator(".article")).not_to_contain_text("Rätta adresser varje vecka")
 
 
-def test_branch_plans_from_annual_plan_and_undoes_a_commitment(page: Page, embedded: System) -> None:
+def test_branch_plans_from_annual_plan_and_undoes_a_commitment(
+    page: Page, embedded: System
+) -> None:
     publish_annual_plan(embedded)
     sign_in(page, embedded, unit=BRANCH)
     page.goto("/plan")

@@ -14,7 +14,10 @@ export const id = (await readState("device")) ?? newId();
  * @returns {Promise<[Access["CanvassLinkPreview"] | null, Access["SessionResponse"] | null]>}
  */
 export const readLink = () =>
-  Promise.all([token === undefined ? null : send("/access/canvass-links/preview", { token, id }), renewToken().catch(noSession)]);
+  Promise.all([
+    token === undefined ? null : send("/access/canvass-links/preview", { token, id }),
+    renewToken().catch(noSession),
+  ]);
 
 /**
  * None, if the server says so. Without an answer, the device may still have one.

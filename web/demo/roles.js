@@ -4,8 +4,8 @@ import { newId, send } from "../api/requests.js";
 import { forgetPerson } from "../api/sign_out.js";
 import { t } from "../texts/demo/index.js";
 import { formatShare } from "../texts/formats.js";
-import { responsibilitiesOf, isLeader, roleTitle } from "../texts/roles.js";
 import { addresses } from "../texts/programme.js";
+import { isLeader, responsibilitiesOf, roleTitle } from "../texts/roles.js";
 
 /** @typedef {Access["DemoRole"] & {key: string, title: string, about: string}} Role */
 

@@ -19,7 +19,8 @@ export const RESPONSIBILITIES = /** @type {const} */ ([
 ]);
 
 /** @param {string} role */
-export const responsibilitiesOf = (role) => RESPONSIBILITIES.filter((responsibility) => programme.roles[role]?.responsibilities.includes(responsibility));
+export const responsibilitiesOf = (role) =>
+  RESPONSIBILITIES.filter((responsibility) => programme.roles[role]?.responsibilities.includes(responsibility));
 
 /** @param {string} role */
 export const isLeader = (role) => responsibilitiesOf(role).includes("leadership");

@@ -6,8 +6,8 @@ from datetime import date, datetime, timedelta
 from typing import Annotated, Literal
 from uuid import UUID
 
-from infra.domain.tree import Tree
 from infra.domain.texts import ADDRESSES
+from infra.domain.tree import Tree
 from infra.validation.fields import Text, UnitCode
 
 HISTORY_PERIOD = timedelta(days=365)

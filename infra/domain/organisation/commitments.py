@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
-from infra.errors import NotFound
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.texts import Texts
+from infra.errors import NotFound
 
 LEVELS = ("party", "district", "branch")
 """The kinds of units that can have commitments."""

@@ -10,8 +10,8 @@ from uuid import UUID
 
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.events.event import Event
 from infra.domain.programme.vocabulary import ELECTED_OFFICE
+from infra.events.event import Event
 from infra.validation.fields import Text, UnitCode
 
 VOIDED_EVENT = "membership.role_voided.v1"

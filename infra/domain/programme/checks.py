@@ -154,7 +154,9 @@ def _units(programme: Programme) -> Iterator[Fault]:
 
 def _roles(programme: Programme) -> Iterator[Fault]:
     if not programme.roles_with(LEADERSHIP):
-        yield Fault("roles", f'No role can appoint. Add "{LEADERSHIP}" to the responsibilities of one.')
+        yield Fault(
+            "roles", f'No role can appoint. Add "{LEADERSHIP}" to the responsibilities of one.'
+        )
     owners: dict[str, str] = {}
     for key, role in programme.roles.items():
         if key in BUILT_IN_ROLES:

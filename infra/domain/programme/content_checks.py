@@ -33,7 +33,9 @@ def _activity_kinds(programme: Programme) -> Iterator[Fault]:
         yield Fault("activity_kinds", message)
     for key in conferences:
         if programme.activity_kinds[key].board_only:
-            yield Fault(f"activity_kinds.{key}.board_only", "All units see a conference. Remove it.")
+            yield Fault(
+                f"activity_kinds.{key}.board_only", "All units see a conference. Remove it."
+            )
     if conferences and not programme.features.conference:
         message = "Remove it, or set conference = true under [features]."
         yield Fault(f"activity_kinds.{conferences[0]}.conference", message)
@@ -77,7 +79,9 @@ def _commitments(programme: Programme) -> Iterator[Fault]:
 
 def _templates(programme: Programme) -> Iterator[Fault]:
     if programme.annual_plan is None and any(template.months for template in programme.templates):
-        message = 'Is missing. Begin the file with a title, such as annual_plan = "Plan for {year}".'
+        message = (
+            'Is missing. Begin the file with a title, such as annual_plan = "Plan for {year}".'
+        )
         yield Fault("annual_plan", message, TEMPLATES_FILE)
     titles = set()
     for number, template in enumerate(programme.templates, 1):

@@ -67,7 +67,10 @@ COUNTERS = {
         Kind.FLOW,
         ("activities.",),
         "activities",
-        parts=lambda p: [TOTAL, *(k for k, kind in p.activity_kinds.items() if not kind.board_only)],
+        parts=lambda p: [
+            TOTAL,
+            *(k for k, kind in p.activity_kinds.items() if not kind.board_only),
+        ],
     ),
     "participants": Counter(Kind.FLOW, ("participants.",), "activities"),
     "guests": Counter(Kind.FLOW, ("guests.",), "activities"),

@@ -11,7 +11,6 @@ from typing import Any, TypeVar
 
 from marshmallow import ValidationError
 
-from infra.errors import ConfigError
 from infra.domain.programme.checks import available_languages, find_faults, missing_catalogues
 from infra.domain.programme.faults import (
     COURSES_FILE,
@@ -24,7 +23,16 @@ from infra.domain.programme.faults import (
     explain,
     unknown,
 )
-from infra.domain.programme.model import Courses, Decisions, Guides, Languages, Programme, Templates, Unit
+from infra.domain.programme.model import (
+    Courses,
+    Decisions,
+    Guides,
+    Languages,
+    Programme,
+    Templates,
+    Unit,
+)
+from infra.errors import ConfigError
 from infra.validation.schema import schema_of
 
 SHIPPED = Path(__file__).parents[3] / "programmes"

@@ -8,7 +8,13 @@ from typing import Annotated, Any
 from marshmallow import ValidationError, fields, validate
 from marshmallow.experimental.context import Context
 
-from infra.domain.programme.vocabulary import RESPONSIBILITIES, LEADERSHIP, LEVELS, TRAINING_OBLIGATIONS, WELCOME_CALL
+from infra.domain.programme.vocabulary import (
+    LEADERSHIP,
+    LEVELS,
+    RESPONSIBILITIES,
+    TRAINING_OBLIGATIONS,
+    WELCOME_CALL,
+)
 from infra.validation.fields import Count, Text, UnitCode
 
 Languages = Context[Sequence[str]]
@@ -321,7 +327,9 @@ class Programme(Decisions, Templates, Guides, Courses):
         """Return a role's responsibilities, which are empty unless the programme defines it."""
         responsibilities = self.roles[role].responsibilities if role in self.roles else []
         if LEADERSHIP in responsibilities:
-            return frozenset(a for a in RESPONSIBILITIES if a != "union" or self.features.trade_unions)
+            return frozenset(
+                a for a in RESPONSIBILITIES if a != "union" or self.features.trade_unions
+            )
         return frozenset(responsibilities)
 
     def roles_with(self, responsibility: str) -> tuple[str, ...]:

@@ -2,9 +2,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.formats import json
 from infra.http import Created, Raw, route
-from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.service import Service
 from infra.validation.schema import from_attributes
 from services.access.connections import oauth, schemas, use_cases

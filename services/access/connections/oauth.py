@@ -11,9 +11,9 @@ from werkzeug.datastructures import Authorization
 
 from infra import clock
 from infra.security.auth import Tokens
+from infra.security.link_tokens import digest
 from infra.security.scopes import PUBLIC_ONLY
 from infra.security.system_names import NAME
-from infra.security.link_tokens import digest
 from services.access.connections.models import Connection
 
 log = structlog.get_logger(__name__)

@@ -5,12 +5,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
+from infra.domain.tree import ROOT
 from infra.errors import Conflict, Forbidden, NotFound
 from infra.events import outbox
-from infra.domain.tree import ROOT
 from infra.security.caller import Caller
-from infra.security.scopes import OPERATOR_SCOPES
 from infra.security.link_tokens import digest
+from infra.security.scopes import OPERATOR_SCOPES
 from services.access.connections.models import Change, Connection, ConnectionChanged
 from services.access.connections.schemas import ConnectionPatch, ConnectionRequest
 from services.access.sessions.use_cases import check_caller

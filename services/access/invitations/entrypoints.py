@@ -4,12 +4,12 @@ from uuid import UUID, uuid4
 from sqlalchemy import exists, select, update
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.database.paging import Page
-from infra.errors import Conflict, NotFound, Unavailable, invalid
-from infra.http import Raw, route
+from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.tree import ROOT, Tree
+from infra.errors import Conflict, NotFound, Unavailable, invalid
+from infra.http import Raw, route
 from infra.security.link_tokens import digest, new_token
 from infra.service.job import job
 from infra.validation.schema import from_attributes

@@ -9,13 +9,13 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
+from infra.domain.organisation.held_roles import RoleData
+from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
+from infra.domain.tree import Tree
 from infra.errors import NotFound
 from infra.events import outbox
 from infra.events.event import Event
 from infra.events.feed_table import FeedHead
-from infra.domain.organisation.held_roles import RoleData
-from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
-from infra.domain.tree import Tree
 from infra.security.link_tokens import digest
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation, InvitationIssued
@@ -34,7 +34,9 @@ INVITATION_NOT_FOUND = (
 def is_open() -> ColumnElement[bool]:
     """Return the SQL condition for valid invitations. All but `samtal setup`'s need a held role."""
     has_role = exists().where(
-        KnownRole.member_id == Invitation.member_id, KnownRole.unit == Invitation.unit, KnownRole.is_held()
+        KnownRole.member_id == Invitation.member_id,
+        KnownRole.unit == Invitation.unit,
+        KnownRole.is_held(),
     )
     is_current = (Invitation.expires_at > clock.now()) & after_restore(Invitation.created_at)
     return is_current & (has_role | (Invitation.cause == "setup"))
@@ -94,7 +96,9 @@ MAX_APPOINTMENT_AGE = timedelta(days=30)
 LEASE = timedelta(seconds=30)
 
 
-def invite(session: Session, held_role: KnownRole, cause: str, sender_id: UUID | None = None) -> Invitation:
+def invite(
+    session: Session, held_role: KnownRole, cause: str, sender_id: UUID | None = None
+) -> Invitation:
     """Create an invitation for the role's holder, replacing any other. Needs `lock_member`."""
     session.execute(delete(Invitation).filter_by(member_id=held_role.member_id))
     now = clock.now()

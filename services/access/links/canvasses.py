@@ -14,10 +14,10 @@ from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
+from infra.domain.tree import Tree
 from infra.error_codes import ConflictCode
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Count, NewId, QueryFlag, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -183,7 +183,9 @@ def create_link(
         if not now < request.until <= now + timedelta(days=MAX_DAYS):
             raise invalid("until", f"Use an instant within the next {MAX_DAYS} days.")
 
-    link = CanvassLink(**vars(request), digest=digest(token), opened=0, created_at=now, creator=creator)
+    link = CanvassLink(
+        **vars(request), digest=digest(token), opened=0, created_at=now, creator=creator
+    )
     stored, new = create_one(
         session, link, check=check, is_replay=lambda other: matches_request(other, request)
     )

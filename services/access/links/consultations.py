@@ -10,11 +10,11 @@ from sqlalchemy import LargeBinary, delete, insert, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.domain.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
 from infra.database import Base, Instant
+from infra.domain.correspondence.recipients import AnswerLink, AnswerLinks, AnswerLinksRequest
+from infra.domain.texts import ADDRESSES
 from infra.errors import Forbidden, NotFound
 from infra.security.link_tokens import digest, new_token
-from infra.domain.texts import ADDRESSES
 from infra.validation.fields import Text
 
 
@@ -59,7 +59,9 @@ def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:
     session.execute(delete(ConsultationLink).where(ConsultationLink.created_at <= now - LIFETIME))
     tokens = {member_id: new_token() for member_id in request.member_ids}
     common = {"consultation_id": request.question_id, "created_at": now}
-    rows = [{"digest": digest(token), "member_id": each, **common} for each, token in tokens.items()]
+    rows = [
+        {"digest": digest(token), "member_id": each, **common} for each, token in tokens.items()
+    ]
     session.execute(insert(ConsultationLink), rows)
     links = [
         AnswerLink(member_id=each, path=f"{ADDRESSES['answer']}#r={token}")

@@ -4,22 +4,22 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.paging import Page
 from infra.domain.correspondence.recipients import AnswerLinks, AnswerLinksRequest
 from infra.domain.correspondence.sign_in import Identity
-from infra.database.paging import Page
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, NotFound
 from infra.http import Created, Raw, route
-from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import LinkSession
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
-from services.access.links import consultations, canvasses, phones
+from services.access.links import canvasses, consultations, phones
 from services.access.links.canvasses import (
-    DeviceRequest,
-    JoinCanvassRequest,
     CanvassLink,
     CanvassLinkPreview,
+    DeviceRequest,
+    JoinCanvassRequest,
     OwnCanvass,
     find_link,
 )
@@ -46,7 +46,9 @@ class LinkEntrypoints(AccessBase):
             lock_member(session, self.caller.person.member_id)
         check_caller(session, self.caller)
         link, token = canvasses.create_link(session, tree, body, self.caller.subject)
-        return Created(from_attributes(canvasses.CanvassLinkResponse, link, token=token), token is not None)
+        return Created(
+            from_attributes(canvasses.CanvassLinkResponse, link, token=token), token is not None
+        )
 
     @route("GET", "/canvass-links", "access:invite")
     def list_canvass_links(
@@ -55,7 +57,9 @@ class LinkEntrypoints(AccessBase):
         """List the links of a unit and its descendants, newest first."""
         check_caller(session, self.caller)
         links = canvasses.list_links(session, tree, query)
-        items = [from_attributes(canvasses.CanvassLinkResponse, link, token=None) for link in links.items]
+        items = [
+            from_attributes(canvasses.CanvassLinkResponse, link, token=None) for link in links.items
+        ]
         return Page(items, links.next)
 
     @route("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite")
@@ -98,7 +102,9 @@ class LinkEntrypoints(AccessBase):
         with self.database.transaction() as session:
             check_caller(session, self.caller)
             tree = self.units.tree(session)
-            chosen = canvasses.select_canvasses(tree, member.unit).where(CanvassLink.id == body.link_id)
+            chosen = canvasses.select_canvasses(tree, member.unit).where(
+                CanvassLink.id == body.link_id
+            )
             link = session.scalar(chosen.with_for_update())
             if link is None:
                 raise NotFound("Your branch has no such canvass. It may have ended.")
@@ -125,7 +131,9 @@ class LinkEntrypoints(AccessBase):
         return with_cookie(response, phones.COOKIE.header(self.settings, secret, until))
 
     @route("POST", "/canvass-links/preview", None, writes=False)
-    def preview_canvass_link(self, session: Session, tree: Tree, body: DeviceRequest) -> CanvassLinkPreview:
+    def preview_canvass_link(
+        self, session: Session, tree: Tree, body: DeviceRequest
+    ) -> CanvassLinkPreview:
         """Show the access that a link grants, without opening the link."""
         link = find_link(session, body.token)
         is_known = session.get(DeviceSession, (body.id, link.id)) is not None

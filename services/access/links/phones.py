@@ -13,14 +13,14 @@ from infra import clock
 from infra.database import Base, Instant
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import get_row, is_within
+from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, NotFound, Unauthorized
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.access.links.canvasses import DeviceRequest, CanvassLink, find_link
+from services.access.links.canvasses import CanvassLink, DeviceRequest, find_link
 from services.access.sessions.browsers import Cookie
 from services.access.sessions.limits import Limit
 
@@ -130,11 +130,15 @@ MAX_BROWSERS = 3
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
 """Stops one member from multiplying their report limit, or filling a canvass with phones."""
 
-SESSIONS = select(DeviceSession, CanvassLink).join(CanvassLink, CanvassLink.id == DeviceSession.link_id)
+SESSIONS = select(DeviceSession, CanvassLink).join(
+    CanvassLink, CanvassLink.id == DeviceSession.link_id
+)
 WITHDRAWN = "The access of this device was withdrawn. Ask for a new link."
 
 
-def open_session(session: Session, token: str, device_id: UUID) -> tuple[DeviceSession, CanvassLink, str]:
+def open_session(
+    session: Session, token: str, device_id: UUID
+) -> tuple[DeviceSession, CanvassLink, str]:
     """Start a session on a device, using a link's token or a code from another device.
 
     Returns the device session, the link and the secret for the session cookie. If the device
@@ -233,9 +237,16 @@ def list_devices(session: Session, tree: Tree, query: DevicesQuery) -> Page[Devi
     """Return a page of the devices in a unit and its descendants, latest sign-in first."""
     device, now = DeviceSession, clock.now()
     columns = (device.id, device.subject, device.opened_at, device.used_at)
-    of_link = (CanvassLink.id.label("link_id"), CanvassLink.unit, CanvassLink.label, CanvassLink.until)
+    of_link = (
+        CanvassLink.id.label("link_id"),
+        CanvassLink.unit,
+        CanvassLink.label,
+        CanvassLink.until,
+    )
     revoked_at = func.coalesce(device.revoked_at, CanvassLink.revoked_at)
-    state = case((revoked_at.is_not(None), "revoked"), (CanvassLink.until <= now, "ended"), else_="open")
+    state = case(
+        (revoked_at.is_not(None), "revoked"), (CanvassLink.until <= now, "ended"), else_="open"
+    )
     # List recently ended volunteer phones too, so that an officer can still void their reports.
     is_recent = func.coalesce(revoked_at, CanvassLink.until) > now - LATE_REPORT_PERIOD
     statement = (

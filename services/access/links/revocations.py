@@ -10,12 +10,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import is_within
-from infra.events import outbox
 from infra.domain.tree import Tree
+from infra.events import outbox
 from infra.validation.fields import UnitCode
 from services.access.events import AccessFact
-from services.access.links.consultations import revoke_links
 from services.access.links.canvasses import CanvassLink, end_links_of
+from services.access.links.consultations import revoke_links
 from services.access.roles.holders import held_roles
 from services.access.roles.scopes import SCOPES_OF_ROLES
 from services.access.sessions.models import PersonSession
@@ -49,8 +49,14 @@ def revoke_tokens(
         lock_member(session, member_id)
         session.execute(sessions.with_for_update())
     roles = [] if ended == "account" else held_roles(session, tree, member_id)
-    kept = {held_role.unit for held_role in roles if "access:invite" in SCOPES_OF_ROLES.get(held_role.role, ())}
-    end_links_of(session, str(member_id), *(~is_within(CanvassLink.unit, tree, unit) for unit in kept))
+    kept = {
+        held_role.unit
+        for held_role in roles
+        if "access:invite" in SCOPES_OF_ROLES.get(held_role.role, ())
+    }
+    end_links_of(
+        session, str(member_id), *(~is_within(CanvassLink.unit, tree, unit) for unit in kept)
+    )
     includes_own = ended != "role"
     if includes_own:
         revoke_links(session, [member_id])

@@ -12,12 +12,12 @@ from sqlalchemy import delete, select, union
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.events.event import Event
 from infra.domain.tree import ROOT, Tree
+from infra.events.event import Event
 from services.access.invitations.models import Invitation
 from services.access.invitations.use_cases import event_cutoff, invite_if_needed
-from services.access.links.consultations import revoke_links
 from services.access.links.canvasses import erase_creators
+from services.access.links.consultations import revoke_links
 from services.access.links.revocations import revoke_tokens
 from services.access.roles.holders import RECIPIENT, KnownRole
 from services.access.sessions.models import PersonSession
@@ -80,7 +80,9 @@ def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:
 def end_single_sign_on_sessions(session: Session, tree: Tree, events: Events) -> None:
     """Revoke the single sign-on sessions and the tokens of members whose member number changed."""
     for member_id, at in _lock_affected_members(session, events):
-        by_single_sign_on = (PersonSession.member_id == member_id) & (PersonSession.method == "single_sign_on")
+        by_single_sign_on = (PersonSession.member_id == member_id) & (
+            PersonSession.method == "single_sign_on"
+        )
         end_sessions(session, by_single_sign_on, PersonSession.opened_at <= at)
     for member_id in sorted({event.data.member_id for event in events}):
         revoke_tokens(session, tree, member_id, "address")

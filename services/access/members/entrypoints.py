@@ -2,10 +2,10 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
-from infra.events.event import Event
-from infra.domain.organisation.held_roles import RoleData, EndedData
+from infra.domain.organisation.held_roles import EndedData, RoleData
 from infra.domain.privacy.schemas import PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
+from infra.events.event import Event
 from infra.rpc.internal import internal
 from infra.service import Service, subscribe
 from services.access.invitations.schemas import AppointmentData
@@ -16,9 +16,9 @@ from services.access.members.changes import (
     LeftData,
     MemberData,
     RecipientData,
-    end_single_sign_on_sessions,
     end_mailed_sign_ins,
     end_sign_ins,
+    end_single_sign_on_sessions,
     erase_members,
     sync_recipients,
 )
@@ -38,9 +38,7 @@ class MemberEntrypoints(Service):
     @subscribe("membership.role_voided.v1", RoleData)
     @subscribe("membership.report_recipient_changed.v1", RecipientData)
     @subscribe("membership.member_erased.v1", MemberData)
-    def sync_roles(
-        self, session: Session, events: list[Event[RoleData | MemberData]]
-    ) -> None:
+    def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
         """Apply role events, and erasures last, so that no role event stores an erased id again."""
         held_roles = [event for event in events if isinstance(event.data, RoleData)]
         if roles := cast("list[Event[RoleData]]", held_roles):

@@ -4,14 +4,17 @@ from sqlalchemy import select
 
 from infra.domain.privacy.sections import Section
 from services.access.invitations.models import Invitation
-from services.access.links.consultations import ConsultationLink
 from services.access.links.canvasses import CanvassLink
+from services.access.links.consultations import ConsultationLink
 from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.sign_in.passkeys import Passkey
 
 SECTIONS = {
-    "roles": Section(select(KnownRole.started_on, KnownRole.ended_on, KnownRole.role, KnownRole.unit), KnownRole.member_id),
+    "roles": Section(
+        select(KnownRole.started_on, KnownRole.ended_on, KnownRole.role, KnownRole.unit),
+        KnownRole.member_id,
+    ),
     "passkeys": Section(
         select(Passkey.created_at, Passkey.used_at, Passkey.device),
         Passkey.member_id,
@@ -33,7 +36,10 @@ SECTIONS = {
         Invitation.member_id,
         is_secret=True,
     ),
-    "links": Section(select(CanvassLink.created_at, CanvassLink.until, CanvassLink.unit, CanvassLink.label), CanvassLink.creator),
+    "links": Section(
+        select(CanvassLink.created_at, CanvassLink.until, CanvassLink.unit, CanvassLink.label),
+        CanvassLink.creator,
+    ),
     "consultation_links": Section(
         select(ConsultationLink.created_at, ConsultationLink.consultation_id),
         ConsultationLink.member_id,

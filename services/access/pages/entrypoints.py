@@ -4,12 +4,12 @@ from sqlalchemy.orm import Session
 
 from infra.api.results import as_json
 from infra.config import Config
-from infra.domain.correspondence.party import Party, PartyRequest
 from infra.database import upsert_all
 from infra.database.paging import Page
+from infra.domain.correspondence.party import Party, PartyRequest
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, Unavailable
 from infra.http import Raw, route
-from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
 from services.access.pages import files, status, unit_search

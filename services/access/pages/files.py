@@ -9,11 +9,11 @@ from html import escape
 from pathlib import Path
 from typing import cast
 
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
 from infra.errors import NotFound
 from infra.http import Raw
 from infra.map_tiles import MapTiles
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
 from services.access.pages.programme import MAP, programme_tag
 
 POLICY = (

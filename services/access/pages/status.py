@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant, upsert_all
-from infra.formats import json
 from infra.domain.tree import ROOT
+from infra.formats import json
 from infra.validation.fields import Text
 from infra.validation.schema import dump, schema_of
 

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from infra.errors import NotFound
-from infra.domain.tree import KINDS, ROOT, Tree
 from infra.domain.texts.sorting import name_key
+from infra.domain.tree import KINDS, ROOT, Tree
+from infra.errors import NotFound
 from infra.validation.fields import Text, UnitCode, Word
 
 

@@ -9,11 +9,11 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant
-from infra.events.event import Event
 from infra.domain.organisation.held_roles import RoleData, RolePeriod
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.tree import Tree
 from infra.domain.programme.vocabulary import BUILT_IN_ROLES
+from infra.domain.tree import Tree
+from infra.events.event import Event
 
 RECIPIENT = "harassment_recipient"
 """An internal role without scopes, which gets a harassment report recipient a passkey."""
@@ -39,8 +39,13 @@ class KnownRole(RolePeriod, Base):
 
 def held_roles(session: Session, tree: Tree, member_id: UUID) -> list[KnownRole]:
     """Return a member's roles, the highest unit first."""
-    roles = session.scalars(select(KnownRole).where(KnownRole.member_id == member_id, KnownRole.is_held()))
-    return sorted(roles, key=lambda held_role: (len(tree.path(held_role.unit)), held_role.unit, held_role.role))
+    roles = session.scalars(
+        select(KnownRole).where(KnownRole.member_id == member_id, KnownRole.is_held())
+    )
+    return sorted(
+        roles,
+        key=lambda held_role: (len(tree.path(held_role.unit)), held_role.unit, held_role.role),
+    )
 
 
 def opens(tree: Tree, reach: str | None, unit: str) -> bool:
@@ -49,7 +54,9 @@ def opens(tree: Tree, reach: str | None, unit: str) -> bool:
 
 
 def holder_ids(session: Session, roles: Collection[str], unit: str) -> Sequence[UUID]:
-    query = select(KnownRole.member_id).where(KnownRole.role.in_(roles), KnownRole.unit == unit, KnownRole.is_held())
+    query = select(KnownRole.member_id).where(
+        KnownRole.role.in_(roles), KnownRole.unit == unit, KnownRole.is_held()
+    )
     return session.scalars(query.order_by(KnownRole.started_on, KnownRole.role_id)).all()
 
 
@@ -83,4 +90,8 @@ def sync_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]
 
 def _holdings(roles: Iterable[KnownRole]) -> set[tuple[UUID, UUID]]:
     held = (held_role for held_role in roles if held_role.started_on and not held_role.ended_on)
-    return {(held_role.member_id, held_role.role_id) for held_role in held if held_role.role in OFFICER_ROLES}
+    return {
+        (held_role.member_id, held_role.role_id)
+        for held_role in held
+        if held_role.role in OFFICER_ROLES
+    }

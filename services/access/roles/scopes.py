@@ -33,7 +33,10 @@ SCOPES_OF_RESPONSIBILITIES = {
 
 SCOPES_OF_ROLES = {
     role: frozenset(_EVERY_ROLE.split()).union(
-        *(SCOPES_OF_RESPONSIBILITIES[responsibility].split() for responsibility in PROGRAMME.responsibilities_of(role))
+        *(
+            SCOPES_OF_RESPONSIBILITIES[responsibility].split()
+            for responsibility in PROGRAMME.responsibilities_of(role)
+        )
     )
     for role in OFFICER_ROLES
 }

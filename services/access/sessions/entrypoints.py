@@ -5,10 +5,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page
-from infra.errors import NotFound
-from infra.http import Raw, route
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import ROOT, Tree
+from infra.errors import NotFound
+from infra.http import Raw, route
 from infra.security.caller import NO_UNIT, Person
 from infra.service import Service
 from infra.service.job import job
@@ -23,8 +23,8 @@ from services.access.sessions.models import PersonSession
 from services.access.sessions.tokens import PERSON_TOKEN_SECONDS, check_can_sign
 from services.access.sessions.use_cases import COOKIE, end_sessions, is_open
 from services.access.sign_in.codes import SignInCode
-from services.access.sign_in.single_sign_on import SignIn
 from services.access.sign_in.passkeys import Challenge, remove_unused_passkeys
+from services.access.sign_in.single_sign_on import SignIn
 
 
 class SessionEntrypoints(Service):
@@ -55,7 +55,9 @@ class SessionEntrypoints(Service):
         held = held_roles(session, tree, own.member_id)
         known = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
         unit = use_cases.choose_unit(tree, own.reach, known, body.unit)
-        roles = tuple(dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit))
+        roles = tuple(
+            dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit)
+        )
         # The demo's invented people have no passkeys, so they always count as recently
         # authenticated.
         verified_at = {"code": None, "demo": now}.get(own.method, own.opened_at)
@@ -119,5 +121,9 @@ class SessionEntrypoints(Service):
 def _describe(tree: Tree, own: PersonSession, held_role: KnownRole) -> schemas.HeldRoleResponse:
     unit, is_open = tree.check_known(held_role.unit), opens(tree, own.reach, held_role.unit)
     return from_attributes(
-        schemas.HeldRoleResponse, held_role, unit_name=unit.name, unit_kind=unit.kind, is_open=is_open
+        schemas.HeldRoleResponse,
+        held_role,
+        unit_name=unit.name,
+        unit_kind=unit.kind,
+        is_open=is_open,
     )

@@ -100,7 +100,9 @@ def create_code(
     address: AddressOwners,
     language: Language = DEFAULT_LANGUAGE,
 ) -> SecretMessage:
-    row = SignInCode(id=uuid4(), sent_at=clock.now(), address=address.blind_index, browser=digest(cookie))
+    row = SignInCode(
+        id=uuid4(), sent_at=clock.now(), address=address.blind_index, browser=digest(cookie)
+    )
     session.add(row)
     return SecretMessage(
         id=row.id,

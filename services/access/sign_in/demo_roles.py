@@ -22,7 +22,11 @@ DEMO_BRANCH = "1293"
 LINK_DURATION = timedelta(hours=12)
 
 DEMO_ROLES = (
-    *((role, DEMO_BRANCH) for role in ("member", "volunteer", *OFFICER_ROLES) if role not in LEADERS),
+    *(
+        (role, DEMO_BRANCH)
+        for role in ("member", "volunteer", *OFFICER_ROLES)
+        if role not in LEADERS
+    ),
     *((FIRST_LEADER, unit) for unit in (DEMO_BRANCH, "skane", ROOT)),
 )
 """The (role, unit) pairs that the demo offers."""
@@ -77,7 +81,9 @@ def list_demo_roles(session: Session, tree: Tree, progress: float) -> list[DemoR
     roles = []
     for role, code in DEMO_ROLES:
         unit = tree.get(code)
-        is_ready = progress == 1 or (role in OFFICER_ROLES and bool(holder_ids(session, [role], code)))
+        is_ready = progress == 1 or (
+            role in OFFICER_ROLES and bool(holder_ids(session, [role], code))
+        )
         name = unit.name if unit else None
         roles.append(
             DemoRole(role=role, unit=code, unit_name=name, is_ready=bool(unit) and is_ready)

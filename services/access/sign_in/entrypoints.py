@@ -7,16 +7,16 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.domain.correspondence.sign_in import JoinerRequest, MailStatus
 from infra.database.paging import Page
+from infra.domain.correspondence.sign_in import JoinerRequest, MailStatus
+from infra.domain.mailed_codes import wrong_code
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events import outbox
 from infra.http import Raw, route
-from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Person
-from infra.security.loopback import is_local_demo
-from infra.domain.mailed_codes import wrong_code
 from infra.security.link_tokens import new_token
+from infra.security.loopback import is_local_demo
 from infra.validation.schema import from_attributes
 from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
@@ -38,10 +38,10 @@ from services.access.sessions.use_cases import (
     lock_member,
     open_session,
 )
-from services.access.sign_in import codes, demo_roles, single_sign_on, passkeys
+from services.access.sign_in import codes, demo_roles, passkeys, single_sign_on
 from services.access.sign_in.codes import SignInCode
-from services.access.sign_in.single_sign_on import IdentityProvider, SignInFailed
 from services.access.sign_in.passkeys import Passkey
+from services.access.sign_in.single_sign_on import IdentityProvider, SignInFailed
 
 log = structlog.get_logger("access")
 
@@ -333,7 +333,9 @@ class SignInEntrypoints(AccessBase):
         if owner.member_id is None:
             raise SignInFailed("no_member", owner.problem)
         is_own = sign_in.is_own_device
-        return Proof(owner.member_id, "single_sign_on", ROOT, is_own_device=is_own, opened_at=opened_at)
+        return Proof(
+            owner.member_id, "single_sign_on", ROOT, is_own_device=is_own, opened_at=opened_at
+        )
 
     def _find_demo_member(self, role: str, unit: str) -> UUID | None:
         if role != "member":

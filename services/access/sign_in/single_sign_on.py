@@ -25,12 +25,12 @@ from urllib3.exceptions import HTTPError
 
 from infra import clock
 from infra.config import OpenIdClient
-from infra.domain.correspondence.sign_in import MAX_CLAIM_LENGTH
 from infra.database import Base, Instant
-from infra.validation.origins import PROTECTED_URL
-from infra.security.public_keys import ALGORITHMS
+from infra.domain.correspondence.sign_in import MAX_CLAIM_LENGTH
 from infra.security.link_tokens import digest, new_token
+from infra.security.public_keys import ALGORITHMS
 from infra.validation.fields import Text
+from infra.validation.origins import PROTECTED_URL
 from services.access.sessions.browsers import Cookie
 from services.access.sessions.limits import Limit
 

@@ -9,8 +9,8 @@ from infra.errors import ConfigError, Unavailable, invalid
 from infra.events.feed import END_OF_FEED
 from infra.events.feed_table import Page
 from infra.http import route
-from infra.security.encryption import Cipher
 from infra.secrets import derive_webhook_keys
+from infra.security.encryption import Cipher
 from infra.service import Service
 from infra.service.dependencies import Provider
 from infra.service.subscribe import SubscriptionRunner

@@ -5,9 +5,9 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.tree import ROOT
 from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events.feed_table import Page
-from infra.domain.tree import ROOT
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.validation.schema import from_attributes

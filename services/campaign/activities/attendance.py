@@ -10,20 +10,20 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore
+from infra.domain.organisation.departures import departed
 from infra.errors import invalid
 from infra.events import outbox
-from infra.domain.organisation.departures import departed
 from infra.validation.schema import from_attributes
-from services.campaign.known_members import (
-    MemberDeparture,
-    resolve_known_members,
-    resolve_member_ids,
-)
 from services.campaign.activities.events import ActivityAttended, ActivityReopened, AttendanceVoided
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.schemas import AttendanceRequest
 from services.campaign.activities.use_cases import publish_activity, reserve_conference_year
+from services.campaign.known_members import (
+    MemberDeparture,
+    resolve_known_members,
+    resolve_member_ids,
+)
 
 MAX_REGULARS = 40
 REGULARS_PERIOD = timedelta(days=365)

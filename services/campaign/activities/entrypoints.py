@@ -6,6 +6,9 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.api.arguments import UNLOCKED
+from infra.database import Database
+from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.domain.correspondence.occasions import (
     DayRequest,
     OccasionDetails,
@@ -16,26 +19,18 @@ from infra.domain.correspondence.occasions import (
     WelcomeRequest,
 )
 from infra.domain.correspondence.weeks import Calendars, WeekRequest
-from infra.database import Database
-from infra.database.paging import Page
-from infra.database.queries import get_row
+from infra.domain.organisation.roles import boards_of_caller
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.faults import ProgrammeError
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden
 from infra.events.event import Event
 from infra.http import Created, Raw, exports, route
-from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.tree import ROOT, Tree
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.faults import ProgrammeError
 from infra.rpc.internal import internal
 from infra.security.encryption import Cipher
 from infra.service import Service, subscribe
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes
-from services.campaign.known_members import (
-    lock_merges,
-    signed_in_member,
-    units_of_members,
-)
 from services.campaign.activities import (
     guest_links,
     mail_lookups,
@@ -55,15 +50,20 @@ from services.campaign.activities.attendance import (
     void_attendance,
 )
 from services.campaign.activities.guest_links import (
-    GuestTokenRequest,
     GuestSignup,
+    GuestTokenRequest,
     GuestWithdrawalRequest,
 )
-from services.campaign.activities.kinds import ActivityKindRequest, add_kind, find_faults, list_kinds
+from services.campaign.activities.kinds import (
+    ActivityKindRequest,
+    add_kind,
+    find_faults,
+    list_kinds,
+)
 from services.campaign.activities.models import Activity, ActivityKind, Signup
 from services.campaign.activities.own_activities import (
-    OwnCancelRequest,
     OwnActivity,
+    OwnCancelRequest,
     OwnSignup,
     OwnSignupRequest,
 )
@@ -99,6 +99,11 @@ from services.campaign.activities.signups import (
 )
 from services.campaign.annual_plans.queries import check_entry
 from services.campaign.annual_plans.templates import check_template
+from services.campaign.known_members import (
+    lock_merges,
+    signed_in_member,
+    units_of_members,
+)
 
 
 class ActivityEntrypoints(Service):
@@ -205,7 +210,11 @@ class ActivityEntrypoints(Service):
         public=True,
     )
     def change_activity(
-        self, session: Session, tree: Tree, activity: OrganisedActivity, body: schemas.ActivityChange
+        self,
+        session: Session,
+        tree: Tree,
+        activity: OrganisedActivity,
+        body: schemas.ActivityChange,
     ) -> Activity:
         """Change a planned activity."""
         use_cases.change_activity(session, tree, activity, body)

@@ -14,9 +14,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.texts import ADDRESSES
 from infra.errors import Conflict, NotFound
 from infra.security.encryption import Cipher
-from infra.domain.texts import ADDRESSES
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import one_change

@@ -8,14 +8,14 @@ from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
 from infra.database.paging import Page, page_of_items
-from infra.errors import Conflict, invalid
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import Fault
 from infra.domain.programme.model import Programme
+from infra.errors import Conflict, invalid
 from infra.validation.query_strings import Paging
-from services.campaign.fields import ImpersonalText
 from services.campaign.activities.models import Activity, ActivityKind
 from services.campaign.activities.schemas import KindWord
+from services.campaign.fields import ImpersonalText
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,6 +73,8 @@ def find_faults(session: Session, programme: Programme) -> list[Fault]:
     )
     remedy = "Put it back. To rename a kind, change its name and keep its key."
     return [
-        Fault(f"activity_kinds.{kind}", f"Is removed, but in use (closed activities: {n}). {remedy}")
+        Fault(
+            f"activity_kinds.{kind}", f"Is removed, but in use (closed activities: {n}). {remedy}"
+        )
         for kind, n in session.execute(removed)
     ]

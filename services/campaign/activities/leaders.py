@@ -11,11 +11,15 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, upsert_all
-from infra.errors import Forbidden, invalid
-from infra.domain.tree import Tree
 from infra.domain.privacy.leaders import Leader, LeadersRequest, Offer
+from infra.domain.tree import Tree
+from infra.errors import Forbidden, invalid
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
+from services.campaign.activities.announcements import announce
+from services.campaign.activities.boards import holds_public_office
+from services.campaign.activities.events import LeaderAsked
+from services.campaign.activities.models import Activity
 from services.campaign.campaigns.topics import check_topics
 from services.campaign.fields import MAX_TOPIC_LENGTH
 from services.campaign.known_members import (
@@ -24,10 +28,6 @@ from services.campaign.known_members import (
     resolve_member_ids,
     units_of_members,
 )
-from services.campaign.activities.announcements import announce
-from services.campaign.activities.boards import holds_public_office
-from services.campaign.activities.events import LeaderAsked
-from services.campaign.activities.models import Activity
 
 MAX_TOPICS = 200
 

@@ -8,11 +8,11 @@ from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import is_within
 from infra.domain.correspondence.occasions import OccasionDetails, Participants, SeriesDate
 from infra.domain.correspondence.weeks import Calendar, Calendars
-from infra.database.queries import is_within
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.signups import is_participant

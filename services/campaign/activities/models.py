@@ -7,17 +7,17 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
-from infra.errors import Conflict, invalid
+from infra.domain.date_checks import check_not_future
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.model import ActivityKind as ProgrammeKind
-from infra.domain.date_checks import check_not_future
-from services.campaign.known_members import lock_merges
+from infra.errors import Conflict, invalid
 from services.campaign.activities.events import (
     MAX_KIND_LENGTH,
     ActivityCancelled,
     ActivityHeld,
     ActivityPlanned,
 )
+from services.campaign.known_members import lock_merges
 
 PLAIN_KIND = ProgrammeKind(name={})
 CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")

@@ -9,14 +9,13 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.occasions import public_path_of
 from infra.database.paging import Page, page
-from infra.errors import Conflict, NotFound
+from infra.domain.correspondence.occasions import public_path_of
 from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound
 from infra.validation.fields import Count, Text, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.campaign.known_members import SignedInMember
 from services.campaign.activities import signups
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.boards import boards_of_member, is_seen_from
@@ -25,6 +24,7 @@ from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.schemas import Organiser
 from services.campaign.activities.signups import SIGNUP_STATUSES, SignupRequest, free_places
+from services.campaign.known_members import SignedInMember
 
 NO_ACTIVITY = "There is no such activity for you. Choose one from your list."
 

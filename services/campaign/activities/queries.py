@@ -13,10 +13,14 @@ from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
 from infra.domain.tree import Tree
-from services.campaign.known_members import lock_merges
 from services.campaign.activities.boards import is_seen_from
 from services.campaign.activities.models import Activity
-from services.campaign.activities.schemas import ActivitiesQuery, OpenActivitiesQuery, OrganiserQuery
+from services.campaign.activities.schemas import (
+    ActivitiesQuery,
+    OpenActivitiesQuery,
+    OrganiserQuery,
+)
+from services.campaign.known_members import lock_merges
 
 EXPORT_COLUMNS = (
     "id",

@@ -6,9 +6,9 @@ from uuid import UUID
 from marshmallow import validate
 from marshmallow.validate import Length
 
-from infra.ids import new_id
-from infra.domain.tree import ROOT
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import ROOT
+from infra.ids import new_id
 from infra.validation.fields import (
     Count,
     Day,
@@ -22,9 +22,9 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET
-from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
 from services.campaign.activities.models import CANCEL_REASONS, LEADER_ANSWERS, STATUSES
+from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 
 MAX_MEMBERS = 1000
 MAX_PLACES = 100_000

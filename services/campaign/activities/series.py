@@ -13,8 +13,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import ID_IN_USE
-from infra.errors import Conflict, invalid
 from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
 from infra.validation.fields import Count
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.announcements import one_change

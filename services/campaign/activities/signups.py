@@ -18,12 +18,12 @@ from infra.errors import Conflict, Invalid, NotFound, invalid
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, Word
 from infra.validation.query_strings import Paging
-from services.campaign.known_members import has_left, is_erased, resolve_known_members
 from services.campaign.activities.announcements import announce, one_change
 from services.campaign.activities.boards import is_hidden_from_member
 from services.campaign.activities.events import SeatAssigned, SeatReleased, SignupRecorded
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
+from services.campaign.known_members import has_left, is_erased, resolve_known_members
 
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")

@@ -11,13 +11,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.domain.tree import ROOT, Tree
 from infra.validation.schema import from_attributes, provided_fields
-from services.campaign.areas.models import Area
-from services.campaign.campaigns.campaigns import check_campaign
-from services.campaign.known_members import lock_merges
 from services.campaign.activities.announcements import announce
 from services.campaign.activities.events import ActivityCancelled, ActivityMoved
 from services.campaign.activities.kinds import check_kind
@@ -25,6 +22,9 @@ from services.campaign.activities.leaders import announce_request, check_leader
 from services.campaign.activities.models import EVENT_OF_STATUS, Activity, ConferenceYear
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest
 from services.campaign.activities.signups import store_participants, update_signups
+from services.campaign.areas.models import Area
+from services.campaign.campaigns.campaigns import check_campaign
+from services.campaign.known_members import lock_merges
 
 MAX_DAYS = timedelta(days=14)
 REQUEST_FIELDS = (

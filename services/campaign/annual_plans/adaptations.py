@@ -11,11 +11,15 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict, NotFound, invalid
 from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound, invalid
 from infra.validation.schema import from_attributes
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptation, AnnualPlanEntry
-from services.campaign.annual_plans.queries import count_activities, entries_of_annual_plan, get_entry
+from services.campaign.annual_plans.queries import (
+    count_activities,
+    entries_of_annual_plan,
+    get_entry,
+)
 from services.campaign.annual_plans.schemas import AdaptationRequest, EntryPlanned, EntryWhole
 from services.campaign.annual_plans.templates import Template, get_version
 
@@ -88,7 +92,9 @@ class AdaptedEntry(NamedTuple):
     adapted_by: str | None
 
 
-def apply_adaptations(entry: AnnualPlanEntry, adaptations: Sequence[AnnualPlanAdaptation]) -> AdaptedEntry:
+def apply_adaptations(
+    entry: AnnualPlanEntry, adaptations: Sequence[AnnualPlanAdaptation]
+) -> AdaptedEntry:
     """Return the entry's values with the nearest unit's overrides applied.
 
     `adaptations` must be sorted nearest first: the unit, then its parent, and so on. Only the first
@@ -141,7 +147,11 @@ def entry_for_unit(
 
 
 def _with_counts(
-    session: Session, tree: Tree, unit: str, entries: Sequence[AnnualPlanEntry], adaptations: Adaptations
+    session: Session,
+    tree: Tree,
+    unit: str,
+    entries: Sequence[AnnualPlanEntry],
+    adaptations: Adaptations,
 ) -> list[EntryPlanned]:
     """Apply overrides to the entries, and add counts of planned and held activities.
 

@@ -14,12 +14,12 @@ from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
+from infra.domain.texts import ADDRESSES, TEXTS
+from infra.domain.tree import Tree
 from infra.errors import Unauthorized
 from infra.formats.ical import Occasion, period
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.security.link_tokens import digest, new_token
-from infra.domain.texts import ADDRESSES, TEXTS
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from services.campaign.activities.models import Activity
@@ -101,7 +101,9 @@ def create_token(
     token = new_token()
     calendar_token, is_new = create_one(
         session,
-        CalendarToken(id=token_id, unit=unit, digest=digest(token), creator=creator, made_at=clock.now()),
+        CalendarToken(
+            id=token_id, unit=unit, digest=digest(token), creator=creator, made_at=clock.now()
+        ),
         is_replay=lambda stored: stored.unit == unit,
     )
     return calendar_token, token if is_new else None
@@ -146,11 +148,15 @@ def calendar_entries(
     Entries and activities of the unit's ancestors are included. `site` is the URL of the website.
     """
     since = clock.today() - timedelta(days=HISTORY_DAYS)
-    entries = [each for each in _annual_plan_entries(session, tree, unit, since) if each.ends > since]
+    entries = [
+        each for each in _annual_plan_entries(session, tree, unit, since) if each.ends > since
+    ]
     return (*entries, *_activities(session, tree, unit, since, site))
 
 
-def _annual_plan_entries(session: Session, tree: Tree, unit: str, since: date) -> Iterator[Occasion]:
+def _annual_plan_entries(
+    session: Session, tree: Tree, unit: str, since: date
+) -> Iterator[Occasion]:
     query = (
         select(AnnualPlanEntry)
         .join(AnnualPlan, AnnualPlan.id == AnnualPlanEntry.plan_id)
@@ -161,7 +167,9 @@ def _annual_plan_entries(session: Session, tree: Tree, unit: str, since: date) -
     entries = [entry for entry in session.scalars(query) if entry.applies_to(tree, unit)]
     if len(entries) > MAX_ENTRIES:
         yield _omission_notice(
-            f"omitted-{unit}@annual-plan.samtal", WORDS["plan_is_full"], entries[MAX_ENTRIES].from_on
+            f"omitted-{unit}@annual-plan.samtal",
+            WORDS["plan_is_full"],
+            entries[MAX_ENTRIES].from_on,
         )
     entries = entries[:MAX_ENTRIES]
     adaptations = adaptations_for_unit(session, tree, entries, unit)
@@ -174,7 +182,9 @@ def _omission_notice(uid: str, title: str, day: date) -> Occasion:
     return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
 
 
-def _annual_plan_entry(entry: AnnualPlanEntry, adaptations: list[AnnualPlanAdaptation], unit: str) -> Occasion:
+def _annual_plan_entry(
+    entry: AnnualPlanEntry, adaptations: list[AnnualPlanAdaptation], unit: str
+) -> Occasion:
     adapted = apply_adaptations(entry, adaptations)
     is_withdrawn = entry.withdrawn_at is not None
     return Occasion(

@@ -12,15 +12,15 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore
+from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
-from infra.domain.tree import Tree
 from infra.validation.fields import UnitCode, Word
-from services.campaign.events import CampaignFact
 from services.campaign.activities.models import STATUSES, Activity, ConferenceYear
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import publish_activity
 from services.campaign.annual_plans.models import AnnualPlan
+from services.campaign.events import CampaignFact
 
 MAX_UNITS = 400
 INVITED_KINDS = ("branch", "district")

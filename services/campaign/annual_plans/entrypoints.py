@@ -5,19 +5,18 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.api.arguments import UNLOCKED
-from infra.domain.correspondence.occasions import OwnActivities, OwnActivitiesRequest
 from infra.database.paging import Page
+from infra.domain.correspondence.occasions import OwnActivities, OwnActivitiesRequest
+from infra.domain.tree import ROOT, Tree
 from infra.errors import invalid
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
-from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.service.token_revocations import check_may_create_link_token
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
-from services.campaign.known_members import lock_merges, signed_in_member
 from services.campaign.annual_plans import (
     calendars,
     conferences,
@@ -29,11 +28,11 @@ from services.campaign.annual_plans import (
 )
 from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
 from services.campaign.annual_plans.calendars import (
+    CalendarQuery,
     CalendarToken,
     CalendarTokenMade,
     CalendarTokenRequest,
     CalendarTokenResponse,
-    CalendarQuery,
     RevokeRequest,
     check_token,
     create_token,
@@ -73,6 +72,7 @@ from services.campaign.annual_plans.templates import (
     with_results,
 )
 from services.campaign.annual_plans.use_cases import add_entry, change_entry, copy_annual_plan
+from services.campaign.known_members import lock_merges, signed_in_member
 
 
 def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
@@ -94,7 +94,9 @@ class AnnualPlanEntrypoints(Service):
         return Created(*use_cases.plan_annual_plan(session, tree, body))
 
     @route("GET", "/annual-plans", "campaign:read", response=schemas.AnnualPlanResponse)
-    def list_annual_plans(self, session: Session, tree: Tree, query: UnitPageQuery) -> Page[AnnualPlan]:
+    def list_annual_plans(
+        self, session: Session, tree: Tree, query: UnitPageQuery
+    ) -> Page[AnnualPlan]:
         """List the annual plans of a unit, its ancestors and descendants, latest first."""
         own = self.caller.unit
         # Child units take part in planning, so they can see their parent's drafts.
@@ -115,9 +117,14 @@ class AnnualPlanEntrypoints(Service):
         return from_attributes(schemas.AnnualPlanWhole, plan, entries=entries)
 
     @route(
-        "POST", "/annual-plans/<uuid:plan_id>/publish", "campaign:write", response=schemas.AnnualPlanResponse
+        "POST",
+        "/annual-plans/<uuid:plan_id>/publish",
+        "campaign:write",
+        response=schemas.AnnualPlanResponse,
     )
-    def publish_annual_plan(self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest) -> AnnualPlan:
+    def publish_annual_plan(
+        self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
+    ) -> AnnualPlan:
         """Publish an annual plan, making it visible to the units that it covers."""
         return use_cases.publish_annual_plan(session, plan)
 
@@ -134,7 +141,12 @@ class AnnualPlanEntrypoints(Service):
         plan.published_at = None
         return plan
 
-    @route("POST", "/annual-plans/<uuid:plan_id>/next", "campaign:write", response=schemas.AnnualPlanResponse)
+    @route(
+        "POST",
+        "/annual-plans/<uuid:plan_id>/next",
+        "campaign:write",
+        response=schemas.AnnualPlanResponse,
+    )
     def plan_next_annual_plan(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
     ) -> Created[AnnualPlan]:
@@ -142,7 +154,10 @@ class AnnualPlanEntrypoints(Service):
         return Created(*copy_annual_plan(session, tree, plan, body))
 
     @route(
-        "POST", "/annual-plans/<uuid:plan_id>/entries", "campaign:write", response=schemas.EntryResponse
+        "POST",
+        "/annual-plans/<uuid:plan_id>/entries",
+        "campaign:write",
+        response=schemas.EntryResponse,
     )
     def add_annual_plan_entry(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
@@ -320,7 +335,11 @@ class AnnualPlanEntrypoints(Service):
         return conferences.conference_of_year(session, tree, year, query.unit)
 
     @route(
-        "GET", "/units/<code>/calendar.ics", "campaign:read", takes_link_token=True, checks_itself=("unit",)
+        "GET",
+        "/units/<code>/calendar.ics",
+        "campaign:read",
+        takes_link_token=True,
+        checks_itself=("unit",),
     )
     def get_unit_calendar(self, code: str, query: CalendarQuery) -> Raw:
         """Get a unit's calendar in iCalendar format."""
@@ -403,6 +422,7 @@ class AnnualPlanEntrypoints(Service):
             unit = self.caller.unit
         if unit is not None and not tree.within(unit, plan.unit):
             raise invalid(
-                "unit", "The annual plan does not include the unit. Use its own unit, or one below it."
+                "unit",
+                "The annual plan does not include the unit. Use its own unit, or one below it.",
             )
         return unit

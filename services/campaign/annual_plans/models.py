@@ -6,8 +6,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
-from infra.errors import invalid
 from infra.domain.tree import Tree
+from infra.errors import invalid
 
 
 class AnnualPlan(Replayable):

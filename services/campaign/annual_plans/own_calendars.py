@@ -10,20 +10,20 @@ from sqlalchemy import LargeBinary, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
+from infra.database import Base, Instant, upsert_all
 from infra.domain.correspondence.occasions import (
     HISTORY_PERIOD,
     OccasionDetails,
     OwnActivities,
     OwnActivitiesRequest,
 )
-from infra.database import Base, Instant, upsert_all
 from infra.errors import NotFound
 from infra.security.link_tokens import digest, new_token
 from infra.validation.fields import Text
-from services.campaign.known_members import has_left, resolve_member_ids
 from services.campaign.activities.boards import boards_of_member, is_seen_from
 from services.campaign.activities.mail_lookups import details_of
 from services.campaign.activities.models import Activity, Signup
+from services.campaign.known_members import has_left, resolve_member_ids
 
 WRONG_TOKEN = "The address no longer works. Create a new one on your own page."
 

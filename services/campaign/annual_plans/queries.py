@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within
-from infra.errors import NotFound, invalid
 from infra.domain.tree import Tree
+from infra.errors import NotFound, invalid
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.models import Activity
@@ -31,14 +31,18 @@ def list_annual_plans(
     """
     statement = select(AnnualPlan).where(is_related(AnnualPlan.unit, tree, query.unit))
     if drafts_of is not None:
-        statement = statement.where(or_(AnnualPlan.published_at.is_not(None), AnnualPlan.unit.in_(drafts_of)))
+        statement = statement.where(
+            or_(AnnualPlan.published_at.is_not(None), AnnualPlan.unit.in_(drafts_of))
+        )
     return page(session, statement, (AnnualPlan.starts_on, AnnualPlan.id), query)
 
 
 def get_entry(
     session: Session, plan_id: UUID, entry_id: UUID, *, lock: bool = False
 ) -> AnnualPlanEntry:
-    query = select(AnnualPlanEntry).where(AnnualPlanEntry.id == entry_id, AnnualPlanEntry.plan_id == plan_id)
+    query = select(AnnualPlanEntry).where(
+        AnnualPlanEntry.id == entry_id, AnnualPlanEntry.plan_id == plan_id
+    )
     entry = session.scalars(query.with_for_update() if lock else query).one_or_none()
     if entry is None:
         raise NotFound("The annual plan has no such entry.")
@@ -63,7 +67,8 @@ def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) 
     entry = session.get(AnnualPlanEntry, entry_id)
     if entry is None or not entry.reaches(tree, unit):
         raise invalid(
-            "entry_id", "The unit's annual plans have no such entry. `GET /annual-plans` lists the annual plans."
+            "entry_id",
+            "The unit's annual plans have no such entry. `GET /annual-plans` lists the annual plans.",
         )
 
 
@@ -76,7 +81,9 @@ class ActivityCount(NamedTuple):
     activities: int
 
 
-def annual_plan_progress(session: Session, tree: Tree, plan_id: UUID, unit: str) -> AdoptionResponse:
+def annual_plan_progress(
+    session: Session, tree: Tree, plan_id: UUID, unit: str
+) -> AdoptionResponse:
     entries = active_entries(session, plan_id)
     entry_ids = [entry.id for entry in entries]
     children = [code for code in tree.children(unit) if tree.check_known(code).open]

@@ -16,13 +16,13 @@ from infra.validation.fields import (
     check_distinct,
 )
 from infra.validation.schema import UNSET
-from services.campaign.fields import FIRST_DAY, ImpersonalText
 from services.campaign.annual_plans.templates import (
     MAX_LINKS,
     MAX_MATERIAL_LENGTH,
     MAX_VERSIONS,
     LinkToMaterial,
 )
+from services.campaign.fields import FIRST_DAY, ImpersonalText
 
 MAX_PHASES = 20
 MAX_UNITS = 100

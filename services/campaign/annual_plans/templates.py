@@ -16,10 +16,10 @@ from infra.database import Base, Instant, insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import agrees, is_related, is_within, matches
+from infra.domain.date_checks import check_not_future
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.ids import new_id
-from infra.domain.tree import ROOT, Tree
-from infra.domain.date_checks import check_not_future
 from infra.validation.fields import (
     Count,
     Day,
@@ -30,11 +30,11 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
-from services.campaign.fields import FIRST_DAY, ImpersonalText
 from services.campaign.activities.events import MAX_KIND_LENGTH
 from services.campaign.activities.kinds import check_kind
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import KindWord, Link
+from services.campaign.fields import FIRST_DAY, ImpersonalText
 
 MAX_VERSIONS = 200
 MAX_MATERIAL_LENGTH = 20_000

@@ -14,19 +14,19 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest, digest_of
+from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.validation.schema import provided_fields
 from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
 from services.campaign.annual_plans.queries import active_entries, get_entry
 from services.campaign.annual_plans.schemas import (
+    AnnualPlanPhase,
+    AnnualPlanRequest,
     EntryChange,
     EntryRequest,
     NextAnnualPlanRequest,
-    AnnualPlanPhase,
-    AnnualPlanRequest,
 )
 from services.campaign.annual_plans.templates import Template, TemplateVersion, get_version
 
@@ -38,7 +38,9 @@ MAX_ENTRIES = 500
 entry_values = attrgetter("template_id", "title", "phase", "from_on", "to_on", "units", "unit_kind")
 
 
-def plan_annual_plan(session: Session, tree: Tree, request: AnnualPlanRequest) -> tuple[AnnualPlan, bool]:
+def plan_annual_plan(
+    session: Session, tree: Tree, request: AnnualPlanRequest
+) -> tuple[AnnualPlan, bool]:
     phases = _phases_as_json(request.phases)
     plan = AnnualPlan(**{**vars(request), "phases": phases}, created_at=clock.now())
     plan.digest = digest(plan, REQUEST_FIELDS)
@@ -149,7 +151,8 @@ def _check_template(session: Session, tree: Tree, plan: AnnualPlan, entry: Annua
     template = session.get(Template, entry.template_id)
     if template is None or not template.is_visible_to(tree, plan.unit):
         raise invalid(
-            "template_id", "The annual plan's unit sees no such template. `GET /templates` lists them."
+            "template_id",
+            "The annual plan's unit sees no such template. `GET /templates` lists them.",
         )
     entry.version = _check_version(session, template, entry.version, "template_id")
 
@@ -161,9 +164,13 @@ def _check_version(session: Session, template: Template, version: int | None, fi
     return version
 
 
-def _check_new_entry(session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry) -> None:
+def _check_new_entry(
+    session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry
+) -> None:
     if entry.phase is not None and entry.phase not in {phase["name"] for phase in plan.phases}:
-        raise invalid("phase", "The annual plan has no such phase. Use the name of one of its phases.")
+        raise invalid(
+            "phase", "The annual plan has no such phase. Use the name of one of its phases."
+        )
     plan.check_days(entry.from_on, entry.to_on)
     for index, unit in enumerate(entry.units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")

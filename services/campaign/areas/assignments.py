@@ -9,9 +9,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import create_one
+from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.domain.tree import Tree
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import from_attributes
 from services.campaign.areas.events import AreaAssigned, AreaReleased

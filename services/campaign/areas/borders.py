@@ -9,8 +9,8 @@ from marshmallow import ValidationError, fields
 from pyproj import Transformer
 from shapely import Polygon
 
-from infra.errors import invalid
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import invalid
 from infra.validation.fields import Word
 from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
 from services.campaign.areas.schemas import GeoPolygon

@@ -200,9 +200,7 @@ def door_count_of_entrances(entrances: Sequence[Entrance], door_count: int | Non
     """
     doors = sum(sum(entrance.floor_doors) for entrance in entrances)
     if doors > MAX_LISTED_DOORS:
-        message = (
-            f"Have {doors:,} doors. Create several areas of at most {MAX_LISTED_DOORS:,}."
-        )
+        message = f"Have {doors:,} doors. Create several areas of at most {MAX_LISTED_DOORS:,}."
         raise invalid("entrances", message)
     if door_count is not None and door_count < doors:
         message = f"The entrances have {doors} doors. Leave the number out, or send at least that."

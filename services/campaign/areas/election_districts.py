@@ -12,8 +12,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base
-from infra.errors import Invalid, invalid
 from infra.domain.tree import Tree
+from infra.errors import Invalid, invalid
 from infra.validation.fields import Count, UnitCode
 from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.models import Area

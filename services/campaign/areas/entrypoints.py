@@ -6,28 +6,28 @@ from infra import clock
 from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.http import MAX_BODY, Created, route
 from infra.domain.tree import Tree
+from infra.http import MAX_BODY, Created, route
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
+from services.campaign.activities.use_cases import unlist_area
 from services.campaign.areas import election_districts, queries, schemas, use_cases
 from services.campaign.areas.assignments import assign_area, expire_assignments, release_area
+from services.campaign.areas.doors import (
+    list_next_doors,
+)
 from services.campaign.areas.election_districts import (
     DistrictsRequest,
     DistrictsResponse,
     ElectionResultsRequest,
     describe_districts,
 )
-from services.campaign.areas.doors import (
-    list_next_doors,
-)
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import rounds_of_area, unit_progress
 from services.campaign.conversations.permissions import check_own
 from services.campaign.door_knocking.limits import check_done
-from services.campaign.activities.use_cases import unlist_area
 
 EXPIRY_BATCH_SIZE = 500
 """The number of assignments per transaction. Small batches keep row locks short."""

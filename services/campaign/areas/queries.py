@@ -8,8 +8,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches, rows_by_id
-from infra.errors import Conflict
 from infra.domain.tree import Tree
+from infra.errors import Conflict
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment

@@ -8,17 +8,17 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import create_one, digest
-from infra.errors import Conflict, invalid
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import Unit
+from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
 from infra.validation.schema import provided_fields
 from services.campaign.areas.doors import (
     add_doors,
     change_entrances,
+    door_count_of_entrances,
     entrances_as_json,
     entrances_of,
     has_counted_doors,
-    door_count_of_entrances,
 )
 from services.campaign.areas.models import REQUEST_FIELDS, Area, AreaAssignment, Door
 from services.campaign.areas.polygons import find_overlap, read_polygon

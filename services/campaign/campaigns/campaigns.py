@@ -15,11 +15,11 @@ from infra.database import Base, Instant, upsert_all
 from infra.database.idempotent_create import Replayable, create_one, digest
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, matches
+from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.programme.vocabulary import CAMPAIGN_METHODS
+from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.ids import new_id
-from infra.domain.tree import Tree
-from infra.domain.programme.vocabulary import CAMPAIGN_METHODS
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Count, Day, NewId, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, provided_fields

@@ -4,8 +4,8 @@ from sqlalchemy.orm import Session
 
 from infra.api.arguments import UNLOCKED, check_related
 from infra.database.paging import Page
-from infra.http import Created, route
 from infra.domain.tree import ROOT, Tree
+from infra.http import Created, route
 from infra.service import Service
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

@@ -10,10 +10,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant, upsert_all
 from infra.database.paging import Page, page_of_items
-from infra.errors import NotFound
 from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.texts import check_languages
+from infra.errors import NotFound
 from infra.validation.query_strings import Paging
 from services.campaign.fields import ImpersonalText
 

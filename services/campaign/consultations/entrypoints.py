@@ -3,12 +3,12 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.domain.correspondence.recipients import Question, QuestionRequest
 from infra.database.paging import Page
 from infra.database.queries import get_row
+from infra.domain.correspondence.recipients import Question, QuestionRequest
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden
 from infra.http import Created, Raw, exports, route
-from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher

@@ -7,8 +7,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
-from infra.errors import Conflict
 from infra.domain.tree import Tree
+from infra.errors import Conflict
 
 MAX_DURATION = timedelta(days=366)
 

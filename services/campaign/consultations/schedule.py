@@ -7,9 +7,9 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict
 from infra.events import outbox
-from infra.domain.tree import ROOT, Tree
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import delete_ballots
 from services.campaign.consultations.events import ConsultationClosed, OptionCount

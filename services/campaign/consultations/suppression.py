@@ -2,8 +2,8 @@
 
 from collections.abc import Mapping
 
-from infra.domain.tree import ROOT, Tree
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.domain.tree import ROOT, Tree
 
 
 def units_to_show(tree: Tree, answers: Mapping[str, int]) -> set[str]:

@@ -9,9 +9,9 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.queries import get_row
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, invalid
 from infra.events import outbox
-from infra.domain.tree import ROOT, Tree
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import add_ballot, add_respondent, delete_ballots
 from services.campaign.consultations.events import (

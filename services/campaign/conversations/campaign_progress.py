@@ -11,12 +11,13 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import is_within
-from infra.errors import Conflict
-from infra.domain.tree import Node, Tree
 from infra.domain.organisation.units import Unit
+from infra.domain.tree import Node, Tree
+from infra.errors import Conflict
 from infra.validation.fields import Count, QueryCount, UnitCode
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
+from services.campaign.activities.models import Activity
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import (
     Campaign,
@@ -25,7 +26,6 @@ from services.campaign.campaigns.campaigns import (
     targets_by_unit,
 )
 from services.campaign.conversations.models import UNNAMED, Conversation, Participation
-from services.campaign.activities.models import Activity
 
 MAX_INACTIVE_DAYS = 3660
 

@@ -8,9 +8,9 @@ from infra import clock
 from infra.api.arguments import UNLOCKED, check_related
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
+from infra.domain.tree import Tree
 from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
-from infra.domain.tree import Tree
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery

@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
+from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.validation.fields import Count, Day, NewId
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

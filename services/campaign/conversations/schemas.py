@@ -5,8 +5,8 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
-from infra.ids import new_id
 from infra.domain.programme.vocabulary import ARENAS
+from infra.ids import new_id
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import (
     Count,
@@ -141,7 +141,9 @@ def dropped_by_id(
     return dropped
 
 
-def name_dropped(response: BatchResponse, dropped: Mapping[UUID, list[str]]) -> ConversationReportsResponse:
+def name_dropped(
+    response: BatchResponse, dropped: Mapping[UUID, list[str]]
+) -> ConversationReportsResponse:
     """Return the batch response with `dropped_topics` added to the results."""
     results = []
     for each in response.results:

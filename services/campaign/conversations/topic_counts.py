@@ -13,8 +13,8 @@ from infra import clock
 from infra.database import increment_all
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
 from infra.validation.fields import Day
 from infra.validation.query_strings import DaysQuery, UnitPageQuery
 from services.campaign.conversations.models import Conversation, TopicCount

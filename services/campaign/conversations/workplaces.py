@@ -13,15 +13,15 @@ from infra import clock
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within
+from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
+from services.campaign.activities.models import STATUSES, Activity
 from services.campaign.conversations.models import Conversation
 from services.campaign.fields import FIRST_DAY, ImpersonalText
-from services.campaign.activities.models import STATUSES, Activity
 
 LAST_YEAR = 2100
 

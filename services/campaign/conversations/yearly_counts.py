@@ -8,8 +8,8 @@ from sqlalchemy import String, exists, func, select
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, upsert_all
-from infra.events import outbox
 from infra.domain.organisation.units import Unit
+from infra.events import outbox
 from infra.validation.fields import Count, UnitCode, Version
 from services.campaign.conversations.models import Conversation
 from services.campaign.events import CampaignFact

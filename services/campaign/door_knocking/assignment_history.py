@@ -9,8 +9,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import invalid
 from infra.domain.tree import Tree
+from infra.errors import invalid
 from services.campaign.areas.models import AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.conversations.schemas import DoorConversations

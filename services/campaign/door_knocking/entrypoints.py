@@ -9,13 +9,14 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
+from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.http import Created, batch, route
 from infra.http.batch import PART_ITEMS, Batch, BatchItems, LoadedItems
-from infra.domain.tree import Tree
 from infra.service import Service
 from infra.service.job import job
 from infra.validation.schema import from_attributes
+from services.campaign.activities.models import Activity
 from services.campaign.areas.doors import AreaSummary, area_summaries, get_area_summary
 from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.schemas import AreaAssignmentResponse
@@ -25,7 +26,11 @@ from services.campaign.conversations.permissions import (
     check_reference,
     is_volunteer,
 )
-from services.campaign.conversations.schemas import ConversationReportsResponse, VoidRequest, name_dropped
+from services.campaign.conversations.schemas import (
+    ConversationReportsResponse,
+    VoidRequest,
+    name_dropped,
+)
 from services.campaign.door_knocking import schemas, visits, void
 from services.campaign.door_knocking.dropped_topics import find_dropped_topics
 from services.campaign.door_knocking.hand_outs import (
@@ -48,7 +53,6 @@ from services.campaign.door_knocking.results import (
 from services.campaign.door_knocking.retention import delete_outcomes
 from services.campaign.door_knocking.tallies import Tally, log_tally
 from services.campaign.known_members import lock_merges
-from services.campaign.activities.models import Activity
 
 RETENTION_BATCH_SIZE = 10
 """The number of door-knocking rounds whose visits are deleted in one transaction.

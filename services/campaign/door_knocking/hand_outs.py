@@ -12,22 +12,23 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import ID_IN_USE, is_of_caller
 from infra.database.queries import is_within
-from infra.errors import Conflict, invalid
 from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
 from infra.validation.fields import (
     Count,
     UnitCode,
     Word,
 )
 from infra.validation.schema import from_attributes
+from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import (
     assign_area,
     check_assignment,
     end_assignments,
     is_replay,
 )
-from services.campaign.areas.events import MODES
 from services.campaign.areas.doors import AreaSummary, list_next_doors
+from services.campaign.areas.events import MODES
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import IN_CURRENT_ROUND, area_status
 from services.campaign.areas.queries import campaigns_of, current_assignment, is_active
@@ -41,7 +42,6 @@ from services.campaign.areas.schemas import (
 from services.campaign.areas.use_cases import lock_unit
 from services.campaign.campaigns.topics import known_topics, offered_topics
 from services.campaign.fields import ImpersonalText
-from services.campaign.activities.models import Activity
 
 MAX_DOORS = 200
 """The maximum number of doors listed for an area in `tally` mode.

@@ -41,9 +41,7 @@ def _delete_visits(session: Session, area_id: UUID, round_number: int) -> None:
     doors = select(Door.id).where(Door.area_id == area_id)
     visits = delete(Visit).where(Visit.door_id.in_(doors), Visit.round == round_number)
     session.execute(visits)
-    last_visited = update(Door).where(
-        Door.area_id == area_id, Door.round == round_number
-    )
+    last_visited = update(Door).where(Door.area_id == area_id, Door.round == round_number)
     session.execute(last_visited.values(outcome=None, visited_at=None))
 
 

@@ -10,10 +10,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one
+from infra.domain.date_checks import check_not_future
+from infra.domain.tree import Tree
 from infra.errors import Invalid, invalid
 from infra.events import outbox
-from infra.domain.tree import Tree
-from infra.domain.date_checks import check_not_future
 from infra.validation.schema import from_attributes
 from services.campaign.areas.doors import AreaSummary
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment

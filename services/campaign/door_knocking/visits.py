@@ -16,9 +16,9 @@ from infra import clock
 from infra.database import insert_ignore, upsert_all
 from infra.database.idempotent_create import ID_IN_USE, Outcome, create_all
 from infra.database.queries import rows_by_id
+from infra.domain.tree import Tree
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
-from infra.domain.tree import Tree
 from services.campaign.areas.doors import (
     TOO_MANY_DOORS,
     AreaSummary,
@@ -96,9 +96,7 @@ class Doors:
         visits.remove(DoorVisit(visit.round, visit.visited_at, visit.outcome))
         return self._change(self._doors[visit.door_id], visits, visit.round)
 
-    def _change(
-        self, door: Door, visits: list[DoorVisit], round_number: int
-    ) -> RoundProgress:
+    def _change(self, door: Door, visits: list[DoorVisit], round_number: int) -> RoundProgress:
         doors, reached = _count_door(self._visits[door.id], round_number)
         doors_now, reached_now = _count_door(visits, round_number)
         self._visits[door.id] = visits

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import get_row, is_within
-from infra.events import outbox
 from infra.domain.tree import Tree
+from infra.events import outbox
 from infra.validation.schema import from_attributes
 from services.campaign.areas.doors import AreaSummary, area_summaries
 from services.campaign.areas.models import OUTCOMES, AreaAssignment, Visit

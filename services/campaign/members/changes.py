@@ -8,9 +8,19 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, advisory_lock
-from infra.events.event import Event
 from infra.domain.organisation.departures import JoinedData, LeftData, MemberData
+from infra.events.event import Event
 from infra.validation.fields import UnitCode
+from services.campaign.activities.attendance import (
+    erase_attendance,
+    link_prospect,
+    reassign_attendance,
+)
+from services.campaign.activities.boards import erase_seats
+from services.campaign.activities.leaders import reassign_leader, release_leaders
+from services.campaign.activities.models import Activity
+from services.campaign.annual_plans.calendars import replace_creators
+from services.campaign.annual_plans.own_calendars import MemberCalendar
 from services.campaign.areas.assignments import erase_assignees, reassign_areas, release_areas_of
 from services.campaign.consultations.ballots import erase_respondents
 from services.campaign.conversations.use_cases import (
@@ -27,14 +37,6 @@ from services.campaign.known_members import (
     store_merge,
     with_merged_ids,
 )
-from services.campaign.activities.attendance import (
-    erase_attendance,
-    link_prospect,
-    reassign_attendance,
-)
-from services.campaign.activities.boards import erase_seats
-from services.campaign.activities.leaders import reassign_leader, release_leaders
-from services.campaign.activities.models import Activity
 from services.campaign.members.signups import (
     erase_signups,
     make_cancellations_final,
@@ -45,8 +47,6 @@ from services.campaign.members.signups import (
 )
 from services.campaign.proposals.debate import erase_supporters
 from services.campaign.proposals.policy_inputs import erase_proposers
-from services.campaign.annual_plans.calendars import replace_creators
-from services.campaign.annual_plans.own_calendars import MemberCalendar
 
 
 @dataclass(frozen=True, kw_only=True)

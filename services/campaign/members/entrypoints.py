@@ -2,17 +2,19 @@ from collections.abc import Sequence
 
 from sqlalchemy.orm import Session
 
-from infra.events.event import Event
 from infra.domain.organisation.departures import LeftData, MemberData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
+from infra.events.event import Event
 from infra.rpc.internal import internal
 from infra.service import subscribe
-from infra.service.token_revocations import TokenRevocations, RevokedTokens
-from services.campaign.known_members import store_confirmations, store_units, void_merge
+from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
+from services.campaign.annual_plans.calendars import revoke_tokens_of
+from services.campaign.annual_plans.own_calendars import MemberCalendar
+from services.campaign.known_members import store_confirmations, store_units, void_merge
 from services.campaign.members.changes import (
     ConfirmedData,
     ErasedData,
@@ -28,8 +30,6 @@ from services.campaign.members.changes import (
 from services.campaign.members.privacy import SECTIONS, history_of
 from services.campaign.members.signups import announce_unmerged, follow_boards
 from services.campaign.members.unit_merges import hand_over
-from services.campaign.annual_plans.calendars import revoke_tokens_of
-from services.campaign.annual_plans.own_calendars import MemberCalendar
 
 
 class MemberEntrypoints(TokenRevocations):
@@ -53,7 +53,9 @@ class MemberEntrypoints(TokenRevocations):
             return History(entries=history_of(session, body.ids))
 
     @subscribe("membership.member_joined.v1")
-    def store_new_memberships(self, session: Session, events: list[Event[JoinedProspectData]]) -> None:
+    def store_new_memberships(
+        self, session: Session, events: list[Event[JoinedProspectData]]
+    ) -> None:
         follow_memberships(session, events)
         store_units(session, events, lambda data: (data.joined_on, data.unit))
         store_confirmations(

@@ -8,20 +8,20 @@ from sqlalchemy.orm import Session
 
 from infra.domain.privacy.schemas import HistoryEntry
 from infra.domain.privacy.sections import Section
+from services.campaign.activities.attendance import Attendance, ProspectAttendance
+from services.campaign.activities.boards import BoardSeat
+from services.campaign.activities.leaders import LeaderOffer
+from services.campaign.activities.models import Activity, Signup
+from services.campaign.annual_plans.calendars import CalendarToken
+from services.campaign.annual_plans.own_calendars import MemberCalendar
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent
 from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
 from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
-from services.campaign.activities.attendance import Attendance, ProspectAttendance
-from services.campaign.activities.boards import BoardSeat
-from services.campaign.activities.leaders import LeaderOffer
-from services.campaign.activities.models import Activity, Signup
 from services.campaign.proposals.debate import Support
 from services.campaign.proposals.policy_inputs import PolicyInput
-from services.campaign.annual_plans.calendars import CalendarToken
-from services.campaign.annual_plans.own_calendars import MemberCalendar
 
 # Hide the titles of board meetings, because officers outside the board can export a member.
 _TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")
@@ -95,7 +95,8 @@ SECTIONS = {
         select(PolicyInput.text).join_from(Support, PolicyInput), Support.member_id, is_secret=True
     ),
     "calendars": Section(
-        select(CalendarToken.made_at, CalendarToken.revoked_at, CalendarToken.unit), CalendarToken.creator
+        select(CalendarToken.made_at, CalendarToken.revoked_at, CalendarToken.unit),
+        CalendarToken.creator,
     ),
     "own_calendar": Section(select(MemberCalendar.made_at), MemberCalendar.member_id),
     "units": Section(select(MemberUnit.unit), MemberUnit.member_id),

@@ -9,7 +9,6 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.events.event import Event
-from services.campaign.known_members import resolve_member_ids
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.boards import SeatData, store_seats
 from services.campaign.activities.models import Activity, Signup
@@ -21,6 +20,7 @@ from services.campaign.activities.signups import (
     is_participant,
     release_seat,
 )
+from services.campaign.known_members import resolve_member_ids
 
 IS_ACTIVE = Signup.status != "cancelled"
 HAS_SEAT = Signup.status == "signed_up"

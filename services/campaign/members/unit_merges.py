@@ -8,10 +8,10 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import UnitMergeData
-from services.campaign.conversations.workplaces import Workplace
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity, publish_activity
+from services.campaign.conversations.workplaces import Workplace
 from services.campaign.proposals.policy_inputs import PolicyInput
 
 

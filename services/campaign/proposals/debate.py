@@ -12,8 +12,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base
 from infra.database.paging import Page, page
-from infra.errors import Conflict, NotFound, invalid
 from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound, invalid
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode, Word
 from infra.validation.query_strings import Paging

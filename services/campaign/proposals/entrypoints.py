@@ -4,8 +4,8 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.http import Created, route
 from infra.domain.tree import Tree
+from infra.http import Created, route
 from infra.security.caller import Caller
 from infra.service import Service
 from infra.validation.query_strings import Paging

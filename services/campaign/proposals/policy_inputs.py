@@ -15,12 +15,12 @@ from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within
+from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Caller
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import Day, NewId, QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes

@@ -3,9 +3,9 @@ from contextlib import suppress
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.sign_in import Accepted, SecretMessage
+from infra.domain.tree import ROOT
 from infra.errors import Unavailable
 from infra.events.event import Event
-from infra.domain.tree import ROOT
 from infra.rpc.internal import internal
 from infra.security.encryption import Cipher
 from infra.service import subscribe

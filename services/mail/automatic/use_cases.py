@@ -7,11 +7,11 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import insert_ignore
 from infra.domain.correspondence.recipients import AudienceRequest
 from infra.domain.correspondence.weeks import Officer
-from infra.database import insert_ignore
-from infra.events.event import Event
 from infra.domain.tree import ROOT
+from infra.events.event import Event
 from services.mail.automatic.schemas import (
     ActivityData,
     ActivityReleaseData,

@@ -3,10 +3,10 @@ from urllib.parse import quote
 
 from sqlalchemy.orm import Session
 
-from infra.http import Raw, route
 from infra.domain.organisation.merges import follow_merges
-from infra.service import Service
 from infra.domain.texts import ADDRESSES
+from infra.http import Raw, route
+from infra.service import Service
 from infra.validation.schema import provided_fields
 from services.mail.choices import unsubscribe_links
 from services.mail.choices.preferences import (
@@ -17,7 +17,11 @@ from services.mail.choices.preferences import (
     read_choices,
     save_choices,
 )
-from services.mail.choices.unsubscribe_links import ChoicesRequest, ChoicesResponse, LinkTokenRequest
+from services.mail.choices.unsubscribe_links import (
+    ChoicesRequest,
+    ChoicesResponse,
+    LinkTokenRequest,
+)
 
 
 class ChoiceEntrypoints(Service):

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import AdvisoryLock, Base, Instant, advisory_lock
-from infra.events import outbox
 from infra.domain.organisation.merges import Merge
+from infra.events import outbox
 from infra.validation.fields import Version
 from infra.validation.schema import UNSET
 from services.mail.events import MailFact

@@ -5,8 +5,8 @@ from dataclasses import replace
 from sqlalchemy import select
 
 from infra.chunks import in_chunks
-from infra.domain.correspondence.recipients import MAX_IDS, AudienceRequest
 from infra.database import Database
+from infra.domain.correspondence.recipients import MAX_IDS, AudienceRequest
 from infra.errors import invalid
 from services.mail.choices.preferences import Choice
 from services.mail.lookups import Lookups

@@ -4,17 +4,17 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.languages import LANGUAGES
-from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
 from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
 from infra.database.queries import get_row
+from infra.domain.correspondence.languages import LANGUAGES
+from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
+from infra.domain.organisation.roles import boards_of_caller
+from infra.domain.organisation.units import UnitMergeData, resolve_merge
+from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.tree import Tree
-from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.validation.query_strings import Paging

@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from infra import clock
 from infra.database.idempotent_create import digest_of
-from infra.errors import Conflict, NotFound, invalid
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound, invalid
 from infra.security.caller import Caller
 from infra.validation.fields import MAX_LINE_LENGTH
 from services.mail.lookups import Lookups

@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
-from infra.domain.correspondence.recipients import MAX_IDS, PaperCopy
 from infra.database import Database
 from infra.database.paging import Page, page
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
+from infra.domain.correspondence.recipients import MAX_IDS, PaperCopy
 from infra.errors import Conflict
 from infra.validation.fields import Word
 from infra.validation.query_strings import Paging

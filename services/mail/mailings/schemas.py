@@ -7,8 +7,8 @@ from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
 from infra.domain.correspondence.recipients import MAX_IDS, MailList, Selection
-from infra.ids import new_id
 from infra.domain.programme.current import PROGRAMME
+from infra.ids import new_id
 from infra.validation.fields import NewId, QueryFlag, Text, UnitCode, Word, check_distinct
 from infra.validation.query_strings import UnitPageQuery
 from services.mail.messages.deliveries import REASONS, STATES

@@ -6,14 +6,14 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import Config
-from infra.domain.correspondence.recipients import Recipient
 from infra.database.idempotent_create import create_one, digest_of
 from infra.database.paging import Page, page
 from infra.database.queries import agrees
-from infra.errors import Conflict, NotFound, Unavailable
+from infra.domain.correspondence.recipients import Recipient
 from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import UnitMergeData
+from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound, Unavailable
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.mail.lookups import Lookups

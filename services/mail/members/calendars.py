@@ -6,9 +6,13 @@ from typing import Annotated
 
 from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
-from infra.domain.correspondence.occasions import HISTORY_PERIOD, OccasionDetails, OwnActivitiesRequest
-from infra.formats import ical
+from infra.domain.correspondence.occasions import (
+    HISTORY_PERIOD,
+    OccasionDetails,
+    OwnActivitiesRequest,
+)
 from infra.domain.texts import TEXTS
+from infra.formats import ical
 from infra.validation.fields import Text
 from services.mail.lookups import Lookups
 from services.mail.texts.contents import calendar_entry

@@ -9,8 +9,8 @@ from sqlalchemy import Text, cast, delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
-from infra.events.event import Event
 from infra.domain.organisation.merges import MergeData, follow_merges, store_merges
+from infra.events.event import Event
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
 from services.mail.messages.households import SharedCopy
@@ -86,7 +86,9 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     session.execute(delete(MergedPerson).where(MergedPerson.member_id.in_(ids)))
     settle_waiting(session, Delivery.person_id.in_(ids), "suppressed", "not_member")
     statement = update(Delivery).where(Delivery.person_id.in_(ids))
-    session.execute(statement.values(person_id=None, address_id=None, token_digest=None, secret=None))
+    session.execute(
+        statement.values(person_id=None, address_id=None, token_digest=None, secret=None)
+    )
 
 
 def revoke_unsubscribe_tokens(session: Session, member_id: UUID, sent_before: datetime) -> None:

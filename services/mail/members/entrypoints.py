@@ -4,15 +4,15 @@ from typing import cast
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.occasions import OwnActivitiesRequest
-from infra.events.event import Event
-from infra.formats.ical import CONTENT_TYPE
-from infra.http import Raw, route
 from infra.domain.organisation.merges import MergeData
 from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
+from infra.events.event import Event
+from infra.formats.ical import CONTENT_TYPE
+from infra.http import Raw, route
 from infra.rpc.internal import internal
 from infra.service import subscribe
-from infra.service.token_revocations import TokenRevocations, RevokedTokens
+from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.mail.dependencies import MailBase
 from services.mail.members.calendars import (
     OwnCalendarQuery,

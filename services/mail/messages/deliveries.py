@@ -173,7 +173,9 @@ def release(session: Session, ids: Collection[UUID]) -> None:
     session.connection().execute(update(Delivery).where(unsent).values(due_at=due_at))
 
 
-def begin(session: Session, delivery_id: UUID, address_id: UUID | None, token_digest: bytes) -> bool:
+def begin(
+    session: Session, delivery_id: UUID, address_id: UUID | None, token_digest: bytes
+) -> bool:
     """Record that the message is about to be sent. Returns False if it is expired or not waiting.
 
     Commit this before sending, so that a crash cannot cause the message to be sent twice.

@@ -7,8 +7,8 @@ from sqlalchemy import ForeignKey, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.domain.correspondence.recipients import Recipient
 from infra.database import Base, insert_ignore
+from infra.domain.correspondence.recipients import Recipient
 from services.mail.messages.deliveries import SENDING, Delivery, settle
 
 CHECK_INTERVAL = timedelta(seconds=2)

@@ -7,9 +7,9 @@ from sqlalchemy import JSON, LargeBinary, String, Text, false, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
-from infra.domain.correspondence.recipients import AudienceRequest
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable
+from infra.domain.correspondence.recipients import AudienceRequest
 from infra.events.feed_table import FeedHead
 
 

@@ -16,8 +16,8 @@ from jinja2.utils import urlize
 from infra import clock
 from infra.config import Config
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
-from infra.formats import ical
 from infra.domain.texts import ADDRESSES, CATALOGUES
+from infra.formats import ical
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content

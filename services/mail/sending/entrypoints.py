@@ -5,10 +5,10 @@ from typing import Any
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.sign_in import MailStatus, MailStatusRequest
+from infra.domain.tree import ROOT
 from infra.errors import NotFound
 from infra.http import route
 from infra.observability import outages
-from infra.domain.tree import ROOT
 from infra.rpc.internal import internal
 from infra.security.loopback import HostHeader, is_local_demo
 from infra.service import Provider

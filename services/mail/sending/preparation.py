@@ -7,8 +7,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.recipients import AudiencePage, AudienceRequest
 from infra.database import Database
+from infra.domain.correspondence.recipients import AudiencePage, AudienceRequest
 from infra.errors import NotFound, Unavailable
 from infra.validation.schema import load
 from services.mail.choices.preferences import unsubscribed

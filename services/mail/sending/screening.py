@@ -12,10 +12,10 @@ from cryptography.fernet import InvalidToken
 from infra import clock
 from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
-from infra.errors import NotFound
-from infra.domain.tree import ROOT
-from infra.security.encryption import Cipher
 from infra.domain.texts import ADDRESSES
+from infra.domain.tree import ROOT
+from infra.errors import NotFound
+from infra.security.encryption import Cipher
 from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import StoredSecret
 from services.mail.messages.kinds import (

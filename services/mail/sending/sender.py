@@ -12,9 +12,9 @@ import structlog
 from sqlalchemy.orm import Session
 
 from infra.config import Config
+from infra.database import Database
 from infra.domain.correspondence.languages import LANGUAGES, Language
 from infra.domain.correspondence.recipients import Recipient
-from infra.database import Database
 from infra.errors import Unavailable
 from infra.observability import outages
 from infra.security.encryption import Cipher

@@ -11,11 +11,11 @@ from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
 from infra.domain.correspondence.occasions import OccasionDetails, public_path_of
 from infra.domain.correspondence.recipients import Recipient
+from infra.domain.texts import ADDRESSES
+from infra.domain.tree import Tree
 from infra.errors import NotFound, Unavailable
 from infra.formats import ical
 from infra.formats.ical import Occasion
-from infra.domain.tree import Tree
-from infra.domain.texts import ADDRESSES
 from services.mail.lookups import Lookups
 from services.mail.messages.kinds import CANCELLATIONS, KINDS, QUESTIONS
 from services.mail.messages.models import Message

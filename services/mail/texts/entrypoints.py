@@ -1,7 +1,7 @@
 from sqlalchemy.orm import Session
 
-from infra.http import route
 from infra.domain.tree import ROOT
+from infra.http import route
 from infra.service import Service
 from services.mail.texts import templates
 from services.mail.texts.templates import REPLACEABLE

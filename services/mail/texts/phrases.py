@@ -7,9 +7,9 @@ from datetime import date, datetime, timedelta
 from infra import clock
 from infra.domain.correspondence.languages import Language
 from infra.domain.correspondence.occasions import OccasionDetails
-from infra.domain.tree import Node
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import CATALOGUES
+from infra.domain.tree import Node
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,7 +1,7 @@
 from dataclasses import replace
 
-from infra.http import route
 from infra.domain.tree import Tree
+from infra.http import route
 from infra.validation.query_strings import UnitQuery
 from services.mail.dependencies import MailBase
 from services.mail.this_week.queries import read_undone, read_week

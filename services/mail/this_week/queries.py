@@ -14,8 +14,8 @@ from infra.domain.correspondence.weeks import (
     PeopleOfUnits,
     WeekRequest,
 )
-from infra.errors import Unavailable
 from infra.domain.tree import Tree
+from infra.errors import Unavailable
 from services.mail.lookups import Lookups
 from services.mail.this_week.rules import (
     Facts,

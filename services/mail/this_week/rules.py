@@ -223,7 +223,9 @@ def things_to_do(facts: Facts) -> list[Thing]:
 
 def sort_for_roles(things: Sequence[Thing], roles: Collection[str]) -> list[Thing]:
     """Set `may_act` on the actions that these roles allow, and put those actions first."""
-    responsibilities = {responsibility for role in roles for responsibility in PROGRAMME.responsibilities_of(role)}
+    responsibilities = {
+        responsibility for role in roles for responsibility in PROGRAMME.responsibilities_of(role)
+    }
     marked = []
     for thing in things:
         able = RESPONSIBILITIES_OF_ACTIONS[thing.remedy or thing.kind]

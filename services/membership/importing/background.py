@@ -12,9 +12,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import DATABASE_ERRORS, Database
-from infra.errors import Forbidden, Unavailable
-from infra.domain.tree import ROOT, Tree
 from infra.domain.organisation.units import VersionCache
+from infra.domain.tree import ROOT, Tree
+from infra.errors import Forbidden, Unavailable
 from services.membership.importing.chunks import Chunk
 from services.membership.importing.files.reader import NO_TABLE, Task
 from services.membership.importing.files.reader_process import run_reader

@@ -19,9 +19,9 @@ from infra import clock
 from infra.database import insert_all, update_all
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import is_among
-from infra.errors import Problem, describe_errors
-from infra.domain.tree import ROOT, Node, Tree
 from infra.domain.organisation.units import Unit
+from infra.domain.tree import ROOT, Node, Tree
+from infra.errors import Problem, describe_errors
 from services.membership.importing.comparison import Comparison, count_missing
 from services.membership.importing.erasure import index_row
 from services.membership.importing.files.findings import SKIP, Finding, Rejected

@@ -39,7 +39,9 @@ def _is_absent(upload: Import) -> ColumnElement[bool]:
     other = aliased(Member)
     rejected = select(ImportRow).where(upload.has_row(), ImportRow.status == "rejected").subquery()
     named: CompoundSelect[Any] = union(
-        select(other.id).join(rejected, other.member_number_index == rejected.c.member_number_index),
+        select(other.id).join(
+            rejected, other.member_number_index == rejected.c.member_number_index
+        ),
         select(other.id).join(
             rejected, other.personal_number_index == rejected.c.personal_number_index
         ),

@@ -6,10 +6,10 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.database.queries import get_row
+from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.errors import Forbidden
 from infra.formats import csv
 from infra.http import Created, Raw, exports, route
-from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.security.caller import Caller
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery

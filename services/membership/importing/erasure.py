@@ -16,10 +16,10 @@ from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,
     Indexes,
     NameWord,
+    blind_indexes_of_name,
     caller_unit,
     identifying_indexes,
     identity_indexes_of,
-    blind_indexes_of_name,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
@@ -74,7 +74,9 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
         if blind_index
     ]
     # In a rejected row, the name may be the only correct value.
-    if name_index := _combine(session.scalars(select(NameWord.blind_index).filter_by(member_id=member_id))):
+    if name_index := _combine(
+        session.scalars(select(NameWord.blind_index).filter_by(member_id=member_id))
+    ):
         matches.append(is_rejected & (ImportRow.name_index == name_index))
     if top and (author := member.identified_by):
         # Limit the search, since a unit could invent a member with another member's number.

@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from typing import Any, TypedDict
 
 from infra.domain.organisation.roles import FIRST_LEADER
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import CATALOGUES
+from infra.domain.tree import Tree
 from services.membership.importing import schemas
 from services.membership.importing.files.findings import MAX_DETAIL_CHARACTERS, Finding
 from services.membership.member_details.vault import Vault

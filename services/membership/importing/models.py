@@ -9,8 +9,8 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database import Base, BigKey, Instant
 from infra.database.idempotent_create import Replayable
-from infra.errors import Conflict, Forbidden
 from infra.domain.tree import ROOT, Tree
+from infra.errors import Conflict, Forbidden
 from infra.security.caller import Caller, Person
 from services.membership.importing.files.findings import Finding
 from services.membership.importing.findings import Totals

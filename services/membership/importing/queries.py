@@ -6,11 +6,11 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
+from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.spreadsheets.rejects import header_line, rejected_line
 from infra.spreadsheets.tables import Row
-from infra.domain.texts import TEXTS
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.importing import schemas

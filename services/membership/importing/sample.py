@@ -5,9 +5,9 @@ import io
 from base64 import b64encode
 
 from infra.domain.country.phones import example_phone
-from infra.errors import invalid
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import TEXTS
+from infra.errors import invalid
 
 
 def _read_sample() -> bytes:

@@ -5,8 +5,8 @@ from uuid import UUID
 
 from marshmallow.validate import Length
 
-from infra.ids import new_id
 from infra.domain.programme.current import PROGRAMME
+from infra.ids import new_id
 from infra.spreadsheets.errors import ProblemKind
 from infra.validation.fields import Count, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import Paging

@@ -9,11 +9,11 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.queries import is_within
-from infra.errors import Conflict, TooLarge, invalid
+from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
+from infra.errors import Conflict, TooLarge, invalid
 from infra.security.caller import Caller
 from infra.spreadsheets.errors import TableError
-from infra.domain.texts import TEXTS
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import check_columns
 from services.membership.importing.files.reader import NO_TABLE

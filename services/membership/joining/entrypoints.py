@@ -6,13 +6,13 @@ from typing import Annotated
 from sqlalchemy.orm import Session
 
 from infra import clock, context
+from infra.database.paging import Page
 from infra.domain.correspondence.recipients import ApplicantLetter, ApplicantRequest
 from infra.domain.correspondence.sign_in import Joiner, JoinerRequest
-from infra.database.paging import Page
-from infra.http import Created, route
-from infra.domain.tree import ROOT, Tree
-from infra.rpc.internal import internal
 from infra.domain.mailed_codes import wrong_code
+from infra.domain.tree import ROOT, Tree
+from infra.http import Created, route
+from infra.rpc.internal import internal
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -56,8 +56,8 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.queries import get_own_member, list_in_union
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
-from services.membership.roles.held_roles import VoidRequest
 from services.membership.register import admissions
+from services.membership.roles.held_roles import VoidRequest
 
 REGISTERING = "Registering a prospect"
 

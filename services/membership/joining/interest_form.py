@@ -17,10 +17,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import get_row
+from infra.domain.tree import Tree
 from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.security.link_tokens import digest
 from infra.validation.fields import NewId, Text, UnitCode, Word
 from infra.validation.schema import from_attributes
@@ -236,7 +236,9 @@ def _is_replay(session: Session, request: InterestRequest, person_index: bytes) 
 
 
 def _same_person(session: Session, person_index: bytes) -> Prospect | None:
-    sent_before = select(InterestToken.prospect_id).where(InterestToken.person_index == person_index)
+    sent_before = select(InterestToken.prospect_id).where(
+        InterestToken.person_index == person_index
+    )
     query = select(Prospect).where(Prospect.id.in_(sent_before), Prospect.status.in_(OPEN_STATUSES))
     return session.scalars(query.order_by(Prospect.id).with_for_update()).first()
 
@@ -324,7 +326,10 @@ def discard_requests(session: Session, prospect: Prospect) -> None:
 
 
 def _delete_requests(
-    session: Session, prospect: Prospect, requests: list[InterestToken], deleted: list[InterestToken]
+    session: Session,
+    prospect: Prospect,
+    requests: list[InterestToken],
+    deleted: list[InterestToken],
 ) -> None:
     remaining = [each for each in requests if each not in deleted]
     if not remaining and not prospect.confirmed:

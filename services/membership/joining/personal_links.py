@@ -12,8 +12,8 @@ from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import NotFound
 from infra.domain.tree import Tree
+from infra.errors import NotFound
 from infra.validation.fields import Text
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.schemas import ProspectRequest

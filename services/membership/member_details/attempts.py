@@ -28,7 +28,9 @@ class FormAttempt(Base):
 def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
     """Count an attempt by `key`, or return False if it has reached `limit` in the last 24 hours."""
     blind_index, now = vault.index(f"attempt.{name}", key), clock.now()
-    used = select(func.count()).where(FormAttempt.blind_index == blind_index, FormAttempt.expires_at > now)
+    used = select(func.count()).where(
+        FormAttempt.blind_index == blind_index, FormAttempt.expires_at > now
+    )
     if session.scalars(used).one() >= limit:
         return False
     session.add(FormAttempt(blind_index=blind_index, expires_at=now + PERIOD))

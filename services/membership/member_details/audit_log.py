@@ -11,10 +11,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
-from infra.events.event import Event
-from infra.ids import new_id
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.tree import ROOT
+from infra.events.event import Event
+from infra.ids import new_id
 from infra.validation.fields import Text, UnitCode
 from services.membership.member_details.access_log import Acted, acting_as
 from services.membership.member_details.vault import Vault

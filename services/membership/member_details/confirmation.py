@@ -13,10 +13,10 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
 from infra import clock, context
 from infra.database import Base
+from infra.domain.texts import TEXTS
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.texts import TEXTS
 from services.membership.member_details.access_log import WITHHELD, log_access
 from services.membership.member_details.events import MemberConfirmed
 from services.membership.member_details.member import Member

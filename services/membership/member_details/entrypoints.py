@@ -4,9 +4,9 @@ from operator import attrgetter
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
+from infra.domain.tree import ROOT, Tree
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.domain.tree import ROOT, Tree
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details import queries, vocabulary

@@ -13,8 +13,8 @@ from marshmallow import ValidationError, validate
 from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.domain.country.phones import normalise_phone
 from infra.domain.country.postal_codes import normalise_postal_code
-from infra.domain.programme.current import PROGRAMME
 from infra.domain.mailed_codes import clean_address
+from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts.sorting import PLAIN_LETTERS
 from infra.validation.fields import Text, Word, check_distinct
 from infra.validation.partial_dates import (

@@ -13,9 +13,9 @@ from infra import clock, context
 from infra.chunks import in_chunks
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_all, insert_ignore
 from infra.database.queries import get_row, is_among
-from infra.errors import Conflict
-from infra.domain.tree import ROOT, Tree
 from infra.domain.organisation.units import load_tree
+from infra.domain.tree import ROOT, Tree
+from infra.errors import Conflict
 from services.membership.member_details.formats import birth_date_of, fold_name, words_of_name
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
@@ -292,7 +292,9 @@ class ErasedPeople:
 
     def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
         self._rows: dict[bytes | None, list[ErasedIndex]] = defaultdict(list)
-        blind_indexes = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {None}
+        blind_indexes = {indexes[name] for indexes in people for name in IDENTIFYING_INDEXES} - {
+            None
+        }
         if blind_indexes:
             for row in session.scalars(
                 select(ErasedIndex).where(is_among(session, ErasedIndex.blind_index, blind_indexes))
@@ -387,7 +389,10 @@ def erase_name(session: Session, member_id: UUID) -> None:
 
 def replace_prospect_name(session: Session, vault: Vault, prospect_id: UUID, name: str) -> None:
     erase_prospect_names(session, [prospect_id])
-    rows = [{"blind_index": blind_index, "prospect_id": prospect_id} for blind_index in blind_indexes_of_name(vault, name)]
+    rows = [
+        {"blind_index": blind_index, "prospect_id": prospect_id}
+        for blind_index in blind_indexes_of_name(vault, name)
+    ]
     insert_ignore(session, ProspectNameWord, rows, "prospect_id")
 
 

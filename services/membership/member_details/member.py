@@ -21,10 +21,10 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
 from infra.database import Base, BigKey, Instant
-from infra.errors import Conflict, invalid
-from infra.domain.tree import Tree, check_open_unit
-from infra.domain.programme.current import PROGRAMME
 from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree, check_open_unit
+from infra.errors import Conflict, invalid
 from infra.validation.partial_dates import (
     LENGTHS,
     PartialDate,

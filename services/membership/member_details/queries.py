@@ -12,9 +12,9 @@ from sqlalchemy.orm import Session
 from infra import context
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
-from infra.errors import Forbidden, invalid
-from infra.domain.tree import Tree
 from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.tree import Tree
+from infra.errors import Forbidden, invalid
 from infra.validation.fields import QueryFlag, Word
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.member_details.member import (

@@ -11,10 +11,10 @@ from marshmallow import ValidationError
 
 from infra import clock, context
 from infra.domain.correspondence.languages import LANGUAGES
-from infra.errors import Conflict
+from infra.domain.date_checks import check_not_future
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
-from infra.domain.date_checks import check_not_future
+from infra.errors import Conflict
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,

@@ -5,8 +5,8 @@ from datetime import date
 from sqlalchemy import Exists, case, exists, or_
 
 from infra import clock
-from infra.events.feed_table import FeedHead
 from infra.domain.organisation.units import Unit
+from infra.events.feed_table import FeedHead
 from services.membership.member_details.member import Member
 
 

@@ -97,7 +97,11 @@ class Vault:
     """
 
     def __init__(
-        self, cipher: Cipher, blind_index: BlindIndex, sender: str = "", single_sign_on_field: str = "id"
+        self,
+        cipher: Cipher,
+        blind_index: BlindIndex,
+        sender: str = "",
+        single_sign_on_field: str = "id",
     ) -> None:
         self.single_sign_on_field = single_sign_on_field
         self._cipher = cipher

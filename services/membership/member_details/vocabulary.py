@@ -14,8 +14,8 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_items
-from infra.errors import Conflict, Invalid, invalid
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import Conflict, Invalid, invalid
 from infra.validation.fields import QueryFlag, Text, Word
 from infra.validation.query_strings import Paging
 from services.membership.member_details.formats import current_word

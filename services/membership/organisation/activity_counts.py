@@ -13,11 +13,11 @@ from sqlalchemy import ScalarSelect, String, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, increment_all
-from infra.events.event import Event
-from infra.domain.tree import ROOT
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.counters import is_divisible
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import ROOT
+from infra.events.event import Event
 from infra.validation.fields import Count, Text, UnitCode
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.welcome.onboarding import CourseData

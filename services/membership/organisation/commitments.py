@@ -11,8 +11,7 @@ from sqlalchemy import ScalarSelect, String, delete, extract, func, or_, select,
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore
-from infra.errors import Conflict, invalid
-from infra.events import outbox
+from infra.domain.date_checks import check_not_future
 from infra.domain.organisation.commitments import (
     CATALOGUE,
     LEVELS,
@@ -21,12 +20,13 @@ from infra.domain.organisation.commitments import (
     applies_to,
     get_commitment_kind,
 )
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.texts import Texts
 from infra.domain.programme.vocabulary import COMMITMENT_KEY, TASK_ROLES
-from infra.domain.date_checks import check_not_future
+from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
+from infra.events import outbox
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes

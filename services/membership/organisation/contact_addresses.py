@@ -9,8 +9,8 @@ from marshmallow import ValidationError
 from sqlalchemy import ForeignKey, LargeBinary, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.domain.correspondence.recipients import RecipientsResponse
 from infra.database import Base, upsert_all
+from infra.domain.correspondence.recipients import RecipientsResponse
 from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.validation.fields import UnitCode
 from services.membership.member_details.formats import Email
@@ -85,7 +85,10 @@ def set_contact_address(
     stored = session.get(ContactAddress, unit)
     if stored and vault.decrypt_as(EmailData, stored.content)["email"] == email:
         return
-    content, blind_index = vault.encrypt(EmailData(email=email)), vault.index("email", email.casefold())
+    content, blind_index = (
+        vault.encrypt(EmailData(email=email)),
+        vault.index("email", email.casefold()),
+    )
     row = {"id": unit, "content": content, "email_index": blind_index}
     upsert_all(session, ContactAddress, [row], "content", "email_index")
 

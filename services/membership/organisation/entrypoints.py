@@ -5,12 +5,12 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
+from infra.domain.organisation.units import Unit
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
 from infra.events import outbox
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.domain.tree import Tree
-from infra.domain.organisation.units import Unit
-from infra.domain.programme.current import PROGRAMME
 from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
@@ -37,7 +37,11 @@ from services.membership.organisation.contact_addresses import (
 )
 from services.membership.organisation.merges import UnitMergeRequest, merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
-from services.membership.organisation.support import SupportAgreement, get_support_need, list_support_needs
+from services.membership.organisation.support import (
+    SupportAgreement,
+    get_support_need,
+    list_support_needs,
+)
 from services.membership.organisation.units import get_unit
 
 
@@ -191,7 +195,11 @@ class OrganisationEntrypoints(EntrypointsBase):
 
     @route("POST", "/support-agreements/<uuid:agreement_id>/end", "membership:appoint")
     def end_support_agreement(
-        self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementEndRequest
+        self,
+        session: Session,
+        vault: Vault,
+        agreement: SupportAgreement,
+        body: support.SupportAgreementEndRequest,
     ) -> support.SupportAgreementResponse:
         """End a support agreement."""
         agreement.end(body.ended_on)
@@ -199,7 +207,11 @@ class OrganisationEntrypoints(EntrypointsBase):
 
     @route("POST", "/support-agreements/<uuid:agreement_id>/reopen", "membership:appoint")
     def reopen_support_agreement(
-        self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementUndoRequest
+        self,
+        session: Session,
+        vault: Vault,
+        agreement: SupportAgreement,
+        body: support.SupportAgreementUndoRequest,
     ) -> support.SupportAgreementResponse:
         """Reopen a support agreement that has ended."""
         agreement.reopen()
@@ -207,7 +219,11 @@ class OrganisationEntrypoints(EntrypointsBase):
 
     @route("POST", "/support-agreements/<uuid:agreement_id>/void", "membership:appoint")
     def void_support_agreement(
-        self, session: Session, vault: Vault, agreement: SupportAgreement, body: support.SupportAgreementUndoRequest
+        self,
+        session: Session,
+        vault: Vault,
+        agreement: SupportAgreement,
+        body: support.SupportAgreementUndoRequest,
     ) -> support.SupportAgreementResponse:
         """Void a support agreement that was a mistake, and delete its text.
 

@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.chunks import in_chunks
+from infra.domain.organisation.units import Unit, load_tree
+from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.domain.tree import Tree, check_open_unit
-from infra.domain.organisation.units import Unit, load_tree
 from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact

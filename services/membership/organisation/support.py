@@ -27,12 +27,12 @@ from infra.database import Base
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
+from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.organisation.roles import LEADERS
+from infra.domain.organisation.units import Unit
+from infra.domain.tree import Node, Tree
 from infra.errors import Conflict
 from infra.ids import new_id
-from infra.domain.organisation.roles import LEADERS
-from infra.domain.tree import Node, Tree
-from infra.domain.organisation.units import Unit
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -102,7 +102,9 @@ class SupportAgreement(Base):
 
     def _check_not_voided(self) -> None:
         if self.voided:
-            raise Conflict("support_agreement_voided", "The support agreement was voided. Record a new one.")
+            raise Conflict(
+                "support_agreement_voided", "The support agreement was voided. Record a new one."
+            )
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -187,7 +189,9 @@ def create_support_agreement(
     This happens only if the caller has access to the district.
     """
     values = {name: value for name, value in vars(request).items() if name != "id"}
-    agreement = SupportAgreement(**vars(request), voided=False, digest=vault.digest("support_agreement", values))
+    agreement = SupportAgreement(
+        **vars(request), voided=False, digest=vault.digest("support_agreement", values)
+    )
     agreement.text = (
         None if request.text is None else vault.encrypt(SupportAgreementText(text=request.text))
     )
@@ -217,12 +221,18 @@ def void_support_agreement(session: Session, agreement: SupportAgreement) -> Non
 
 def _count_support_agreement(session: Session, agreement: SupportAgreement, change: int) -> None:
     if agreement.counted_for is not None:
-        count_facts(session, [(agreement.counted_for, "support_agreement", agreement.agreed_on)], change)
+        count_facts(
+            session, [(agreement.counted_for, "support_agreement", agreement.agreed_on)], change
+        )
 
 
-def decrypt_support_agreement(vault: Vault, agreement: SupportAgreement) -> SupportAgreementResponse:
+def decrypt_support_agreement(
+    vault: Vault, agreement: SupportAgreement
+) -> SupportAgreementResponse:
     text = (
-        None if agreement.text is None else vault.decrypt_as(SupportAgreementText, agreement.text)["text"]
+        None
+        if agreement.text is None
+        else vault.decrypt_as(SupportAgreementText, agreement.text)["text"]
     )
     return from_attributes(SupportAgreementResponse, agreement, text=text)
 
@@ -231,7 +241,9 @@ def list_support_agreements(
     session: Session, tree: Tree, query: UnitPageQuery, vault: Vault
 ) -> Page[ListedSupportAgreement]:
     """Return the support agreements of a unit and its descendants, latest first."""
-    statement = select(SupportAgreement).where(is_within(SupportAgreement.unit, tree, query.unit), ~SupportAgreement.voided)
+    statement = select(SupportAgreement).where(
+        is_within(SupportAgreement.unit, tree, query.unit), ~SupportAgreement.voided
+    )
     stored = page(session, statement, (SupportAgreement.agreed_on, SupportAgreement.id), query)
     items = [
         from_attributes(
@@ -330,7 +342,9 @@ def _activities(
     for unit, roles in vacancies_of_units(session, units).items():
         activities[unit].vacancies = roles
     is_open = SupportAgreement.ended_on.is_(None) & ~SupportAgreement.voided
-    agreements = select(SupportAgreement.unit, SupportAgreement.until).where(SupportAgreement.unit.in_(by_unit), is_open)
+    agreements = select(SupportAgreement.unit, SupportAgreement.until).where(
+        SupportAgreement.unit.in_(by_unit), is_open
+    )
     for unit, until in session.execute(agreements):
         for activity in by_unit[unit]:
             activity.follow_up_days.append(until)

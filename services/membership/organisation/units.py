@@ -14,15 +14,15 @@ from infra.chunks import in_chunks
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page
 from infra.database.queries import matches
-from infra.errors import Conflict, NotFound, invalid
-from infra.events import outbox
-from infra.domain.tree import KINDS, ROOT, Tree, check_open_unit
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import TreeVersion, Unit, changed, load_tree
 from infra.domain.programme import model
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import PARENT_LEVEL
-from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.tree import KINDS, ROOT, Tree, check_open_unit
+from infra.errors import Conflict, NotFound, invalid
+from infra.events import outbox
 from infra.validation.fields import Count, Flag, Text, UnitCode, Version, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

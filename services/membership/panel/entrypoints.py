@@ -3,16 +3,16 @@ from typing import Annotated
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import (
     AnswerLinks,
     AnswerLinksRequest,
     Question,
     QuestionRequest,
 )
-from infra.database.paging import Page
-from infra.database.queries import get_row
-from infra.http import Created, route
 from infra.domain.tree import ROOT, Tree
+from infra.http import Created, route
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service.job import job

@@ -12,8 +12,8 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.events import outbox
 from infra.domain.tree import Tree
+from infra.events import outbox
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery

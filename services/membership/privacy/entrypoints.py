@@ -9,15 +9,15 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import get_row
+from infra.domain.privacy.schemas import History, HistoryEntry, PersonExport, PersonRequest
+from infra.domain.texts import TEXTS
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, Unavailable, invalid
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.domain.tree import ROOT, Tree
-from infra.domain.privacy.schemas import History, HistoryEntry, PersonExport, PersonRequest
 from infra.security.caller import Person
 from infra.service import subscribe
 from infra.service.job import job
-from infra.domain.texts import TEXTS
 from infra.validation.partial_dates import first_day
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
@@ -50,9 +50,6 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
-from services.membership.roles import report_recipients
-from services.membership.roles.holders import find_sharing
-from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.privacy import harassment, history
 from services.membership.privacy.audit import AuditResponse, check_readings, list_audit
 from services.membership.privacy.erasure import (
@@ -73,10 +70,13 @@ from services.membership.privacy.export import (
 )
 from services.membership.privacy.harassment import DailyHarassmentReports
 from services.membership.privacy.history import HistoryResponse
-from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
+from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.merges import has_voidable_merge
+from services.membership.roles import report_recipients
+from services.membership.roles.holders import find_sharing
+from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 
 OWN_EXPORT = "Eget registerutdrag"
 """The purpose that members see in their access log."""

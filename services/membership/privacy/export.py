@@ -10,10 +10,10 @@ from sqlalchemy.orm import Session
 from infra.config import SERVICES
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.errors import Conflict
-from infra.domain.tree import Tree
 from infra.domain.privacy.schemas import PersonRequest, Rows
 from infra.domain.privacy.sections import Section, by_day, read_sections
+from infra.domain.tree import Tree
+from infra.errors import Conflict
 from infra.security.caller import Caller
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.joining.applications.queries import export_applications
@@ -38,9 +38,6 @@ from services.membership.member_details.officer_names import export_officer_name
 from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
-from services.membership.roles.held_roles import export_roles
-from services.membership.roles.nominees import export_nominations
-from services.membership.roles.willingness import export_consents
 from services.membership.privacy.readers import export_accesses, is_by_officer
 from services.membership.privacy.references import SECTIONS
 from services.membership.register.addresses import export_address_changes, export_address_requests
@@ -48,6 +45,9 @@ from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.fee_system.changes import export_changes
 from services.membership.register.merges import export_details
 from services.membership.register.union_contacts import export_union_consent
+from services.membership.roles.held_roles import export_roles
+from services.membership.roles.nominees import export_nominations
+from services.membership.roles.willingness import export_consents
 from services.membership.welcome.calls import export_calls
 from services.membership.welcome.contacts import export_visibility
 from services.membership.welcome.mentorships import export_mentorships
@@ -63,7 +63,10 @@ PROSPECT_SECTIONS = {
     ),
     "form_requests": Section(
         select(
-            InterestToken.sent_at, InterestToken.wish, InterestToken.activity_id, InterestToken.wants_mail
+            InterestToken.sent_at,
+            InterestToken.wish,
+            InterestToken.activity_id,
+            InterestToken.wants_mail,
         ),
         InterestToken.prospect_id,
     ),

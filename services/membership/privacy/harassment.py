@@ -15,9 +15,9 @@ from infra import clock
 from infra.database import insert_ignore, upsert_all
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
+from infra.domain.tree import Tree, check_open_unit
 from infra.errors import TooManyRequests, invalid
 from infra.events import outbox
-from infra.domain.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, Text, UnitCode, check_distinct
 from infra.validation.query_strings import Paging
 from services.membership.events import MembershipFact
@@ -28,8 +28,8 @@ from services.membership.member_details.views import Names
 from services.membership.roles.report_recipients import (
     HarassmentContacts,
     HarassmentReport,
-    ReportRecipientChanged,
     ReportRecipient,
+    ReportRecipientChanged,
 )
 
 CONTACT_KINDS = ("party", "district")

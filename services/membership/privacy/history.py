@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
 from infra.domain.privacy.schemas import HistoryEntry
+from infra.domain.tree import Tree
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member, PastMembership, Transfer
@@ -57,7 +57,11 @@ def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEnt
         for kind, on in (("role_started", started_on), ("role_ended", held_role.ended_on)):
             if on:
                 yield HistoryEntry(
-                    on=on, kind=kind, word=held_role.role, title=held_role.title, unit=held_role.unit
+                    on=on,
+                    kind=kind,
+                    word=held_role.role,
+                    title=held_role.title,
+                    unit=held_role.unit,
                 )
     mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
     # A mentorship is undone by ending it on the day that it started.

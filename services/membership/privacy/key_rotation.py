@@ -21,11 +21,11 @@ from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.organisation.support import SupportAgreement
-from services.membership.roles.nominees import Nomination
-from services.membership.roles.report_recipients import HarassmentReport
 from services.membership.register.addresses import AddressChange, AddressRequest
 from services.membership.register.fee_system.changes import RetiredNumber
 from services.membership.register.merges import MergeDetails
+from services.membership.roles.nominees import Nomination
+from services.membership.roles.report_recipients import HarassmentReport
 
 ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     Member.personal,

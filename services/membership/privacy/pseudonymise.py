@@ -13,11 +13,11 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra import clock, context
+from infra.domain.organisation.roles import LEADERS
+from infra.domain.texts import TEXTS
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden
 from infra.events import outbox
-from infra.domain.organisation.roles import LEADERS
-from infra.domain.tree import ROOT, Tree
-from infra.domain.texts import TEXTS
 from infra.validation.fields import UnitCode
 from infra.validation.partial_dates import first_day
 from services.membership.member_details.audit_log import AuditEntry, record
@@ -27,11 +27,11 @@ from services.membership.member_details.member import Member, Transfer
 from services.membership.member_details.officer_names import RETENTION, erase_officer_names
 from services.membership.member_details.schemas import MemberRequest, personal_part
 from services.membership.member_details.vault import Vault
-from services.membership.roles.holders import APPOINT_SCOPE, IS_HELD, check_may_change
-from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_records
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import end_roles_and_mentorships
+from services.membership.roles.holders import APPOINT_SCOPE, IS_HELD, check_may_change
+from services.membership.roles.models import HeldRole
 
 CODE_NAMES = TEXTS["code_names"]
 

@@ -9,8 +9,8 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import load_tree
+from infra.domain.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

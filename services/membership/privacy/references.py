@@ -12,15 +12,17 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
-from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.register.addresses import AddressChange
 from services.membership.register.duplicates import DifferentMembers
+from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.welcome.calls import MemberCall
 
 ERASED_CALLER = "forgotten"
 
 _COUNT = func.count().label("count")
-_NEW_MEMBERS = select(Member.joined_text(), _COUNT).group_by(Member.joined_on, Member.joined_precision)
+_NEW_MEMBERS = select(Member.joined_text(), _COUNT).group_by(
+    Member.joined_on, Member.joined_precision
+)
 
 SECTIONS = {
     # Omit `invited_by`, or a member could register a stranger by link and see whether they join.

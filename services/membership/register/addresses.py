@@ -15,12 +15,12 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
+from infra.domain.mailed_codes import MailedCode
+from infra.domain.organisation.units import load_tree
+from infra.domain.texts import TEXTS
+from infra.domain.tree import ROOT
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.tree import ROOT
-from infra.domain.organisation.units import load_tree
-from infra.domain.mailed_codes import MailedCode
-from infra.domain.texts import TEXTS
 from infra.validation.fields import HEX_ID, Word
 from services.membership.events import MembershipFact
 from services.membership.member_details.access_log import log_access
@@ -29,9 +29,9 @@ from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import EmailData, PersonalData, Vault
 from services.membership.member_details.views import Names
+from services.membership.register.duplicates import merged_ids_of
 from services.membership.roles.holders import APPOINT_SCOPE, IS_HOLDER, is_shared
 from services.membership.roles.report_recipients import close_reports
-from services.membership.register.duplicates import merged_ids_of
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
 NumberCause = Literal["number_added", "number_changed"]
@@ -159,7 +159,11 @@ def address_of(personal: PersonalData) -> str:
 
 
 def record_change(
-    session: Session, vault: Vault, member: Member, notified: PersonalData, cause: Cause | NumberCause
+    session: Session,
+    vault: Vault,
+    member: Member,
+    notified: PersonalData,
+    cause: Cause | NumberCause,
 ) -> None:
     """Store, audit and publish a change, so that a notice is mailed to the person in `notified`.
 
@@ -179,7 +183,9 @@ def record_change(
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
     outbox.append(
         session,
-        AddressChanged(change_id=change.id, member_id=member.id, had_address=bool(email), cause=cause),
+        AddressChanged(
+            change_id=change.id, member_id=member.id, had_address=bool(email), cause=cause
+        ),
     )
 
 
@@ -195,7 +201,9 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
     )
 
 
-def record_merge(session: Session, vault: Vault, member: Member, target: Member, cause: Cause) -> None:
+def record_merge(
+    session: Session, vault: Vault, member: Member, target: Member, cause: Cause
+) -> None:
     """Record a merge or its undoing for both records, while each has its own details."""
     own, other = vault.decrypt(member.personal), vault.decrypt(target.personal)
     record_change(session, vault, member, own, cause)
@@ -206,7 +214,9 @@ def record_merge(session: Session, vault: Vault, member: Member, target: Member,
     log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][cause], what="patch")
 
 
-def record_change_without_notice(session: Session, member_ids: Collection[UUID], cause: NoNoticeCause) -> None:
+def record_change_without_notice(
+    session: Session, member_ids: Collection[UUID], cause: NoNoticeCause
+) -> None:
     """Record a change without a notice, so that a chair is warned when appointing the member."""
     if _appoints_in(cause) != ROOT:
         insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])

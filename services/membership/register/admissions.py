@@ -12,12 +12,15 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import get_row
-from infra.errors import Conflict
-from infra.domain.tree import Tree
 from infra.domain.mailed_codes import wrong_code
+from infra.domain.tree import Tree
+from infra.errors import Conflict
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
-from services.membership.joining.applications.forms import has_too_many_new_memberships, use_up_codes
+from services.membership.joining.applications.forms import (
+    has_too_many_new_memberships,
+    use_up_codes,
+)
 from services.membership.joining.applications.matching import (
     find_likely_members,
     find_member,
@@ -35,9 +38,13 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
-from services.membership.register.new_memberships import NewMembershipRules, prepare_new_memberships, store_new_memberships
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import POSTAL_ADDRESS
+from services.membership.register.new_memberships import (
+    NewMembershipRules,
+    prepare_new_memberships,
+    store_new_memberships,
+)
 from services.membership.register.updates import update_member
 
 

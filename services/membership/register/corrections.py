@@ -11,12 +11,12 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.programme.vocabulary import SOURCES
+from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.events.event import Fact
-from infra.domain.tree import Tree, check_open_unit
-from infra.domain.programme.vocabulary import SOURCES
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate, first_day, updated
 from infra.validation.schema import UNSET, from_attributes
@@ -38,6 +38,12 @@ from services.membership.member_details.schemas import (
     changed_fields,
     check_any_field,
 )
+from services.membership.register.fee_system.changes import note_membership
+from services.membership.register.memberships import (
+    DepartureRequest,
+    end_membership,
+    end_roles_and_mentorships,
+)
 from services.membership.roles.held_roles import (
     Refusals,
     corrected_role,
@@ -46,12 +52,6 @@ from services.membership.roles.held_roles import (
 )
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import HeldRole
-from services.membership.register.fee_system.changes import note_membership
-from services.membership.register.memberships import (
-    DepartureRequest,
-    end_roles_and_mentorships,
-    end_membership,
-)
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.mentorships import resume_mentorships
 from services.membership.welcome.onboarding import erase_owed_training
@@ -160,7 +160,11 @@ def void_rejoin(session: Session, member: Member) -> None:
         session.execute(later.filter_by(member_id=member.id))
         member.joined_unit, member.joined = earlier.unit, earlier.joined
         member.source, member.unit = earlier.source, earlier.left_unit
-        member.status, member.left_on, member.departure_reason = "left", earlier.left_on, earlier.reason
+        member.status, member.left_on, member.departure_reason = (
+            "left",
+            earlier.left_on,
+            earlier.reason,
+        )
         member.previous_left_on = before[0].left_on if before else None
         moves = _transfers_since_joining(session, member)
         member.moved_on = moves[-1].on if moves else None
@@ -241,7 +245,9 @@ def _correct_departure(
             member.unpublished_until = left_on
 
 
-def _correct_membership_start(session: Session, tree: Tree, member: Member, changes: CorrectionRequest) -> None:
+def _correct_membership_start(
+    session: Session, tree: Tree, member: Member, changes: CorrectionRequest
+) -> None:
     before, joined_on = member.joined_on, first_day(changes.joined_on)
     transfers = _transfers_since_joining(session, member)
     if joined_on != before:

@@ -22,8 +22,8 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.errors import invalid
 from infra.domain.tree import Tree
+from infra.errors import invalid
 from infra.validation.fields import Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET

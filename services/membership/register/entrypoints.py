@@ -9,10 +9,10 @@ from infra.config import DEMO_CALLER
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
 from infra.database.queries import get_row
+from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, invalid
 from infra.http import Created, route
 from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
-from infra.domain.tree import Tree
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
@@ -44,7 +44,6 @@ from services.membership.member_details.schemas import (
     describe_member,
 )
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import VoidRequest
 from services.membership.register import (
     corrections,
     duplicates,
@@ -70,7 +69,6 @@ from services.membership.register.duplicates import (
     PairResponse,
     PairsResponse,
 )
-from services.membership.register.new_memberships import check_joined_recently, join, join_all
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
@@ -80,6 +78,7 @@ from services.membership.register.memberships import (
     transfer_member,
 )
 from services.membership.register.merges import MergeRequest, delete_old_details, void_merge
+from services.membership.register.new_memberships import check_joined_recently, join, join_all
 from services.membership.register.own_pages.details import EmptyRequest
 from services.membership.register.union_contacts import (
     UnionChoice,
@@ -87,6 +86,7 @@ from services.membership.register.union_contacts import (
     UnionContactsResponse,
 )
 from services.membership.register.updates import changes_personal_data, update_member
+from services.membership.roles.held_roles import VoidRequest
 
 COMPARING = "Looking for duplicates"
 

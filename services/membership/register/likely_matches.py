@@ -14,8 +14,8 @@ from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import page
 from infra.database.queries import is_within, rows_by_id
-from infra.errors import Conflict
 from infra.domain.tree import Tree
+from infra.errors import Conflict
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery

@@ -8,9 +8,9 @@ from uuid import UUID
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from infra.events import outbox
-from infra.domain.tree import Tree
 from infra.domain.programme.vocabulary import SOURCES
+from infra.domain.tree import Tree
+from infra.events import outbox
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes
@@ -23,13 +23,13 @@ from services.membership.member_details.events import (
 )
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.schemas import Revised
+from services.membership.register.fee_system.changes import note_membership
+from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import end_roles, lock_open_roles
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import Period
 from services.membership.roles.report_recipients import remove_recipient
 from services.membership.roles.willingness import erase_consents
-from services.membership.register.fee_system.changes import note_membership
-from services.membership.register.union_contacts import erase_union_consent
 from services.membership.welcome.calls import publish_welcomes
 from services.membership.welcome.contacts import erase_visibility
 from services.membership.welcome.mentorships import end_mentorships, lock_open_mentorships
@@ -60,7 +60,9 @@ class RejoinRequest(Revised):
     """How the person came to the party."""
 
 
-def end_membership(session: Session, member: Member, request: DepartureRequest) -> tuple[Member, bool]:
+def end_membership(
+    session: Session, member: Member, request: DepartureRequest
+) -> tuple[Member, bool]:
     """End a membership, along with the member's roles and mentorships.
 
     Returns (member, changed), where `changed` is False for a replayed request. The member must be

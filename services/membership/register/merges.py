@@ -12,10 +12,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.errors import Conflict, NotFound, invalid
-from infra.events import outbox
 from infra.domain.organisation.merges import UNDO_PERIOD
 from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound, invalid
+from infra.events import outbox
 from infra.validation.fields import Text
 from infra.validation.partial_dates import includes
 from services.membership.joining.prospects.models import Prospect
@@ -47,19 +47,6 @@ from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import CheckReach
 from services.membership.member_details.schemas import Revised, check_revision
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.roles.held_roles import (
-    corrected_role,
-    mark_first,
-    reassign_roles,
-    resume_roles,
-)
-from services.membership.roles.holders import (
-    check_chair_remains,
-    check_may_change,
-)
-from services.membership.roles.models import HeldRole
-from services.membership.roles.nominees import Nomination, reassign_nominations
-from services.membership.roles.willingness import reassign_consents
 from services.membership.register.addresses import record_merge
 from services.membership.register.corrections import (
     publish_memberships,
@@ -82,6 +69,19 @@ from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
 )
+from services.membership.roles.held_roles import (
+    corrected_role,
+    mark_first,
+    reassign_roles,
+    resume_roles,
+)
+from services.membership.roles.holders import (
+    check_chair_remains,
+    check_may_change,
+)
+from services.membership.roles.models import HeldRole
+from services.membership.roles.nominees import Nomination, reassign_nominations
+from services.membership.roles.willingness import reassign_consents
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
 from services.membership.welcome.mentorships import (
     Mentorship,

@@ -16,11 +16,11 @@ from infra import clock, context
 from infra.database import insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, Outcome
 from infra.database.queries import rows_by_id
+from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, Problem, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.tree import Tree, check_open_unit
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.partial_dates import first_day, last_day
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
@@ -95,7 +95,9 @@ def join_all(
     reaches: Reaches = reaches_all,
 ) -> list[Outcome[Member]]:
     """Register a batch of members in order, with one outcome per request."""
-    rules = NewMembershipRules(session, tree, prepare_new_memberships(session, vault, requests), reaches)
+    rules = NewMembershipRules(
+        session, tree, prepare_new_memberships(session, vault, requests), reaches
+    )
     outcomes = rules.accept_all()
     store_new_memberships(session, vault, rules.accepted)
     return outcomes
@@ -114,7 +116,9 @@ def prepare_new_memberships(
     lock_identities(session)
     people = people or [identity_indexes_of(vault, personal_part(each)) for each in requests]
     pairs = zip(requests, people, strict=True)
-    memberships = [NewMembership(request, _new_member(vault, request, indexes)) for request, indexes in pairs]
+    memberships = [
+        NewMembership(request, _new_member(vault, request, indexes)) for request, indexes in pairs
+    ]
     without_id = [member for request, member in memberships if request.id is None]
     stored = rows_by_id(session, Member, [member.id for member in without_id])
     for member in without_id:
@@ -195,7 +199,9 @@ class NewMembershipRules:
         return lock_prospects(self._session, ids, self._reaches)
 
 
-def store_new_memberships(session: Session, vault: Vault, memberships: Sequence[NewMembership]) -> None:
+def store_new_memberships(
+    session: Session, vault: Vault, memberships: Sequence[NewMembership]
+) -> None:
     """Store and publish the new members that `NewMembershipRules` accepted."""
     members = [member for _, member in memberships]
     if former_prospects := [member for member in members if member.prospect_id]:

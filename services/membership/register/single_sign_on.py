@@ -19,8 +19,8 @@ from infra.validation.fields import Word
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.roles.holders import has_roles
 from services.membership.register.addresses import NumberCause, record_change
+from services.membership.roles.holders import has_roles
 
 
 @dataclass(frozen=True, kw_only=True)

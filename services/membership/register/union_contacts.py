@@ -12,9 +12,9 @@ from infra import clock
 from infra.database import Base, Instant, insert_ignore
 from infra.database.paging import page_of_rows
 from infra.database.queries import is_within
-from infra.errors import Conflict, invalid
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

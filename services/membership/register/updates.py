@@ -7,8 +7,8 @@ from typing import Final
 from sqlalchemy.orm import Session
 
 from infra import context
-from infra.errors import Conflict, invalid
 from infra.domain.date_checks import check_not_before
+from infra.errors import Conflict, invalid
 from infra.validation.partial_dates import first_day, last_day, updated
 from infra.validation.schema import provided_fields
 from services.membership.member_details.confirmation import confirm_member
@@ -29,7 +29,6 @@ from services.membership.member_details.schemas import (
 )
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.member_details.vocabulary import check_words
-from services.membership.roles.holders import check_may_change
 from services.membership.register.addresses import (
     Cause,
     address_of,
@@ -39,6 +38,7 @@ from services.membership.register.addresses import (
 )
 from services.membership.register.fee_system.changes import note_update
 from services.membership.register.single_sign_on import record_number_change
+from services.membership.roles.holders import check_may_change
 
 GUARDED_FIELDS: Final = ("email", "name", "personal_number", "member_number")
 """The fields that identify an officer, and that `check_may_change` therefore protects.
@@ -65,7 +65,9 @@ def update_member(
     return member
 
 
-def _update(session: Session, member: Member, changes: MemberPatch, vault: Vault, cause: Cause) -> None:
+def _update(
+    session: Session, member: Member, changes: MemberPatch, vault: Vault, cause: Cause
+) -> None:
     check_words(session, changes, member)
     check_personal_dates(changes)
     check_not_before(

@@ -5,9 +5,9 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.paging import Page
-from infra.http import Created, route
-from infra.domain.tree import Tree
 from infra.domain.programme.vocabulary import TASK_ROLES
+from infra.domain.tree import Tree
+from infra.http import Created, route
 from infra.security.caller import Caller
 from infra.service.job import job
 from infra.service.token_revocations import TokenRevocations
@@ -24,6 +24,7 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse
+from services.membership.register.segments import published_numbers
 from services.membership.roles import (
     held_roles,
     nominations,
@@ -36,7 +37,6 @@ from services.membership.roles.models import HeldRole
 from services.membership.roles.nominees import NOMINATIONS_SCOPE, Nomination, NominationResponse
 from services.membership.roles.tasks import LocalTask, list_open_tasks
 from services.membership.roles.willingness import TaskConsent, list_willing, set_consent
-from services.membership.register.segments import published_numbers
 from services.membership.welcome.task_counts import TaskCounts, count_lists
 
 

@@ -14,15 +14,15 @@ from infra import context
 from infra.database.idempotent_create import create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
-from infra.errors import Conflict, Invalid, Problem
-from infra.events import outbox
-from infra.ids import new_id
+from infra.domain.date_checks import check_not_before
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
-from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import TASK_ROLES
-from infra.domain.date_checks import check_not_before
+from infra.domain.tree import ROOT, Tree, check_open_unit
+from infra.errors import Conflict, Invalid, Problem
+from infra.events import outbox
+from infra.ids import new_id
 from infra.validation.fields import Count, NewId, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes
@@ -37,10 +37,10 @@ from services.membership.member_details.views import ContactResponse
 from services.membership.roles.events import (
     ROLES,
     SPHERES,
+    Role,
     RoleEnded,
     RoleStarted,
     RoleVoided,
-    Role,
 )
 from services.membership.roles.holders import check_chair_remains, is_shared
 from services.membership.roles.models import HeldRole
@@ -185,9 +185,7 @@ def single_role_of(request: RoleRequest) -> str | None:
 
 def lock_open_roles(session: Session, member_id: UUID) -> Sequence[HeldRole]:
     """Lock and return the roles that the member currently holds."""
-    query = select(HeldRole).where(
-        HeldRole.member_id == member_id, HeldRole.ended_on.is_(None)
-    )
+    query = select(HeldRole).where(HeldRole.member_id == member_id, HeldRole.ended_on.is_(None))
     return session.scalars(query.order_by(HeldRole.id).with_for_update()).all()
 
 
@@ -242,7 +240,9 @@ def start_role(
             check_role_is_free(session, requested)
         raise
     if new:
-        uninvited = imported or (request.role in OFFICER_ROLES and is_shared(session, request.member_id))
+        uninvited = imported or (
+            request.role in OFFICER_ROLES and is_shared(session, request.member_id)
+        )
         event = from_attributes(
             RoleStarted, held_role, role_id=held_role.id, uninvited=uninvited or None
         )
@@ -253,9 +253,7 @@ def start_role(
     return held_role, new
 
 
-def end_role(
-    session: Session, held_role: HeldRole, ended_on: date
-) -> tuple[HeldRole, bool]:
+def end_role(session: Session, held_role: HeldRole, ended_on: date) -> tuple[HeldRole, bool]:
     """End a member's role. Return (role, changed).
 
     `changed` is False if the role had already ended on that day. The role must be locked.
@@ -305,18 +303,14 @@ def erase_roles(session: Session, member_id: UUID) -> None:
     session.execute(delete(HeldRole).where(HeldRole.member_id == member_id))
 
 
-def _check_start(
-    session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole
-) -> None:
+def _check_start(session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole) -> None:
     """Validate a new role, and fill in the fields derived from its member and task."""
     check_role(request)
     check_open_unit(tree, request.unit)
     member = lock_eligible_member(
         session, tree, request.member_id, request.unit, "member_id", request.started_on
     )
-    check_not_before(
-        "mandate_until", request.mandate_until, request.started_on, "the role starts"
-    )
+    check_not_before("mandate_until", request.mandate_until, request.started_on, "the role starts")
     if request.task_id is not None:
         task = lock_task_of_unit(session, request.task_id, request.unit)
         held_role.title = request.title or task.title
@@ -353,7 +347,9 @@ def check_role_is_free(session: Session, held_role: HeldRole) -> None:
             "role_already_held", "The member already holds this role in the unit at that time."
         )
     # Compare the role too, since it may have become `single` after its holder was appointed.
-    is_rival = (HeldRole.single_role == held_role.single_role) | (HeldRole.role == held_role.single_role)
+    is_rival = (HeldRole.single_role == held_role.single_role) | (
+        HeldRole.role == held_role.single_role
+    )
     rival = overlapping.where(is_rival, ~HeldRole.voided)
     if held_role.single_role is not None and session.scalar(select(rival)):
         raise Conflict(
@@ -450,9 +446,7 @@ def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
     yield
     session.flush()
     if not held_role.voided:
-        outbox.append(
-            session, from_attributes(RoleStarted, held_role, uninvited=None, **about)
-        )
+        outbox.append(session, from_attributes(RoleStarted, held_role, uninvited=None, **about))
         if held_role.ended_on is not None:
             outbox.append(session, from_attributes(RoleEnded, held_role, **about))
     note_changes(session, [(held_role.unit, EVER)])

@@ -15,10 +15,10 @@ from sqlalchemy.orm import Session, aliased
 
 from infra import context
 from infra.database import AdvisoryLock, advisory_lock
-from infra.errors import Conflict, Forbidden
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
-from infra.domain.tree import ROOT
 from infra.domain.organisation.units import load_tree
+from infra.domain.tree import ROOT
+from infra.errors import Conflict, Forbidden
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.roles.models import HeldRole

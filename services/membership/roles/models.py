@@ -5,9 +5,9 @@ from sqlalchemy import ForeignKey, String, false, true
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database.idempotent_create import Replayable
-from infra.errors import Conflict
-from infra.domain.programme.current import PROGRAMME
 from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.errors import Conflict
 
 UNIT_KINDS_OF_ROLE = {
     key: role.expected_in for key, role in PROGRAMME.roles.items() if role.expected_in

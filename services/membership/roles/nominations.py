@@ -15,8 +15,8 @@ from infra.domain.tree import Tree
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
-from services.membership.roles.held_roles import RolesQuery, select_roles
 from services.membership.roles.events import SPHERES
+from services.membership.roles.held_roles import RolesQuery, select_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import TaskConsent, consenting_members
 

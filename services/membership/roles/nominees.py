@@ -30,10 +30,10 @@ from infra.database import Base
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
+from infra.domain.organisation.units import load_tree
+from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, TooManyRequests, invalid
 from infra.ids import new_id
-from infra.domain.tree import Tree
-from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.validation.fields import NewId, Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
@@ -42,8 +42,8 @@ from services.membership.member_details.attempts import use_attempt
 from services.membership.member_details.formats import typed_words, words_of_name
 from services.membership.member_details.identities import (
     NameWord,
-    is_trusted_in,
     blind_index_of_first_name,
+    is_trusted_in,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE
@@ -269,7 +269,9 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
         return False
     query = select(Member.id, Member.personal).where(is_within(Member.unit, tree, nomination.unit))
     for blind_index in (nomination.first_name_index, nomination.last_name_index):
-        query = query.where(Member.id.in_(select(NameWord.member_id).filter_by(blind_index=blind_index)))
+        query = query.where(
+            Member.id.in_(select(NameWord.member_id).filter_by(blind_index=blind_index))
+        )
     rows = session.execute(query.where(Member.is_current() | (Member.id == member.id)))
     named = [row.id for row in rows if typed <= words_of_name(vault.decrypt(row.personal)["name"])]
     return named == [member.id]

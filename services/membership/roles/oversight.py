@@ -9,9 +9,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.events import outbox
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import ROOT, Tree
+from infra.events import outbox
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode
 from services.membership.events import MembershipFact

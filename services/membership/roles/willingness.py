@@ -13,8 +13,8 @@ from infra import clock
 from infra.database import Base, Instant, upsert_all
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import agrees, is_within, matches
-from infra.errors import Conflict, invalid
 from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
 from infra.validation.fields import QueryFlag, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes

@@ -28,9 +28,9 @@ from sqlalchemy.orm import Session, aliased
 from infra import clock
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
+from infra.domain.tree import Tree
 from infra.validation.fields import Text, UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery

@@ -27,12 +27,12 @@ from infra import clock
 from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.queries import get_row
+from infra.domain.date_checks import check_not_before, check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import WELCOME_CALL
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import WELCOME_CALL
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact

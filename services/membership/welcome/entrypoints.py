@@ -5,9 +5,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page
+from infra.domain.tree import Tree
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.domain.tree import Tree
 from infra.service import subscribe
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from infra.validation.schema import from_attributes
@@ -21,18 +21,18 @@ from services.membership.member_details.permissions import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts, course_facts
-from services.membership.roles.held_roles import (
-    RolesQuery,
-    EndRequest,
-    VoidRequest,
-    list_roles,
-)
 from services.membership.register.lists.search import (
     MAX_FOUND,
     PersonSearchRequest,
     SearchRequest,
     search_members,
     search_prospects,
+)
+from services.membership.roles.held_roles import (
+    EndRequest,
+    RolesQuery,
+    VoidRequest,
+    list_roles,
 )
 from services.membership.welcome import call_lists, mentorships
 from services.membership.welcome.call_lists import describe_people
@@ -43,7 +43,6 @@ from services.membership.welcome.calls import (
     record_call,
     void_call,
 )
-from services.membership.welcome.prospect_to_active import PathQuery, PathResponse, describe_path
 from services.membership.welcome.mentorships import Mentorship
 from services.membership.welcome.onboarding import (
     AttendedData,
@@ -55,6 +54,7 @@ from services.membership.welcome.onboarding import (
     apply_obligations,
     describe_journey,
 )
+from services.membership.welcome.prospect_to_active import PathQuery, PathResponse, describe_path
 from services.membership.welcome.retention import (
     RetentionQuery,
     RetentionResponse,

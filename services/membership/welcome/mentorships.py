@@ -12,10 +12,10 @@ from infra import clock
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within
+from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.tree import Tree, check_open_unit
 from infra.validation.fields import NewId, QueryFlag, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes

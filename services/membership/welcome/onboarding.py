@@ -12,8 +12,8 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, increment_all, upsert_all
-from infra.events.event import Event
 from infra.domain.programme.current import PROGRAMME
+from infra.events.event import Event
 from infra.validation.fields import Text, UnitCode, Version
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import from_attributes

@@ -53,7 +53,9 @@ class PathResponse:
 
 def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathResponse:
     memberships = _new_memberships(tree, unit, year)
-    counts = [func.count().filter(is_taken).label(name) for name, is_taken in _steps(memberships).items()]
+    counts = [
+        func.count().filter(is_taken).label(name) for name, is_taken in _steps(memberships).items()
+    ]
     query = select(func.count().label("joined"), *counts).where(~memberships.c.imported)
     steps = session.execute(query).one()._asdict()
     prospects = steps["joined"] + _count_other_prospects(session, tree, unit, year)
@@ -101,7 +103,9 @@ def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[boo
 def _steps(memberships: Subquery) -> dict[str, ColumnElement[bool]]:
     def in_first_year(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
         is_in_time = _digits(day) < _digits(memberships.c.joined_on) + YEAR_IN_DIGITS
-        return exists().where(member_id == memberships.c.id, day >= memberships.c.joined_on, is_in_time, *rules)
+        return exists().where(
+            member_id == memberships.c.id, day >= memberships.c.joined_on, is_in_time, *rules
+        )
 
     call, done, task = MemberCall, CompletedTraining, HeldRole
     completion = (done.member_id, done.completed_on, done.count > 0)

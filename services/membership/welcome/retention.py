@@ -10,9 +10,9 @@ from sqlalchemy import CTE, ColumnElement, Integer, Select, String, case, func, 
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import invalid
-from infra.domain.tree import ROOT, Tree
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, parts_to_show, total
+from infra.domain.tree import ROOT, Tree
+from infra.errors import invalid
 from infra.validation.query_strings import UnitQuery
 from services.membership.member_details.member import Member, PastMembership
 

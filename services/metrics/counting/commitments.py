@@ -11,8 +11,8 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, increment_all
-from infra.events.event import Event
 from infra.domain.organisation.commitments import CATALOGUE, LEVELS, applies_to
+from infra.events.event import Event
 from services.metrics.counting.counters import DayCounter, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.measures import MeasureFamily

@@ -12,10 +12,10 @@ from sqlalchemy import BigInteger, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, increment_all, insert_ignore
-from infra.events.event import Event
 from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import UnitData
 from infra.domain.programme.counters import COUNTERS, Kind
+from infra.events.event import Event
 from services.metrics.counting.measures import Measure
 
 ROLES = "roles."

@@ -4,11 +4,11 @@ from typing import TypeVar, get_args, get_type_hints
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.events.event import Event
 from infra.domain.organisation import units
-from infra.domain.organisation.held_roles import RoleData, EndedData
+from infra.domain.organisation.held_roles import EndedData, RoleData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData, VersionCache
+from infra.events.event import Event
 from infra.service import Service, subscribe
 from services.metrics.counting import figure_rules, goal_rules, schemas
 from services.metrics.counting.activities import CountedActivity

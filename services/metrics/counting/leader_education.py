@@ -10,9 +10,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.events.event import Event
 from infra.domain.organisation.held_roles import RoleData, may_owe_training
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges, store_merges
+from infra.events.event import Event
 from services.metrics.counting import obligations
 from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.latest_state import LatestState, store_latest

@@ -9,9 +9,9 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
-from infra.events.event import Event
 from infra.domain.organisation.held_roles import RoleData, RolePeriod
 from infra.domain.programme.vocabulary import BUILT_IN_ROLES
+from infra.events.event import Event
 from services.metrics.counting.counters import ROLES, Increment, reversed_increments
 from services.metrics.counting.intervals import Interval, UnitStates, interval_steps, unit_states
 from services.metrics.counting.measures import MeasureFamily
@@ -55,9 +55,7 @@ def store_roles(
         data = event.data
         held_role = stored.get(data.role_id)
         if held_role is None:
-            held_role = CountedRole(
-                id=data.role_id, unit=data.unit, role=data.role, revision=0
-            )
+            held_role = CountedRole(id=data.role_id, unit=data.unit, role=data.role, revision=0)
             stored[held_role.id] = held_role
             session.add(held_role)
         if held_role.apply(event) and member_ids is not None:

@@ -9,9 +9,9 @@ from sqlalchemy import Select, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, increment_all, update_all
-from infra.events.event import Event
-from infra.domain.tree import ROOT
 from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show
+from infra.domain.tree import ROOT
+from infra.events.event import Event
 from services.metrics.counting.measures import MeasureFamily
 from services.metrics.counting.queries import ratio
 from services.metrics.counting.schemas import PanelData

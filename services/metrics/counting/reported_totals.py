@@ -7,8 +7,8 @@ from sqlalchemy import String, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
-from infra.events.event import Event
 from infra.domain.programme.current import PROGRAMME
+from infra.events.event import Event
 from services.metrics.counting.schemas import SegmentData, YearData
 
 SEGMENTS = {name: name for name in ("young_recruited", "age_unknown_recruited")}

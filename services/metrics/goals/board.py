@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from sqlalchemy.orm import Session
 
-from infra.domain.tree import Node, Tree
 from infra.domain.programme.counters import SHARES, Kind
+from infra.domain.tree import Node, Tree
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import FIRST_TASK, STOCKS
 from services.metrics.counting.panel_answers import latest_answers

@@ -7,8 +7,8 @@ same inference, so it is restricted too.
 
 from collections.abc import Collection
 
-from infra.errors import Forbidden
 from infra.domain.tree import ROOT
+from infra.errors import Forbidden
 from infra.security.caller import Caller
 
 COUNTER = "left"

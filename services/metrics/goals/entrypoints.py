@@ -5,12 +5,12 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.domain.correspondence.weeks import WEEKLY_COUNTERS, GoalPace, GoalPaces, WeekRequest
 from infra.database.paging import Page
-from infra.errors import Forbidden, invalid
-from infra.http import Raw, exports, route
+from infra.domain.correspondence.weeks import WEEKLY_COUNTERS, GoalPace, GoalPaces, WeekRequest
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.tree import ROOT, Tree
+from infra.errors import Forbidden, invalid
+from infra.http import Raw, exports, route
 from infra.rpc.internal import internal
 from infra.service import Provider
 from infra.service.job import job

@@ -6,8 +6,8 @@ from datetime import date
 from typing import NamedTuple
 
 from infra import clock
-from infra.errors import invalid
 from infra.domain.programme.counters import Kind
+from infra.errors import invalid
 from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal
 
 

@@ -6,9 +6,9 @@ from typing import Annotated, Any
 
 from marshmallow import fields
 
-from infra.domain.tree import ROOT
 from infra.domain.programme.counters import Kind
 from infra.domain.programme.texts import Texts
+from infra.domain.tree import ROOT
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import GOALS

@@ -10,8 +10,8 @@ from sqlalchemy import String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
-from infra.events import outbox
 from infra.domain.tree import Tree
+from infra.events import outbox
 from infra.validation.fields import UnitCode, Version, Word
 from services.metrics.events import GoalKey, MetricsFact, Year
 from services.metrics.goals.board import GoalReader

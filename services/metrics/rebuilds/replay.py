@@ -14,14 +14,14 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Base
+from infra.domain.organisation import units
+from infra.domain.organisation.units import Unit
 from infra.events import inbox
 from infra.events.dead_letters import DeadLetter
 from infra.events.feed import END_OF_FEED, Feed
 from infra.events.feed_table import Page
 from infra.events.inbox import ProcessedEvents
 from infra.events.subscription import Subscription
-from infra.domain.organisation import units
-from infra.domain.organisation.units import Unit
 from services.metrics.counting.activities import CountedActivity
 from services.metrics.counting.commitments import CountedCommitment
 from services.metrics.counting.counters import DayCounter, UnitVersion, YearCounter
@@ -192,7 +192,9 @@ class RebuildJob:
             self._check_dead_letters(session, shadow)
             shadow.replace_live_tables(session, self._plan.models)
             with shadow.database.read_only() as rebuilt:
-                markers = rebuilt.scalars(select(ProcessedEvents).execution_options(yield_per=BATCH_SIZE))
+                markers = rebuilt.scalars(
+                    select(ProcessedEvents).execution_options(yield_per=BATCH_SIZE)
+                )
                 for batch in markers.partitions():
                     inbox.merge_markers(session, name, batch)
             units.changed(session)

@@ -8,12 +8,12 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import invalid
-from infra.events.feed_table import FeedHead
-from infra.domain.tree import ROOT, Tree
 from infra.domain.programme.counters import COUNTERS, Kind
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import WELCOME_CALL
+from infra.domain.tree import ROOT, Tree
+from infra.errors import invalid
+from infra.events.feed_table import FeedHead
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import load_history
 from services.metrics.counting.queries import first_year_with, matches, values_in_year
@@ -171,7 +171,9 @@ def _values(goals: Sequence[Goal], measures: Mapping[str, int]) -> dict[str, flo
     return {goal.key: _reported(goal, goal.value(measures)) for goal in goals}
 
 
-def _years(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.AnnualReportPeriod]:
+def _years(
+    reader: GoalReader, unit: str, goals: Sequence[Goal]
+) -> list[schemas.AnnualReportPeriod]:
     """Return the figures of the report's year and earlier years, skipping years without data."""
     years = []
     for year in range(reader.period.year - EARLIER_YEARS, reader.period.year + 1):
@@ -182,7 +184,9 @@ def _years(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas
     return years
 
 
-def _months(reader: GoalReader, unit: str, goals: Sequence[Goal]) -> list[schemas.AnnualReportPeriod]:
+def _months(
+    reader: GoalReader, unit: str, goals: Sequence[Goal]
+) -> list[schemas.AnnualReportPeriod]:
     last = reader.period.as_of
     months = cut_into_steps(date(last.year, 1, 1), last, "month")
     series = StepReader(reader.session, unit, months, last)

@@ -5,15 +5,15 @@ from sqlalchemy.orm import Session
 
 from infra.database import repeatable_read
 from infra.database.paging import Page
+from infra.domain.date_checks import check_not_future
+from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.http import Created, route
-from infra.domain.tree import Tree
-from infra.domain.date_checks import check_not_future
 from services.metrics.dependencies import WithLag
 from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import requested_period
-from services.metrics.reports import schemas, frozen_reports
+from services.metrics.reports import frozen_reports, schemas
 from services.metrics.reports.annual_report import first_year, write_annual_report
 
 MAX_FROZEN_REPORT_BYTES = 256_000
@@ -43,7 +43,9 @@ class ReportEntrypoints(WithLag):
         return schemas.YearsResponse(first=first_year(session))
 
     @route("POST", "/frozen-reports", "metrics:targets", max_body=MAX_FROZEN_REPORT_BYTES)
-    def freeze_report(self, body: schemas.FrozenReportRequest) -> Created[schemas.FrozenReportResponse]:
+    def freeze_report(
+        self, body: schemas.FrozenReportRequest
+    ) -> Created[schemas.FrozenReportResponse]:
         """Freeze the annual report of a unit and year. A frozen report never changes."""
         period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
         if period.year > period.day.year:
@@ -56,7 +58,9 @@ class ReportEntrypoints(WithLag):
             tree = self.units.tree(session)
             stored = frozen_reports.find_frozen_report(session, body, by)
             if stored is not None:
-                return Created(frozen_reports.redact_frozen_report(stored, self.caller, tree), new=False)
+                return Created(
+                    frozen_reports.redact_frozen_report(stored, self.caller, tree), new=False
+                )
             report = write_annual_report(
                 session, tree, body.unit, period, since=body.first_year, lagging=lagging
             )
@@ -75,7 +79,12 @@ class ReportEntrypoints(WithLag):
         tree.check_known(query.unit)
         return frozen_reports.list_frozen_reports(session, query)
 
-    @route("GET", "/frozen-reports/<uuid:frozen_report_id>", "metrics:read", checks_itself=("frozen_report_id",))
+    @route(
+        "GET",
+        "/frozen-reports/<uuid:frozen_report_id>",
+        "metrics:read",
+        checks_itself=("frozen_report_id",),
+    )
     def get_frozen_report(
         self, session: Session, tree: Tree, frozen_report_id: UUID
     ) -> schemas.FrozenReportResponse:

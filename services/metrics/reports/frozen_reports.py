@@ -12,8 +12,8 @@ from sqlalchemy.orm import Mapped, Session, defer, mapped_column
 from infra import clock
 from infra.database import Base, Instant, insert_ignore
 from infra.database.paging import Page, page
-from infra.errors import Conflict, NotFound
 from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.metrics.goals import departures
@@ -34,13 +34,21 @@ class FrozenReport(Base):
     content: Mapped[str] = mapped_column(Text)
 
 
-def find_frozen_report(session: Session, request: schemas.FrozenReportRequest, by: str) -> FrozenReport | None:
+def find_frozen_report(
+    session: Session, request: schemas.FrozenReportRequest, by: str
+) -> FrozenReport | None:
     """Return the frozen report with the requested id. Raises Conflict unless this is a replay."""
     frozen_report = session.get(FrozenReport, request.id)
     replay = (request.unit, request.first_year or request.year, request.year, by)
     if (
         frozen_report
-        and (frozen_report.unit, frozen_report.first_year, frozen_report.year, frozen_report.frozen_by) != replay
+        and (
+            frozen_report.unit,
+            frozen_report.first_year,
+            frozen_report.year,
+            frozen_report.frozen_by,
+        )
+        != replay
     ):
         raise Conflict("id_in_use", "Another frozen report has this `id`. Use a new one.")
     return frozen_report
@@ -49,19 +57,29 @@ def find_frozen_report(session: Session, request: schemas.FrozenReportRequest, b
 def get_frozen_report(session: Session, frozen_report_id: UUID) -> FrozenReport:
     frozen_report = session.get(FrozenReport, frozen_report_id)
     if frozen_report is None:
-        raise NotFound("There is no such frozen report. `GET /frozen-reports` lists those of a unit.")
+        raise NotFound(
+            "There is no such frozen report. `GET /frozen-reports` lists those of a unit."
+        )
     return frozen_report
 
 
 def list_frozen_reports(
     session: Session, query: schemas.FrozenReportsQuery
 ) -> Page[schemas.FrozenReportSummary]:
-    of_unit = select(FrozenReport).where(FrozenReport.unit == query.unit).options(defer(FrozenReport.content))
+    of_unit = (
+        select(FrozenReport)
+        .where(FrozenReport.unit == query.unit)
+        .options(defer(FrozenReport.content))
+    )
     rows = page(session, of_unit, (FrozenReport.frozen_at, FrozenReport.id), query)
-    return Page([from_attributes(schemas.FrozenReportSummary, row) for row in rows.items], rows.next)
+    return Page(
+        [from_attributes(schemas.FrozenReportSummary, row) for row in rows.items], rows.next
+    )
 
 
-def redact_frozen_report(frozen_report: FrozenReport, caller: Caller, tree: Tree) -> schemas.FrozenReportResponse:
+def redact_frozen_report(
+    frozen_report: FrozenReport, caller: Caller, tree: Tree
+) -> schemas.FrozenReportResponse:
     """Remove what the caller may not read from a frozen report, and recompute its checksum.
 
     With the original checksum, the caller could find the removed values by brute force.
@@ -76,7 +94,10 @@ def redact_frozen_report(frozen_report: FrozenReport, caller: Caller, tree: Tree
     content["lessons"] = None
     body = orjson.dumps(content, option=orjson.OPT_SORT_KEYS)
     return from_attributes(
-        schemas.FrozenReportResponse, frozen_report, checksum=sha256(body).hexdigest(), content=body.decode()
+        schemas.FrozenReportResponse,
+        frozen_report,
+        checksum=sha256(body).hexdigest(),
+        content=body.decode(),
     )
 
 

@@ -8,10 +8,10 @@ from uuid import UUID
 import orjson
 from marshmallow import fields
 
-from infra.ids import new_id
-from infra.domain.tree import ROOT
 from infra.domain.programme.counters import Chapter, Kind
 from infra.domain.programme.texts import Texts
+from infra.domain.tree import ROOT
+from infra.ids import new_id
 from infra.validation.fields import Count, NewId, QueryCount, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import schema_of

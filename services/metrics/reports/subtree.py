@@ -33,7 +33,9 @@ def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
     )
 
 
-def moves(tree: Tree, history: UnitHistory, unit: str, period: Period) -> list[schemas.AnnualReportMove]:
+def moves(
+    tree: Tree, history: UnitHistory, unit: str, period: Period
+) -> list[schemas.AnnualReportMove]:
     """Return the year's moves of the unit, of its branches, and of units into or out of it."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):

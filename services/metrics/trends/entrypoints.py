@@ -3,10 +3,10 @@ from datetime import date
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.programme.vocabulary import PANEL_MEASURES
+from infra.domain.tree import Tree
 from infra.formats import csv
 from infra.http import Raw, route
-from infra.domain.tree import Tree
-from infra.domain.programme.vocabulary import PANEL_MEASURES
 from infra.service import Service
 from services.metrics.goals import departures
 from services.metrics.goals.board import GoalReader

@@ -6,9 +6,9 @@ from typing import NamedTuple
 from sqlalchemy import and_, select
 from sqlalchemy.orm import Session, aliased
 
-from infra.errors import invalid
-from infra.domain.tree import ROOT, Tree
 from infra.domain.programme.counters import Kind
+from infra.domain.tree import ROOT, Tree
+from infra.errors import invalid
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.programme import Goal
 from services.metrics.trends.forecasts import DEVIATIONS_95

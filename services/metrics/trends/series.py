@@ -8,10 +8,10 @@ from typing import Any, NamedTuple
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from infra.errors import invalid
-from infra.domain.tree import Tree
 from infra.domain.programme.counters import Kind
 from infra.domain.programme.vocabulary import WELCOME_CALL
+from infra.domain.tree import Tree
+from infra.errors import invalid
 from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.counting.queries import matches, ratio
 from services.metrics.goals.pace import expected_value

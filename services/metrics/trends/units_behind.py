@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from statistics import median
 
-from infra.domain.tree import Node
 from infra.domain.programme.counters import Kind
+from infra.domain.tree import Node
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import SUMS, Goal

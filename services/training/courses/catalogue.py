@@ -16,11 +16,11 @@ from infra.database import AdvisoryLock, advisory_lock, insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, matches
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import ROOT, Tree
 from infra.errors import invalid
 from infra.ids import new_id
-from infra.domain.tree import ROOT, Tree
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from infra.validation.fields import (
     Count,
     NewId,

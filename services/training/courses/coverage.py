@@ -15,9 +15,9 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import matches
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

@@ -8,13 +8,13 @@ from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row, rows_by_id
-from infra.events.event import Event
-from infra.formats.ical import CONTENT_TYPE, render
-from infra.http import Created, Raw, route
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
+from infra.domain.tree import Tree
+from infra.events.event import Event
+from infra.formats.ical import CONTENT_TYPE, render
+from infra.http import Created, Raw, route
 from infra.security.caller import Caller
 from infra.service import Service, subscribe
 from infra.validation.schema import from_attributes

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
-from infra.errors import Conflict
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
+from infra.errors import Conflict
 from infra.validation.fields import Text, Word
 
 OBLIGATION_KINDS = tuple(kind for kind in TRAINING_OBLIGATIONS if kind in PROGRAMME.obligations)

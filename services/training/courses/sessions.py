@@ -14,13 +14,13 @@ from infra.clock import TIME_ZONE
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.domain.texts import TEXTS
+from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.events import outbox
 from infra.formats.ical import Occasion, local
 from infra.ids import new_id
-from infra.domain.tree import Tree
-from infra.domain.privacy.cell_suppression import MIN_PEOPLE
-from infra.domain.texts import TEXTS
 from infra.validation.fields import Count, Day, NewId, Text, UnitCode, Version, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, upsert_all
 from infra.database.queries import get_row, is_within
-from infra.errors import Conflict, invalid
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
 from infra.validation.fields import Count, UnitCode, Word
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes

@@ -6,8 +6,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.occasions import OwnOccasions, OwnOccasionsRequest
-from infra.errors import Forbidden, NotFound
 from infra.domain.tree import ROOT, Tree
+from infra.errors import Forbidden, NotFound
 from services.training.courses.models import CourseSession
 from services.training.enrolments.invitations import details_of
 from services.training.enrolments.models import Enrolment

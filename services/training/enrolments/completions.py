@@ -16,10 +16,10 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, is_of_caller
 from infra.database.queries import get_row
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Forbidden, Problem, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseKind, CourseSession

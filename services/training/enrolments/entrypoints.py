@@ -5,6 +5,9 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database.idempotent_create import Outcome
+from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.domain.correspondence.occasions import (
     DayRequest,
     OccasionDetails,
@@ -17,13 +20,10 @@ from infra.domain.correspondence.occasions import (
     WelcomeRequest,
 )
 from infra.domain.correspondence.weeks import NearestSeats, WeekRequest
-from infra.database.idempotent_create import Outcome
-from infra.database.paging import Page
-from infra.database.queries import get_row
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden
 from infra.http import Created, batch, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
-from infra.domain.tree import ROOT, Tree
 from infra.rpc.internal import internal
 from infra.service import Service
 from infra.service.job import job

@@ -11,11 +11,11 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore, upsert_all
-from infra.errors import Conflict, Forbidden, NotFound
-from infra.domain.tree import ROOT
 from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.texts import Texts, check_languages
+from infra.domain.tree import ROOT
+from infra.errors import Conflict, Forbidden, NotFound
 from infra.validation.fields import Text
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.courses.sessions import open_always

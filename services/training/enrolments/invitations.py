@@ -10,12 +10,12 @@ from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.occasions import OccasionDetails, Participants
-from infra.domain.correspondence.weeks import Seats
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within, rows_by_id
-from infra.domain.tree import ROOT, Tree
+from infra.domain.correspondence.occasions import OccasionDetails, Participants
+from infra.domain.correspondence.weeks import Seats
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import ROOT, Tree
 from infra.validation.fields import Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes

@@ -10,8 +10,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row, rows_by_id
-from infra.errors import Conflict, Forbidden, NotFound
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Forbidden, NotFound
 from infra.validation.fields import Count, Word
 from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import Description, required_courses

@@ -12,8 +12,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import context
-from infra.errors import Conflict, invalid
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.errors import Conflict, invalid
 from services.training.courses.models import CourseSession
 from services.training.enrolments import queries
 from services.training.enrolments.models import Enrolment

@@ -9,13 +9,13 @@ from sqlalchemy import update
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
-from infra.events.event import Event
 from infra.domain.organisation.departures import JoinedData, LeftData, MemberData, store_departures
 from infra.domain.organisation.merges import MergeData, store_merges
+from infra.events.event import Event
 from infra.validation.fields import UnitCode
 from services.training.known_members import (
-    MembershipEnd,
     MemberDeparture,
+    MembershipEnd,
     MergedMember,
     Transfer,
     lock_members,
@@ -78,7 +78,11 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
     ]
     insert_ignore(session, MembershipEnd, rows, "member_id")
     for departure in departures:
-        member_id, left_on, revision = departure.data.member_id, departure.data.left_on, departure.data.revision
+        member_id, left_on, revision = (
+            departure.data.member_id,
+            departure.data.left_on,
+            departure.data.revision,
+        )
         same = (MembershipEnd.member_id == member_id) & (MembershipEnd.left_on == left_on)
         if revision:
             renewed = update(MembershipEnd).where(same, MembershipEnd.revision < revision)
@@ -124,7 +128,9 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
     for merged, current in current_ids.items():
         values = {"member_id": current}
         session.execute(update(Offer).where(Offer.member_id == merged).values(values))
-        session.execute(update(ElectedOffice).where(ElectedOffice.member_id == merged).values(values))
+        session.execute(
+            update(ElectedOffice).where(ElectedOffice.member_id == merged).values(values)
+        )
     recompute_members(session, causes)
     recompute_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
 

@@ -1,11 +1,11 @@
 from sqlalchemy.orm import Session
 
-from infra.events.event import Event
-from infra.domain.organisation.held_roles import RoleData, EndedData, StartedData
 from infra.domain.organisation.departures import LeftData
+from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
 from infra.domain.privacy.sections import read_sections
+from infra.events.event import Event
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.token_revocations import TokenRevocations

@@ -12,7 +12,12 @@ from infra.domain.privacy.schemas import HistoryEntry, Seats, SeatsRequest
 from infra.domain.privacy.sections import Section
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.models import Enrolment
-from services.training.known_members import MembershipStart, MembershipEnd, MemberDeparture, Transfer
+from services.training.known_members import (
+    MemberDeparture,
+    MembershipEnd,
+    MembershipStart,
+    Transfer,
+)
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.models import Obligation
 from services.training.obligations.records import Completion, Offer

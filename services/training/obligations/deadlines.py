@@ -19,7 +19,9 @@ MONTHS = {
 NEW_MEMBER_MONTHS = 6
 
 
-def deadlines_of_new_membership(joined_on: date, *, imported: bool, known_on: date) -> dict[str, date]:
+def deadlines_of_new_membership(
+    joined_on: date, *, imported: bool, known_on: date
+) -> dict[str, date]:
     """Return the deadline for each kind of training that a new member must be offered.
 
     Deadlines count from the day the member joined. If an imported member's deadline has already

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.database.queries import rows_by_id
-from infra.events.event import Event
 from infra.domain.organisation.held_roles import RoleData, RolePeriod, may_owe_training
+from infra.events.event import Event
 from services.training.known_members import lock_members, resolve_merged_ids
 
 
@@ -88,5 +88,7 @@ def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, O
         summary = summaries.get(office.member_id)
         if office.started_on is not None and (summary is None or not summary.current):
             since = summary.since if summary else office.started_on
-            summaries[office.member_id] = OfficeSummary(since, office.unit, current=office.ended_on is None)
+            summaries[office.member_id] = OfficeSummary(
+                since, office.unit, current=office.ended_on is None
+            )
     return summaries

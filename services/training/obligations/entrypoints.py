@@ -9,10 +9,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
+from infra.domain.tree import Tree
 from infra.events.event import Event
 from infra.http import Created, Raw, batch, exports, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
-from infra.domain.tree import Tree
 from infra.service import Service, subscribe
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse

@@ -12,8 +12,8 @@ from infra.database import Base
 from infra.validation.schema import from_attributes
 from services.training.known_members import (
     Transfer,
-    erased_members,
     departure_days,
+    erased_members,
     merged_ids,
     revisions_of,
     transfers_of,

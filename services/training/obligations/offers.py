@@ -18,9 +18,9 @@ from infra.chunks import in_chunks
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, create_all
 from infra.database.queries import get_row, rows_by_id
+from infra.domain.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.ids import new_id
-from infra.domain.date_checks import check_not_before, check_not_future
 from infra.validation.fields import NewId, Text, Word
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import erased_members, lock_known_members

@@ -8,17 +8,17 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches
-from infra.errors import Forbidden
 from infra.domain.tree import Tree
+from infra.errors import Forbidden
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (
-    MembershipStart,
     KnownMember,
     MemberDeparture,
+    MembershipStart,
+    departure_days,
     erased_members,
     is_void,
-    departure_days,
     merged_ids,
     transfers_of,
 )
@@ -135,7 +135,11 @@ def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, 
         return membership_end(start.joined_on, start.previous_left_on, left[start.member_id])
 
     known = set(members) - erased_members(session, members)
-    starts = session.scalars(select(MembershipStart).where(MembershipStart.member_id.in_(known)).order_by(MembershipStart.event_id))
+    starts = session.scalars(
+        select(MembershipStart)
+        .where(MembershipStart.member_id.in_(known))
+        .order_by(MembershipStart.event_id)
+    )
     units: dict[UUID, str] = {}
     for start in sorted(starts, key=lambda start: (start.revision, end(start), start.joined_on)):
         moves = [
@@ -153,9 +157,9 @@ def last_membership_ends(session: Session, members: Collection[UUID]) -> dict[UU
     Merged duplicates are left out, as are members whose `member_joined` event has not arrived.
     """
     left, merged = departure_days(session, members), merged_ids(session, members)
-    starts = select(MembershipStart.member_id, MembershipStart.joined_on, MembershipStart.previous_left_on).where(
-        MembershipStart.member_id.in_(set(members) - set(merged)), ~is_void(MembershipStart)
-    )
+    starts = select(
+        MembershipStart.member_id, MembershipStart.joined_on, MembershipStart.previous_left_on
+    ).where(MembershipStart.member_id.in_(set(members) - set(merged)), ~is_void(MembershipStart))
     ends: dict[UUID, date] = {}
     for member_id, joined_on, previous_left_on in session.execute(starts):
         end = membership_end(joined_on, previous_left_on, left[member_id])

@@ -13,17 +13,17 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.queries import is_within
+from infra.domain.date_checks import check_not_future
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.events import outbox
 from infra.events.event import Event, Fact
-from infra.domain.tree import Tree
-from infra.domain.programme.current import PROGRAMME
-from infra.domain.date_checks import check_not_future
 from infra.validation.partial_dates import LONG_AGO
 from services.training.known_members import (
-    MembershipStart,
     KnownMember,
     MembershipEnd,
+    MembershipStart,
     MergedMember,
     Transfer,
     is_void,
@@ -115,7 +115,10 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
         if not start.data.has_code_name
     ]
     insert_ignore(session, MembershipStart, rows, "event_id")
-    _insert(session, [(each, start) for start in starts for each in _obligations_of_new_membership(start)])
+    _insert(
+        session,
+        [(each, start) for start in starts for each in _obligations_of_new_membership(start)],
+    )
     if corrected := [start for start in starts if start.data.revision]:
         _renew_obligations(session, corrected)
 
@@ -194,7 +197,9 @@ def open_introductions(
     return BatchResult(len(starts), len(opened))
 
 
-def _memberships_without_introduction(tree: Tree, request: OpeningRequest) -> Select[MembershipStart]:
+def _memberships_without_introduction(
+    tree: Tree, request: OpeningRequest
+) -> Select[MembershipStart]:
     """Select the unit's current memberships before `joined_before` that lack the obligation."""
     moves = select(Transfer.to_unit).where(
         Transfer.member_id == MembershipStart.member_id,
@@ -203,7 +208,9 @@ def _memberships_without_introduction(tree: Tree, request: OpeningRequest) -> Se
     )
     last_move = moves.order_by(Transfer.moved_on.desc(), Transfer.event_id.desc()).limit(1)
     return select(MembershipStart).where(
-        is_within(func.coalesce(last_move.scalar_subquery(), MembershipStart.unit), tree, request.unit),
+        is_within(
+            func.coalesce(last_move.scalar_subquery(), MembershipStart.unit), tree, request.unit
+        ),
         MembershipStart.joined_on > LONG_AGO,
         MembershipStart.joined_on < request.joined_before,
         ~is_void(MembershipStart),
@@ -257,7 +264,9 @@ def _obligations_of_new_membership(start: Event[JoinedSourceData]) -> Iterator[O
     member_id, unit, joined_on = start.data.member_id, start.data.unit, start.data.joined_on
     deadlines = deadlines_of_new_membership(
         joined_on,
-        imported=bool(start.data.source == "import" or start.data.imported or start.data.imported_on),
+        imported=bool(
+            start.data.source == "import" or start.data.imported or start.data.imported_on
+        ),
         known_on=start.data.imported_on or clock.day_of(datetime.fromisoformat(start.time)),
     )
     previous_left_on, revision = start.data.previous_left_on, start.data.revision

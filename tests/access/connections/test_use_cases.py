@@ -12,10 +12,10 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unauthorized
 from infra.events.outbox import OutboxRow
+from infra.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.security.scopes import OPERATOR_SCOPES
-from infra.secrets import Secrets
 from infra.validation.schema import load
 from services.access.connections.models import Connection
 from services.access.connections.oauth import grant_token

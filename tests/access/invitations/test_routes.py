@@ -21,7 +21,9 @@ def test_appointment_mails_invitation_that_works_once(system: System) -> None:
     ]
     eventually(lambda: member.holder_state() == "invited", "the chair sees the invitation")
     origin = member.authenticator.origin
-    bodies = [{"token": token, "credential": Authenticator(origin).create(e["options"])} for e in shown]
+    bodies = [
+        {"token": token, "credential": Authenticator(origin).create(e["options"])} for e in shown
+    ]
     with ThreadPoolExecutor(4) as pool:
         responses = pool.map(lambda body: member.post("/access/invitations/accept", body), bodies)
     assert sorted(each.status_code for each in responses) == [200, 404, 404, 404]
@@ -54,7 +56,10 @@ def test_invitation_ends_with_its_role(embedded: System) -> None:
     member, token = invited_member(embedded, unit="skane")
     member.appoint("registrar", "1280")
     member.step_down(member.roles[0])
-    assert (member.preview_invitation(token).status_code, member.holder_state()) == (404, "uninvited")
+    assert (member.preview_invitation(token).status_code, member.holder_state()) == (
+        404,
+        "uninvited",
+    )
 
 
 def test_invitation_ends_with_its_address(embedded: System) -> None:

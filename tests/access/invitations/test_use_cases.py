@@ -10,9 +10,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.events.event import Event
 from infra.domain.organisation.held_roles import RoleData
 from infra.domain.tree import Node, Tree
+from infra.events.event import Event
 from services.access.invitations.models import Invitation
 from services.access.invitations.schemas import AppointmentData
 from services.access.invitations.use_cases import invite, invite_appointed, is_open
@@ -82,7 +82,9 @@ def test_passkey_outlives_last_role_by_an_hour(session: Session, travel: Travel)
     appoint(session)
     held_role, now = session.scalars(select(KnownRole)).one(), clock.now()
     key = {"credential_id": b"1", "public_key": b"", "sign_count": 0, "reach": "1280"}
-    session.add(Passkey(id=uuid4(), member_id=held_role.member_id, created_at=now, used_at=now, **key))
+    session.add(
+        Passkey(id=uuid4(), member_id=held_role.member_id, created_at=now, used_at=now, **key)
+    )
 
     def is_kept(**duration: int) -> bool:
         travel(**duration)

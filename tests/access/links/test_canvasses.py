@@ -25,7 +25,9 @@ def test_links_can_be_listed_by_creator(embedded: System, new_link: NewLink) -> 
     officer = signed_in(embedded, "programme_officer", "0767")
     body = {"unit": "0767", "until": new_link(unit="0767")["until"]}
     own = officer.call("POST", "access", "/canvass-links", body).json()
-    links = embedded.call("GET", "access", f"/canvass-links?creator={officer.member_id}").json()["items"]
+    links = embedded.call("GET", "access", f"/canvass-links?creator={officer.member_id}").json()[
+        "items"
+    ]
     assert [link["id"] for link in links] == [own["id"]]
 
 
@@ -85,7 +87,9 @@ def test_member_joins_only_shared_canvasses_of_own_branch(
     others = [new_link(unit=unit, devices=2) for unit in (NEIGHBOUR, "skane")]
     others += [revoked, new_link(unit=BRANCH)]
 
-    listed = {each["link_id"] for each in ok(member.call("GET", "access", "/me/canvasses"))["items"]}
+    listed = {
+        each["link_id"] for each in ok(member.call("GET", "access", "/me/canvasses"))["items"]
+    }
     assert listed & {each["id"] for each in (own, *others)} == {own["id"]}
     assert {member.join_canvass(link).status_code for link in others} == {404}
     ok(member.join_canvass(own))

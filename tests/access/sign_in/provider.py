@@ -171,7 +171,11 @@ def open_roles(device: Device) -> list[tuple[str, str]] | None:
     response = device.post("/access/me/token")
     if response.status_code == 401:
         return None
-    return [(held_role["role"], held_role["unit"]) for held_role in response.json()["roles"] if held_role["is_open"]]
+    return [
+        (held_role["role"], held_role["unit"])
+        for held_role in response.json()["roles"]
+        if held_role["is_open"]
+    ]
 
 
 @contextmanager

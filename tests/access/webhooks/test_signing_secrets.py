@@ -10,9 +10,9 @@ from cryptography.fernet import Fernet, InvalidToken
 from infra import clock
 from infra.database import Database
 from infra.errors import Unavailable
+from infra.secrets import derive_webhook_keys
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
-from infra.secrets import derive_webhook_keys
 from services.access.webhooks import signing_secrets
 from services.access.webhooks.use_cases import rotate_secret
 from tests.access.webhooks.sample_site import SECRET, Site, site, with_atlas

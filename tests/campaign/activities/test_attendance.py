@@ -8,9 +8,9 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid
-from services.campaign.known_members import MemberDeparture
 from services.campaign.activities.attendance import list_regulars, void_attendance
 from services.campaign.activities.use_cases import cancel_activity
+from services.campaign.known_members import MemberDeparture
 from services.campaign.members.changes import follow_prospect
 from tests.campaign.factories.activities import NOW, Row, attend, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
@@ -159,7 +159,9 @@ def test_regulars_are_ranked_by_series_then_by_frequency(session: Session) -> No
 @pytest.mark.parametrize(
     "change", [{"unit": "0180"}, {"board_only": True}, {"held_on": date(2025, 6, 1)}]
 )
-def test_regulars_ignore_other_units_boards_and_old_activities(session: Session, change: Row) -> None:
+def test_regulars_ignore_other_units_boards_and_old_activities(
+    session: Session, change: Row
+) -> None:
     held = make_activity(session, **past_times())
     attend(session, held, ANNA)
     for name, value in change.items():

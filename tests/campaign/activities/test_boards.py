@@ -9,10 +9,10 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Invalid, NotFound
-from infra.events.event import Event
 from infra.domain.organisation.units import load_tree
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import Invalid, NotFound
+from infra.events.event import Event
 from services.campaign.activities import mail_lookups, signups
 from services.campaign.activities.boards import (
     EndedSeatData,
@@ -23,15 +23,15 @@ from services.campaign.activities.boards import (
 from services.campaign.activities.kinds import find_faults
 from services.campaign.activities.schemas import ActivityChange
 from services.campaign.activities.use_cases import change_activity
+from services.campaign.annual_plans.own_calendars import list_own_activities
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of
 from services.campaign.members.signups import follow_boards, release_signups
-from services.campaign.annual_plans.own_calendars import list_own_activities
 from tests.access.client import ok, signed_in
+from tests.campaign.activities.test_own_activities import activities, sign_up
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_names
-from tests.campaign.activities.test_own_activities import activities, sign_up
 from tests.conftest import System
 
 DAY = date(2020, 3, 1)

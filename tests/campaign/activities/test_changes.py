@@ -7,11 +7,11 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid
 from infra.domain.organisation import units
-from services.campaign.areas.use_cases import create_area
+from infra.errors import Conflict, Invalid
 from services.campaign.activities.models import Signup
 from services.campaign.activities.use_cases import cancel_activity, plan_activity
+from services.campaign.areas.use_cases import create_area
 from tests.campaign.factories.activities import (
     NOW,
     Row,

@@ -8,9 +8,9 @@ from uuid import UUID, uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.domain.organisation.units import load_tree
 from infra.domain.privacy.leaders import LeadersRequest, SheetRequest
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from services.campaign.activities import leaders, mail_lookups
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.leaders import OwnOfferRequest
@@ -24,6 +24,7 @@ from services.campaign.activities.led_activities.use_cases import (
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.members.changes import erase_members, merge_members
+from tests.campaign.activities.test_boards import appoint, deliver
 from tests.campaign.factories.activities import (
     NOW,
     apply_change,
@@ -34,7 +35,6 @@ from tests.campaign.factories.activities import (
 )
 from tests.campaign.factories.organisation import ANNA, BO, CILLA, add_members
 from tests.campaign.factories.outbox import published_names
-from tests.campaign.activities.test_boards import appoint, deliver
 
 pytestmark = pytest.mark.frozen(now=NOW)
 

@@ -9,16 +9,16 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.errors import Conflict, Forbidden, NotFound
 from infra.domain.organisation import units
+from infra.errors import Conflict, Forbidden, NotFound
 from infra.security.caller import NO_UNIT, Caller, Person
 from infra.validation.query_strings import Paging
-from services.campaign.known_members import SignedInMember, signed_in_member
 from services.campaign.activities import own_activities
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.own_activities import OwnActivity, OwnSignupRequest
-from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.annual_plans.own_calendars import MemberCalendar, list_own_activities
+from services.campaign.known_members import SignedInMember, signed_in_member
+from services.campaign.members.changes import erase_members, merge_members
 from tests.campaign.factories.activities import NOW, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.clock import TIME_ZONE
+from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.errors import Conflict, Invalid
 from infra.ids import new_id
-from infra.domain.organisation.units import UnitMergeData, load_tree
 from services.campaign.activities import own_activities, signups
 from services.campaign.activities.guest_links import withdraw_guest_signup
 from services.campaign.activities.mail_lookups import later_dates, participants_of
@@ -29,11 +29,11 @@ from services.campaign.activities.series import (
 from services.campaign.activities.use_cases import cancel_activity, change_activity
 from services.campaign.members.signups import release_signups
 from services.campaign.members.unit_merges import hand_over
+from tests.campaign.activities.test_guest_links import CIPHER, GUEST, guest_token
+from tests.campaign.activities.test_own_activities import CLOSED, member
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_data
-from tests.campaign.activities.test_guest_links import CIPHER, GUEST, guest_token
-from tests.campaign.activities.test_own_activities import CLOSED, member
 
 pytestmark = pytest.mark.frozen(now=NOW)
 

@@ -9,9 +9,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
-from services.campaign.known_members import store_merge
+from infra.errors import Conflict, Invalid
 from services.campaign.activities.attendance import (
     Attendees,
     get_attendees,
@@ -23,6 +22,7 @@ from services.campaign.activities.queries import StageCounts, count_stages, list
 from services.campaign.activities.schemas import ActivitiesQuery, OrganiserQuery
 from services.campaign.activities.signups import count_signups, withdraw_public_signup
 from services.campaign.activities.use_cases import cancel_activity, restore_activity
+from services.campaign.known_members import store_merge
 from services.campaign.members.signups import reassign_signups
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO

@@ -8,13 +8,13 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
-from services.campaign.areas.use_cases import create_area
+from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.activities.models import Activity
 from services.campaign.activities.queries import get_activity, list_activities
 from services.campaign.activities.schemas import ActivitiesQuery, ActivityChange
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
+from services.campaign.areas.use_cases import create_area
 from tests.campaign.factories.activities import (
     NOW,
     Row,

@@ -17,8 +17,8 @@ from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptati
 from services.campaign.annual_plans.queries import entries_of_annual_plan
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
-    make_entry,
     make_annual_plan,
+    make_entry,
     publish,
     unit_tree_of,
     withdraw_entry,
@@ -43,7 +43,9 @@ def only_entry(session: Session, plan: AnnualPlan) -> AnnualPlanEntry:
     return entries_of_annual_plan(session, plan.id)[0]
 
 
-def adapt(session: Session, entry: AnnualPlanEntry, unit: str, **changes: Any) -> AnnualPlanAdaptation:
+def adapt(
+    session: Session, entry: AnnualPlanEntry, unit: str, **changes: Any
+) -> AnnualPlanAdaptation:
     """Create or replace the unit's adaptation of the entry."""
     result = adapt_entry(
         session,
@@ -76,7 +78,9 @@ def test_adaptation_applies_to_unit_and_its_descendants(
     assert (untouched.title, untouched.adapted_by) == ("Temamöte i mars", None)
 
 
-def test_entry_uses_adaptation_from_nearest_unit(session: Session, only_entry: AnnualPlanEntry) -> None:
+def test_entry_uses_adaptation_from_nearest_unit(
+    session: Session, only_entry: AnnualPlanEntry
+) -> None:
     adapt(session, only_entry, "skane", title="Skånes", dropped=True)
     adapt(session, only_entry, "1280", from_on=date(2027, 3, 10))
 

@@ -8,8 +8,13 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Invalid, Unauthorized
 from infra.validation.query_strings import UnitPageQuery
+from services.campaign.annual_plans.calendars import (
+    CalendarToken,
+    check_token,
+    create_token,
+    list_tokens,
+)
 from services.campaign.members.changes import erase_members, merge_members
-from services.campaign.annual_plans.calendars import CalendarToken, check_token, create_token, list_tokens
 from tests.campaign.factories.annual_plan import unit_tree_of
 
 

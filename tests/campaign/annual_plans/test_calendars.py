@@ -11,9 +11,9 @@ from services.campaign.annual_plans.adaptations import adapt_entry
 from services.campaign.annual_plans.calendars import calendar_entries
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
-    make_entry,
     make_annual_plan,
     make_annual_plan_activity,
+    make_entry,
     publish,
     unit_tree_of,
     withdraw_entry,
@@ -78,7 +78,9 @@ def test_changed_calendar_entry_keeps_uid_and_increments_sequence(session: Sessi
 def test_calendar_shows_open_activities_of_unit_and_ancestors(session: Session) -> None:
     for unit in ("1280", "skane", "SE", "1280-rosengard", "1281"):
         make_annual_plan_activity(session, unit=unit, title=unit)
-    make_annual_plan_activity(session, title="Styrelsen", open=False, closed_reason="Bara styrelsen")
+    make_annual_plan_activity(
+        session, title="Styrelsen", open=False, closed_reason="Bara styrelsen"
+    )
     make_annual_plan_activity(session, title="Årsmöte", kind="decision_meeting")
     make_annual_plan_activity(session, "cancelled", title="Inställt")
     make_annual_plan_activity(
@@ -112,7 +114,9 @@ def test_entries_older_than_one_year_are_left_out(session: Session) -> None:
     window = {"from_on": date(2026, 1, 1), "to_on": date(2026, 3, 9), "phase": None}
     make_entry(session, old.id, title="Förra", **window)
     publish(session, old.id)
-    long = make_annual_plan(session, starts_on=date(2025, 1, 1), ends_on=date(2028, 1, 1), phases=[])
+    long = make_annual_plan(
+        session, starts_on=date(2025, 1, 1), ends_on=date(2028, 1, 1), phases=[]
+    )
     for title, last in (("Till i går", date(2026, 3, 9)), ("Till i dag", date(2026, 3, 10))):
         make_entry(session, long.id, title=title, **{**window, "to_on": last})
     publish(session, long.id)

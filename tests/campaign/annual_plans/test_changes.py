@@ -14,9 +14,9 @@ from services.campaign.annual_plans.templates import Template, add_version
 from services.campaign.annual_plans.use_cases import change_entry
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
-    make_entry,
     make_annual_plan,
     make_annual_plan_activity,
+    make_entry,
     publish,
     unit_tree_of,
     version_request,
@@ -47,7 +47,9 @@ def test_withdrawn_entry_stays_withdrawn_until_restored(session: Session) -> Non
     entry = make_entry(session, annual_plan.id)
     changes = (EntryChange(withdrawn=True), EntryChange(title="Ny"), EntryChange(withdrawn=False))
 
-    states = [bool(change_entry(session, annual_plan, entry.id, each).withdrawn_at) for each in changes]
+    states = [
+        bool(change_entry(session, annual_plan, entry.id, each).withdrawn_at) for each in changes
+    ]
 
     assert (states, entry.title) == ([True, True, False], "Ny")
 

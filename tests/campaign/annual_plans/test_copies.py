@@ -10,10 +10,10 @@ from services.campaign.annual_plans.queries import entries_of_annual_plan
 from services.campaign.annual_plans.templates import add_version
 from services.campaign.annual_plans.use_cases import copy_annual_plan
 from tests.campaign.factories.annual_plan import (
-    make_entry,
-    make_template,
     make_annual_plan,
     make_annual_plan_activity,
+    make_entry,
+    make_template,
     next_annual_plan_request,
     unit_tree_of,
     version_request,
@@ -53,7 +53,9 @@ def test_annual_plan_can_be_given_a_conference_when_copied(session: Session) -> 
     conference = make_annual_plan_activity(
         session, unit="SE", kind="conference", open=False, closed_reason="Ombud"
     )
-    plan = make_annual_plan(session, starts_on=date(2028, 2, 29), ends_on=date(2028, 12, 31), phases=[])
+    plan = make_annual_plan(
+        session, starts_on=date(2028, 2, 29), ends_on=date(2028, 12, 31), phases=[]
+    )
 
     created, _ = copy_annual_plan(
         session,

@@ -14,9 +14,9 @@ from services.campaign.annual_plans.templates import TemplateVersion, add_versio
 from services.campaign.annual_plans.use_cases import add_entry, publish_annual_plan
 from tests.campaign.factories.annual_plan import (
     entry_request,
+    make_annual_plan,
     make_entry,
     make_template,
-    make_annual_plan,
     publish,
     unit_tree_of,
     version_request,

@@ -6,16 +6,20 @@ from typing import Any
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Invalid
 from infra.domain.tree import Tree
+from infra.errors import Invalid
 from services.campaign.annual_plans.adaptations import adapt_entry, entry_for_unit, plan_for_unit
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
-from services.campaign.annual_plans.queries import check_entry, entries_of_annual_plan, annual_plan_progress
+from services.campaign.annual_plans.queries import (
+    annual_plan_progress,
+    check_entry,
+    entries_of_annual_plan,
+)
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
-    make_entry,
     make_annual_plan,
     make_annual_plan_activity,
+    make_entry,
     publish,
     unit_tree_of,
     withdraw_entry,
@@ -52,7 +56,9 @@ def plan(session: Session) -> AnnualPlan:
 
 def entry_by_title(session: Session, plan: AnnualPlan, title: str) -> AnnualPlanEntry:
     """Return the entry with this title."""
-    return next(result for result in entries_of_annual_plan(session, plan.id) if result.title == title)
+    return next(
+        result for result in entries_of_annual_plan(session, plan.id) if result.title == title
+    )
 
 
 def progress_counts(session: Session, plan: AnnualPlan, unit: str) -> dict[str, dict[str, Any]]:

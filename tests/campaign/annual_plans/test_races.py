@@ -14,7 +14,11 @@ from infra.validation.query_strings import UnitPageQuery
 from services.campaign.annual_plans.adaptations import adapt_entry, plan_for_unit
 from services.campaign.annual_plans.calendars import calendar_entries, create_token, list_tokens
 from services.campaign.annual_plans.models import AnnualPlan
-from services.campaign.annual_plans.queries import entries_of_annual_plan, list_annual_plans, annual_plan_progress
+from services.campaign.annual_plans.queries import (
+    annual_plan_progress,
+    entries_of_annual_plan,
+    list_annual_plans,
+)
 from services.campaign.annual_plans.templates import (
     ReviewRequest,
     Template,
@@ -24,14 +28,18 @@ from services.campaign.annual_plans.templates import (
     list_templates,
     review_template,
 )
-from services.campaign.annual_plans.use_cases import add_entry, copy_annual_plan, publish_annual_plan
+from services.campaign.annual_plans.use_cases import (
+    add_entry,
+    copy_annual_plan,
+    publish_annual_plan,
+)
 from tests.campaign.factories.annual_plan import (
     adaptation_request,
     entry_request,
-    make_entry,
-    make_template,
     make_annual_plan,
     make_annual_plan_activity,
+    make_entry,
+    make_template,
     next_annual_plan_request,
     publish,
     unit_tree_of,
@@ -58,15 +66,24 @@ def test_concurrent_template_versions_get_consecutive_numbers(postgresql: Databa
 def test_concurrent_identical_requests_create_one_row(postgresql: Database) -> None:
     with postgresql.transaction() as session:
         plan_id, template_id = make_annual_plan(session).id, make_template(session).id
-    request, token_id, later = entry_request(template_id), uuid4(), next_annual_plan_request(years=1)
+    request, token_id, later = (
+        entry_request(template_id),
+        uuid4(),
+        next_annual_plan_request(years=1),
+    )
     works: list[Work] = [
         lambda session: add_entry(
-            session, unit_tree_of(session), get_row(session, AnnualPlan, plan_id, lock=True), request
+            session,
+            unit_tree_of(session),
+            get_row(session, AnnualPlan, plan_id, lock=True),
+            request,
         )[1],
         lambda session: copy_annual_plan(
             session, unit_tree_of(session), get_row(session, AnnualPlan, plan_id, lock=True), later
         )[1],
-        lambda session: create_token(session, unit_tree_of(session), "1280", token_id)[1] is not None,
+        lambda session: (
+            create_token(session, unit_tree_of(session), "1280", token_id)[1] is not None
+        ),
     ]
     for work in works:
         assert during(postgresql, work, work).result() is False
@@ -86,7 +103,9 @@ def test_publish_fails_if_last_entry_is_withdrawn_concurrently(postgresql: Datab
     later = during(
         postgresql,
         withdraw,
-        lambda session: publish_annual_plan(session, get_row(session, AnnualPlan, plan_id, lock=True)),
+        lambda session: publish_annual_plan(
+            session, get_row(session, AnnualPlan, plan_id, lock=True)
+        ),
     )
 
     assert isinstance(later.exception(), Conflict)

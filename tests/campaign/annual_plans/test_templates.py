@@ -21,9 +21,9 @@ from services.campaign.annual_plans.templates import (
     list_versions,
 )
 from tests.campaign.factories.annual_plan import (
+    make_annual_plan,
     make_entry,
     make_template,
-    make_annual_plan,
     publish,
     template_request,
     unit_tree_of,

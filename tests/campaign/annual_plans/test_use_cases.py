@@ -17,12 +17,12 @@ from services.campaign.annual_plans.schemas import AnnualPlanPhase
 from services.campaign.annual_plans.use_cases import plan_annual_plan
 from tests.campaign.factories.annual_plan import (
     PHASES,
-    make_entry,
+    annual_plan_request,
     make_annual_plan,
     make_annual_plan_activity,
+    make_entry,
     publish,
     unit_tree_of,
-    annual_plan_request,
 )
 
 NOBODY = UUID("6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11")
@@ -123,7 +123,10 @@ def test_conference_id_must_refer_to_a_conference(session: Session) -> None:
 def test_list_hides_draft_annual_plans_of_other_units(
     session: Session,
 ) -> None:
-    national, regional = make_annual_plan(session), make_annual_plan(session, unit="skane", title="Skåne")
+    national, regional = (
+        make_annual_plan(session),
+        make_annual_plan(session, unit="skane", title="Skåne"),
+    )
     make_entry(session, regional.id, units=["skane"])
 
     def seen(unit: str, drafts_of: list[str] | None) -> set[str]:

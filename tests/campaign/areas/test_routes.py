@@ -12,8 +12,8 @@ import requests
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.http import MAX_BODY
 from infra.domain.organisation import units
+from infra.http import MAX_BODY
 from tests.campaign.client import Client
 from tests.campaign.factories.areas import Row, square
 from tests.campaign.factories.organisation import add_sample_units, unit_registered

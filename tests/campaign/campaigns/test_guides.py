@@ -3,9 +3,9 @@
 import pytest
 
 from infra.database import Database
-from infra.errors import NotFound
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import CAMPAIGN_METHODS, GUIDED_TASKS
+from infra.errors import NotFound
 from infra.validation.query_strings import Paging
 from services.campaign.campaigns.guides import GuideRequest, list_guides, replace_guide
 

@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict
 from infra.domain.organisation import units
+from infra.errors import Conflict
+from services.campaign.activities.use_cases import plan_activity
 from services.campaign.consultations.ballots import BallotBox
 from services.campaign.consultations.schedule import open_or_close_one
-from services.campaign.activities.use_cases import plan_activity
 from services.campaign.members.changes import merge_members
 from tests.campaign.factories.activities import activity_request
 from tests.campaign.factories.consultations import (

@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict
 from infra.domain.organisation import units
+from infra.errors import Conflict
 from services.campaign.consultations.results import list_consultations
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery

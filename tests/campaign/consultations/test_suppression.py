@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from infra.domain.tree import Node, Tree
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.domain.tree import Node, Tree
 from services.campaign.consultations.suppression import units_to_show
 from tests.support.example_counts import tried
 

@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
+from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.query_strings import Paging
 from services.campaign.conversations import own_conversations
 from services.campaign.conversations.models import Conversation

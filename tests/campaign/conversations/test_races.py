@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict
 from infra.domain.organisation import units
 from infra.domain.tree import Tree
+from infra.errors import Conflict
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.use_cases import (
     correct_conversation,

@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation import units
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.campaign.conversations.models import Conversation
 from services.campaign.conversations.schemas import dropped_topics
 from services.campaign.conversations.use_cases import (

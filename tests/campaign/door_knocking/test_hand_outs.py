@@ -9,10 +9,10 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Invalid
-from services.campaign.areas.models import Area
-from services.campaign.areas.use_cases import begin_round
 from services.campaign.activities.queries import get_activity
 from services.campaign.activities.use_cases import cancel_activity
+from services.campaign.areas.models import Area
+from services.campaign.areas.use_cases import begin_round
 from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.areas import (
     DAY,

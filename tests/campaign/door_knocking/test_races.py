@@ -11,8 +11,8 @@ from uuid import uuid4
 from sqlalchemy import select
 
 from infra.database import Database
-from infra.errors import Conflict
 from infra.domain.organisation import units
+from infra.errors import Conflict
 from services.campaign.areas.doors import append_doors, area_summaries, get_area_summary
 from services.campaign.conversations.models import Conversation
 from services.campaign.door_knocking.schemas import VisitRequest
@@ -85,9 +85,9 @@ def test_concurrent_overlapping_batches_count_each_visit_once(postgresql: Databa
     assert flat.count(False) == sum(map(len, parts)) - 20
     assert round_totals(postgresql, area_id) == [(1, 20, 20, 20)]
     assert sum(numbers[-1] for numbers in published_visit_counts(postgresql, area_id)) == 20
-    assert sorted(
-        ordinal for ordinal, *_ in door_states(postgresql, area_id).values()
-    ) == list(range(1, 21))
+    assert sorted(ordinal for ordinal, *_ in door_states(postgresql, area_id).values()) == list(
+        range(1, 21)
+    )
     assert count_conversations(postgresql) == before + 20
 
 
@@ -152,9 +152,9 @@ def test_concurrently_added_doors_get_consecutive_ordinals(postgresql: Database)
     ]
     run_concurrently(works)
 
-    assert sorted(
-        ordinal for ordinal, *_ in door_states(postgresql, area_id).values()
-    ) == list(range(1, 41))
+    assert sorted(ordinal for ordinal, *_ in door_states(postgresql, area_id).values()) == list(
+        range(1, 41)
+    )
 
 
 def test_logging_visit_while_erasing_volunteer_does_not_deadlock(

@@ -106,8 +106,7 @@ def test_logging_visits_updates_area_progress(campaign: Client, areas: dict[str,
 
 def test_batch_returns_result_for_each_visit(campaign: Client, areas: dict[str, str]) -> None:
     good = [
-        visit(areas["batch"], door=f"hus {number}", outcome="conversation")
-        for number in range(2)
+        visit(areas["batch"], door=f"hus {number}", outcome="conversation") for number in range(2)
     ]
     north = visit(areas["north"])
     late = visit(areas["batch"], visited_at="2026-03-09T12:00:00Z")
@@ -138,9 +137,7 @@ def test_visits_can_be_voided_individually_or_by_device(
     campaign: Client, areas: dict[str, str]
 ) -> None:
     undo = {"reason": "mistake"}
-    one, other = (
-        visit(areas["undone"], door=name, outcome="conversation") for name in ("a", "b")
-    )
+    one, other = (visit(areas["undone"], door=name, outcome="conversation") for name in ("a", "b"))
     for body in (one, other):
         assert campaign.log_visit(body)["status"] == "created"
     voided = [campaign.post(f"/visits/{one['id']}/void", undo) for _ in range(2)]

@@ -51,9 +51,7 @@ def campaign_id(database: Database) -> UUID:
         return make_campaign(session, starts_on=date(2026, 1, 1))
 
 
-def test_voiding_visit_reverts_totals_and_door_state(
-    database: Database, campaign_id: UUID
-) -> None:
+def test_voiding_visit_reverts_totals_and_door_state(database: Database, campaign_id: UUID) -> None:
     area_id = make_assigned_area(database, campaign_id=campaign_id)
     first, last = (
         visit_request(area_id, "a", "return_later"),

@@ -15,11 +15,11 @@ from services.campaign.activities.use_cases import plan_activity
 from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanEntry
 from services.campaign.annual_plans.schemas import (
     AdaptationRequest,
+    AnnualPlanPhase,
+    AnnualPlanRequest,
     EntryChange,
     EntryRequest,
     NextAnnualPlanRequest,
-    AnnualPlanPhase,
-    AnnualPlanRequest,
 )
 from services.campaign.annual_plans.templates import (
     LinkToMaterial,
@@ -144,7 +144,9 @@ def next_annual_plan_request(**changes: Any) -> NextAnnualPlanRequest:
     return replace(request, **changes)
 
 
-def make_annual_plan_activity(session: Session, status: str = "planned", **changes: Any) -> Activity:
+def make_annual_plan_activity(
+    session: Session, status: str = "planned", **changes: Any
+) -> Activity:
     """Create an activity with the given status."""
     starts_at = changes.get("starts_at", datetime(2027, 3, 15, 17, tzinfo=UTC))
     request = activity_request(

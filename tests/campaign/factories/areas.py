@@ -13,6 +13,7 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.domain.organisation import units
+from services.campaign.activities.models import Activity
 from services.campaign.areas.assignments import assign_area, release_area
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.queries import current_assignment
@@ -28,7 +29,6 @@ from services.campaign.door_knocking.hand_outs import (
     hand_out_area_of_activity,
     hand_out_area_of_unit,
 )
-from services.campaign.activities.models import Activity
 
 Row = dict[str, Any]
 

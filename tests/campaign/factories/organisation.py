@@ -8,9 +8,9 @@ from uuid import UUID, uuid4
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
-from infra.events.event import Event
 from infra.domain.organisation import units
 from infra.domain.organisation.units import UnitData
+from infra.events.event import Event
 from services.campaign.known_members import MemberUnit, store_confirmations
 
 CONFIRMED_AT = datetime(2020, 1, 1, tzinfo=UTC)

@@ -13,8 +13,8 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
-from infra.errors import Invalid
 from infra.domain.organisation import units
+from infra.errors import Invalid
 from services.campaign.areas.doors import area_summaries, get_area_summary, list_next_doors
 from services.campaign.areas.models import OUTCOMES, Area, AreaAssignment, Door, Visit
 from services.campaign.areas.progress import rounds_of_area

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Invalid
 from infra.events.event import Event
-from services.campaign.known_members import store_merge, units_of_members, void_merge
 from services.campaign.activities.attendance import Attendance
+from services.campaign.known_members import store_merge, units_of_members, void_merge
 from services.campaign.members.changes import JoinedProspectData, erase_members, merge_members
 from services.campaign.members.entrypoints import MemberEntrypoints
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up

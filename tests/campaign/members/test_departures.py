@@ -13,9 +13,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.domain.organisation.departures import JoinedData, LeftData
 from infra.errors import Invalid
 from infra.events.event import Event
-from infra.domain.organisation.departures import JoinedData, LeftData
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
 from services.campaign.members.changes import (

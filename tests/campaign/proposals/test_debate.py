@@ -8,10 +8,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.domain.privacy.schemas import PersonRequest
 from infra.domain.privacy.sections import read_sections
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.security.caller import Caller
 from infra.validation.query_strings import Paging
 from services.campaign.known_members import SignedInMember

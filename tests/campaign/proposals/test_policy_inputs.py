@@ -8,8 +8,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.domain.organisation import units
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.security.caller import Caller
 from services.campaign.proposals.policy_inputs import (
     MAX_OWN_PER_DAY,

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from infra.domain.tree import ROOT
+from infra.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.caller import Person
-from infra.secrets import Secrets
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok, signed_in
 from tests.attacks.officers import other_browser
@@ -39,7 +39,9 @@ class AccessFactory(Factory):
     def answer_link_token(self) -> str:
         """Create a link that lets `given.member_id` answer a consultation. Return its token."""
         access = self.api.system.running["access"]
-        return consultation_link_token(access, self.given.campaign.consultation(), self.given.member_id)
+        return consultation_link_token(
+            access, self.given.campaign.consultation(), self.given.member_id
+        )
 
     def cookie(self) -> str:
         """Sign in with a new volunteer link and return the session cookie."""

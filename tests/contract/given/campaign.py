@@ -651,7 +651,9 @@ EXAMPLES = {
         lambda _: {"reason": "mistake"}, replay="harmless"
     ),
     "campaign POST /annual-plans": Example(_annual_plan, conflict={"title": "Ett annat"}),
-    "campaign POST /annual-plans/{plan_id}/entries": Example(_entry, conflict={"title": "En annan"}),
+    "campaign POST /annual-plans/{plan_id}/entries": Example(
+        _entry, conflict={"title": "En annan"}
+    ),
     "campaign PATCH /annual-plans/{plan_id}/entries/{entry_id}": Example(
         _entry_change, path={"entry_id": lambda given: given.campaign.entry()}, replay="harmless"
     ),

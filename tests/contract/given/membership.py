@@ -545,7 +545,9 @@ EXAMPLES = {
         },
         replay="harmless",
     ),
-    "membership POST /support-agreements": Example(_support_agreement, conflict={"text": "Något annat."}),
+    "membership POST /support-agreements": Example(
+        _support_agreement, conflict={"text": "Något annat."}
+    ),
     "membership POST /support-agreements/{agreement_id}/end": Example(
         lambda _: {"ended_on": str(TODAY)}, conflict={"ended_on": str(RECENT)}
     ),

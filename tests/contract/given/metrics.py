@@ -30,7 +30,9 @@ class MetricsFactory(Factory):
 
     def frozen_report(self, **changes: object) -> str:
         """Freeze a report and return its id."""
-        return str(self.write("POST", "/frozen-reports", _frozen_report(self.given) | changes)["id"])
+        return str(
+            self.write("POST", "/frozen-reports", _frozen_report(self.given) | changes)["id"]
+        )
 
 
 def _frozen_report(given: Given) -> Body:

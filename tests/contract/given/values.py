@@ -45,7 +45,9 @@ LESSONS = {
             "difference": {"value": 0.2, "low": 0.0524, "high": 0.3339, "verdict": "first"},
         }
     ],
-    "templates": [{"title": "Fika", "activities": 2, "participants": 15, "guests": 3, "grade": 4.5}],
+    "templates": [
+        {"title": "Fika", "activities": 2, "participants": 15, "guests": 3, "grade": 4.5}
+    ],
 }
 INSTEAD: dict[str, Any] = {
     "doors_by_floor": [1, 3, 2],

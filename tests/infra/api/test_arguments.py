@@ -10,10 +10,10 @@ from nameko.testing.services import worker_factory
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.tree import Node, Tree
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.http import route
 from infra.ids import new_id
-from infra.domain.tree import Node, Tree
 from infra.security.caller import Caller
 from infra.service import Service
 from services.campaign.conversations.workplaces import Workplace

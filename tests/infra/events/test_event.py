@@ -7,9 +7,9 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
+from infra.domain.organisation.held_roles import EndedData, StartedData
 from infra.errors import DecodeError
 from infra.events.event import Event, data_class_of, decode
-from infra.domain.organisation.held_roles import EndedData, StartedData
 from tests.infra.events.plain_decode import plain_decode
 from tests.infra.values import VALUES
 from tests.support.example_counts import tried

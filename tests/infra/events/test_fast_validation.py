@@ -11,10 +11,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 from marshmallow import Schema, ValidationError, fields
 
-from infra.events.fast_validation import loader_of
 from infra.domain.organisation.departures import JoinedData, LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData
+from infra.events.fast_validation import loader_of
 from infra.validation.fields import Code, Count, Day, Flag, Id, Text, UnitCode, Word
 from infra.validation.partial_dates import PartialDay
 from infra.validation.schema import schema_of

@@ -47,7 +47,9 @@ def test_processed_events_stay_processed_after_markers_are_merged(database: Data
     for _ in range(2):
         with database.transaction() as session:
             inbox.lock_markers(session)
-            copied = session.scalars(select(ProcessedEvents).where(ProcessedEvents.subscription == "copy")).all()
+            copied = session.scalars(
+                select(ProcessedEvents).where(ProcessedEvents.subscription == "copy")
+            ).all()
             # Stored blocks are 128 bytes long.
             assert {len(row.bits) for row in copied} == {128}
             inbox.merge_markers(session, "sub", copied)

@@ -43,7 +43,9 @@ def plain(event: Event, name: str) -> Any:
 
 
 def test_rendered_calendar_survives_a_round_trip() -> None:
-    calendar, (activity, window) = parse_calendar(render("1280", "Malmö", TODAY, (ACTIVITY, WINDOW)))
+    calendar, (activity, window) = parse_calendar(
+        render("1280", "Malmö", TODAY, (ACTIVITY, WINDOW))
+    )
 
     assert (str(calendar["VERSION"]), calendar.calendar_name) == ("2.0", "Malmö")
     assert calendar.refresh_interval == timedelta(hours=4)

@@ -15,12 +15,12 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 from jwt.algorithms import ECAlgorithm, OKPAlgorithm, RSAAlgorithm
 from jwt.utils import base64url_encode
 
-from infra.errors import ConfigError, Forbidden, Unauthorized
 from infra.domain.tree import Node, Tree
+from infra.errors import ConfigError, Forbidden, Unauthorized
+from infra.secrets import Secrets, new_private_key
 from infra.security import public_keys
 from infra.security.auth import Tokens
 from infra.security.caller import Caller, LinkSession
-from infra.secrets import Secrets, new_private_key
 from tests.support.process import TOKEN_KEY
 
 TREE = Tree(

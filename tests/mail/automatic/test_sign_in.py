@@ -32,7 +32,12 @@ from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.secret_mail import CODE
 
-INVITATION = {"kind": "role_invitation", "secret": "/start#i=TOKEN", "role": "chair", "unit": "1281"}
+INVITATION = {
+    "kind": "role_invitation",
+    "secret": "/start#i=TOKEN",
+    "role": "chair",
+    "unit": "1281",
+}
 
 
 def queue_sign_in_mail(

@@ -14,7 +14,7 @@ from services.mail.choices.unsubscribe_links import (
 from services.mail.messages.kinds import KINDS
 from tests.conftest import System
 from tests.mail.client import call_without_token
-from tests.mail.factories import token_in, published_data, stored_token
+from tests.mail.factories import published_data, stored_token, token_in
 
 ASA, BO = uuid4(), uuid4()
 

@@ -13,8 +13,8 @@ import xlsxwriter
 
 from infra import clock
 from infra.domain.correspondence.occasions import SeriesDate
-from infra.errors import Invalid
 from infra.domain.organisation.units import UnitMergeData
+from infra.errors import Invalid
 from services.mail.mailings.files import MAX_BYTES, TYPES, read_files
 from services.mail.mailings.schemas import FileRequest, MailingRequest
 from services.mail.mailings.use_cases import hand_over, new_mailing

@@ -17,7 +17,7 @@ from services.mail.mailings.schemas import InvitationRequest
 from services.mail.members.changes import merge_joined_prospects
 from services.mail.messages.models import new_message
 from services.mail.sending.preparation import prepare_messages
-from tests.mail.factories import published_data, stored_token, stored_message
+from tests.mail.factories import published_data, stored_message, stored_token
 from tests.mail.office import TREE, FakeLookups, Office, activity
 from tests.servers.smtp import SmtpServer
 

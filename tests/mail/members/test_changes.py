@@ -5,9 +5,9 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.domain.organisation.merges import MergeData
 from infra.errors import NotFound
 from infra.events.event import Event
-from infra.domain.organisation.merges import MergeData
 from services.mail.choices.preferences import Choice, MergedPerson, read_choices, save_choices
 from services.mail.choices.unsubscribe_links import get_choices, unsubscribe
 from services.mail.members.changes import ErasedData, merge_joined_prospects
@@ -17,8 +17,8 @@ from tests.mail.factories import (
     membership_event,
     published_data,
     stored_delivery,
-    stored_token,
     stored_message,
+    stored_token,
 )
 
 ASA, DUPLICATE, PROSPECT, BO = (uuid4() for _ in range(4))
@@ -108,7 +108,9 @@ def test_erasure_covers_earlier_ids_and_keeps_counts(session: Session) -> None:
     assert session.scalars(select(MergedPerson)).all() == []
     others = session.scalars(select(Delivery).where(Delivery.person_id.is_distinct_from(BO))).all()
     assert sorted(each.state for each in others) == ["sent", "sent", "sent", "suppressed"]
-    assert {(each.person_id, each.address_id, each.token_digest) for each in others} == {(None,) * 3}
+    assert {(each.person_id, each.address_id, each.token_digest) for each in others} == {
+        (None,) * 3
+    }
     assert not get_choices(session, tokens[BO]).mailings
     with pytest.raises(NotFound):
         get_choices(session, tokens[ASA])

@@ -61,7 +61,9 @@ def test_unsubscribe_link_covers_housemate_outside_the_list(
     first, second = couple(office)
     del office.others.people[second.person_id]
     send(office, travel)
-    (token,) = re.findall(r"token=([\w-]+)", smtp.received(first.email)[0].email["List-Unsubscribe"])
+    (token,) = re.findall(
+        r"token=([\w-]+)", smtp.received(first.email)[0].email["List-Unsubscribe"]
+    )
     with office.database.transaction() as session:
         if is_one_click:
             unsubscribe(session, token)
@@ -123,7 +125,9 @@ def test_erasure_and_retention_delete_shared_copies(
 def test_copy_that_is_refused_late_is_sent_again(session: Session, office: Office) -> None:
     first, second = couple(office)
     message = stored_message(session)
-    slow = stored_delivery(session, message, first.person_id, state="unknown", token_digest=b"token")
+    slow = stored_delivery(
+        session, message, first.person_id, state="unknown", token_digest=b"token"
+    )
     own = stored_delivery(session, message, second.person_id, state="waiting")
     assert (claim_copy(session, own.id, second), own.state) == (False, "unknown")
     slow.state = "waiting"

@@ -10,7 +10,7 @@ from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 from services.mail.messages.retention import delete_old_messages
-from tests.mail.factories import stored_delivery, stored_token, stored_message
+from tests.mail.factories import stored_delivery, stored_message, stored_token
 
 
 def test_retention_deletes_messages_in_batches_and_keeps_choices(session: Session) -> None:

@@ -5,9 +5,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from services.mail.sending.bounce_notices import BounceNotice, read_bounce_notice
 from services.mail.sending.bounces import find_delivery_id
 from services.mail.sending.imap import MAX_MESSAGE_BYTES
-from services.mail.sending.bounce_notices import BounceNotice, read_bounce_notice
 from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_notice
 
 ID = UUID("0f6b1c1e-52f1-4a4b-9d55-7f0c2a3b4c5d")

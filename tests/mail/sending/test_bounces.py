@@ -120,7 +120,9 @@ def test_household_shares_returns_and_complaints(
     couple = [uuid4(), uuid4()]
     for own, other in (couple, couple[::-1]):
         office.person(person_id=own, email="delad@example.se", housemate_ids=[other])
-    carried = select(Delivery.id).where(Delivery.token_digest.is_not(None), Delivery.state == "sent")
+    carried = select(Delivery.id).where(
+        Delivery.token_digest.is_not(None), Delivery.state == "sent"
+    )
     for _ in range(3):
         travel(days=2)
         office.write()

@@ -10,8 +10,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.domain.correspondence import weeks
 from infra.domain.correspondence.recipients import Recipient
-from infra.errors import Unavailable
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import Unavailable
 from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices

@@ -151,7 +151,11 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
         "metrics:targets": ("support_branches",),
     }
     able = {
-        name: {role for role in SCOPES_OF_ROLES if PROGRAMME.responsibilities_of(role) & set(responsibilities)}
+        name: {
+            role
+            for role in SCOPES_OF_ROLES
+            if PROGRAMME.responsibilities_of(role) & set(responsibilities)
+        }
         for name, responsibilities in rules.RESPONSIBILITIES_OF_ACTIONS.items()
     }
     assert {*able, "catch_up"} == {*get_args(Kind), *get_args(Remedy)}

@@ -2,8 +2,8 @@
 
 from collections.abc import Collection, Mapping, Sequence
 
-from infra.formats import csv
 from infra.domain.organisation.units import load_tree
+from infra.formats import csv
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing.schemas import ImportResponse

@@ -5,13 +5,13 @@ from typing import Any
 from uuid import UUID
 
 from infra import clock
+from infra.database import Database
 from infra.domain.correspondence.recipients import (
     AudiencePage,
     AudienceRequest,
     RecipientsRequest,
     RecipientsResponse,
 )
-from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import Vault, Vaults

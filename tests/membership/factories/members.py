@@ -12,25 +12,25 @@ from sqlalchemy.orm import Session
 from stdnum import luhn
 
 from infra import clock
-from infra.domain.country.phones import normalise_phone
 from infra.database import Database
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import get_row
-from infra.events.outbox import OutboxRow
+from infra.domain.country.phones import normalise_phone
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.model import Unit as ListedUnit
+from infra.events.outbox import OutboxRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.programme_changes import apply_programme
 from services.membership.organisation.units import UnitRequest, lock_tree
-from services.membership.register.new_memberships import join, join_all
 from services.membership.register.memberships import (
     DepartureRequest,
     TransferRequest,
     end_membership,
     transfer_member,
 )
+from services.membership.register.new_memberships import join, join_all
 from tests.membership.concurrency import locked
 from tests.support import people
 

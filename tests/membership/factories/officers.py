@@ -9,7 +9,7 @@ from infra.security.caller import Person
 from infra.security.scopes import INCLUDED_SCOPES
 from services.access.roles.scopes import scopes_of
 from services.membership.member_details.vault import Vault
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member
 
 

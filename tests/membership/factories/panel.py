@@ -8,10 +8,10 @@ from cryptography.fernet import Fernet
 from sqlalchemy import delete
 
 from infra import clock
-from infra.domain.correspondence.recipients import AnswerLinksRequest, AudienceRequest
 from infra.database import Database
-from infra.events.outbox import OutboxRow
+from infra.domain.correspondence.recipients import AnswerLinksRequest, AudienceRequest
 from infra.domain.organisation.units import load_tree
+from infra.events.outbox import OutboxRow
 from infra.security.encryption import Cipher
 from services.membership.member_details.vault import BlindIndex, Vault
 from services.membership.organisation.units import lock_tree

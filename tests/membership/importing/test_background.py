@@ -17,8 +17,8 @@ from xlsxwriter import Workbook
 
 from infra import clock, context
 from infra.database import Database
-from infra.errors import Conflict, Invalid
 from infra.domain.organisation.units import VersionCache, load_tree
+from infra.errors import Conflict, Invalid
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.membership.importing import chunks, queries, schemas, use_cases
@@ -30,12 +30,12 @@ from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
+from services.membership.privacy.erasure import erase_member
+from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import (
     end_role,
 )
 from services.membership.roles.models import HeldRole
-from services.membership.privacy.erasure import erase_member
-from services.membership.register.updates import update_member
 from tests.infra.spreadsheets.spreadsheets import SAVED
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
@@ -223,7 +223,9 @@ def test_row_that_matches_a_member_is_logged(
     assert upload.statuses == [status]
 
 
-def test_imported_memberships_and_roles_are_marked_for_mail(database: Database, vault: Vault) -> None:
+def test_imported_memberships_and_roles_are_marked_for_mail(
+    database: Database, vault: Vault
+) -> None:
     Upload(database, vault, line("1", role="medlemsansvarig")).preview().apply()
     (_, join), (_, held_role) = published_events(database)
     assert (join["imported"], held_role["uninvited"]) == (True, True)

@@ -12,8 +12,8 @@ from nameko.testing.services import worker_factory
 
 from infra import context
 from infra.database import Database
-from infra.errors import Invalid
 from infra.domain.organisation.units import VersionCache, load_tree
+from infra.errors import Invalid
 from infra.security.caller import Caller
 from infra.security.scopes import SCOPES
 from services.membership.importing import sample

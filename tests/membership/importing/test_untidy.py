@@ -8,8 +8,8 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Invalid
 from services.membership.importing import queries, schemas
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.member_details.member import Member

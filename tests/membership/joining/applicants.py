@@ -20,8 +20,8 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register import admissions
-from services.membership.register.new_memberships import join
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request
 
@@ -84,7 +84,14 @@ def leave(session: Session, member_id: UUID) -> None:
 
 
 def show_interest(session: Session, vault: Vault, **changes: Any) -> str:
-    values = {"token": uuid4().hex, "unit": "1281", "wish": "come", "consent": True, **ASA, **changes}
+    values = {
+        "token": uuid4().hex,
+        "unit": "1281",
+        "wish": "come",
+        "consent": True,
+        **ASA,
+        **changes,
+    }
     register_interest(session, lock_tree(session), InterestRequest(**values), vault)
     return str(values["token"])
 

@@ -28,10 +28,10 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.roles.held_roles import RoleRequest, start_role
 from services.membership.privacy.erasure import erase_member, erase_prospect
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.updates import update_member
+from services.membership.roles.held_roles import RoleRequest, start_role
 from tests.membership.concurrency import locked
 from tests.membership.joining.applicants import (
     ASA,
@@ -179,7 +179,9 @@ def test_many_new_memberships_from_one_client_wait_for_a_registrar(
 
 def test_form_added_to_a_strangers_record_does_not_take_it(session: Session, vault: Vault) -> None:
     show_interest(session, vault)
-    form = Form(session, vault, email="spy@example.se", interest_token=show_interest(session, vault))
+    form = Form(
+        session, vault, email="spy@example.se", interest_token=show_interest(session, vault)
+    )
     assert form.confirm() == "joined"
     assert session.get_one(Member, form.row.id).prospect_id is None
 

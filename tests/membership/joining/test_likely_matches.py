@@ -29,7 +29,6 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.roles.held_roles import RoleRequest, start_role
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from services.membership.register.duplicates import count_duplicates
@@ -43,6 +42,7 @@ from services.membership.register.memberships import (
 )
 from services.membership.register.merges import merge_members, void_merge
 from services.membership.register.updates import update_member
+from services.membership.roles.held_roles import RoleRequest, start_role
 from services.metrics.counting import goal_rules, schemas
 from tests.membership.joining.applicants import (
     ASA,

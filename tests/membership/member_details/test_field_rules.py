@@ -15,7 +15,15 @@ from services.membership.member_details.schemas import MemberPatch, MemberReques
 from services.membership.member_details.vault import PersonalData
 from services.membership.member_details.views import ContactResponse, PersonalResponse
 
-SET_BY_JOIN_ONLY = {"id", "unit", "joined_on", "source", "prospect_id", "left_on", "departure_reason"}
+SET_BY_JOIN_ONLY = {
+    "id",
+    "unit",
+    "joined_on",
+    "source",
+    "prospect_id",
+    "left_on",
+    "departure_reason",
+}
 
 
 def field_names(schema: Any) -> set[str]:

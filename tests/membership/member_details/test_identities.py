@@ -14,8 +14,8 @@ from sqlalchemy import delete, event, select
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Problem
 from infra.domain.organisation.units import load_tree
+from infra.errors import Problem
 from infra.security.encryption import Cipher
 from services.membership.member_details.identities import (
     IDENTIFYING_INDEXES,

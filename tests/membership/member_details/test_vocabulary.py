@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import event
 
 from infra.database import Database
-from infra.errors import Conflict, Invalid
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import Conflict, Invalid
 from infra.validation.query_strings import Paging
 from infra.validation.schema import load
 from services.campaign.campaigns.topics import add_topics, list_topics

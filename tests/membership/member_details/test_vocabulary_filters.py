@@ -6,8 +6,8 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Invalid
 from infra.validation.schema import load
 from services.membership.joining.prospects.queries import list_prospects_to_contact
 from services.membership.joining.prospects.schemas import ProspectsQuery

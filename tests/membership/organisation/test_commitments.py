@@ -10,9 +10,9 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation.commitments import CATALOGUE, REFORMS
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.membership.organisation.commitments import (
     Commitment,
     CommitmentsQuery,

@@ -8,9 +8,9 @@ from uuid import uuid4
 import pytest
 
 from infra.database import Database
-from infra.events.event import Event
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.organisation.units import load_tree
+from infra.events.event import Event
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import (
@@ -25,14 +25,17 @@ from services.membership.organisation.commitments import (
     publish_commitments,
 )
 from services.membership.organisation.entrypoints import OrganisationEntrypoints
-from services.membership.organisation.support import SupportAgreementRequest, create_support_agreement
+from services.membership.organisation.support import (
+    SupportAgreementRequest,
+    create_support_agreement,
+)
 from services.membership.roles.held_roles import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.entrypoints import WelcomeEntrypoints
 from services.membership.welcome.onboarding import CompletedData
 from tests.conftest import System
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import STARTED, role_request, create_role
+from tests.membership.factories.held_roles import STARTED, create_role, role_request
 from tests.membership.factories.members import seed_member
 from tests.support.process import eventually
 
@@ -245,10 +248,14 @@ def test_commitment_is_fulfilled_while_required_role_is_filled(
 def test_support_agreement_by_district_fulfils_commitment_on_weak_areas(
     small_database: Database, vault: Vault
 ) -> None:
-    request = SupportAgreementRequest(id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None)
+    request = SupportAgreementRequest(
+        id=uuid4(), unit="0001", agreed_on=DAY, until=LATER, text=None
+    )
     of_branch = replace(request, id=uuid4())
     with small_database.transaction() as session:
-        create_support_agreement(session, load_tree(session), of_branch, vault, lambda unit: unit == "0001")
+        create_support_agreement(
+            session, load_tree(session), of_branch, vault, lambda unit: unit == "0001"
+        )
     assert fulfilled_on(small_database, "norr", "organise.weak_areas") is None
 
     for _ in range(2):

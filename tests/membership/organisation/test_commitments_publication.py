@@ -13,7 +13,7 @@ from services.membership.organisation.commitments import publish_commitments
 from services.membership.roles.held_roles import end_role, void_role
 from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import clear_published, published_events, seed_member
 
 EARLY, DAY, LATER = date(2025, 2, 1), date(2025, 3, 1), date(2025, 9, 1)
@@ -102,9 +102,7 @@ def test_commitment_stays_fulfilled_while_someone_holds_the_role(
     assert publish_changes(database) == [("reopened", OFFICER, "2025-10-01")]
 
 
-def test_voided_role_does_not_keep_commitment_fulfilled(
-    database: Database, vault: Vault
-) -> None:
+def test_voided_role_does_not_keep_commitment_fulfilled(database: Database, vault: Vault) -> None:
     requests = [
         role_request(seed_member(database, vault), role="programme_officer", started_on=day)
         for day in (EARLY, LATER)

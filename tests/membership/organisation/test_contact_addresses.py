@@ -6,8 +6,8 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import (

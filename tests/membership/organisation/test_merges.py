@@ -7,8 +7,8 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Forbidden, Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Forbidden, Invalid
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree

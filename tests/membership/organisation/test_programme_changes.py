@@ -8,11 +8,11 @@ import pytest
 from infra import clock
 from infra.database import Database
 from infra.domain.organisation.commitments import CATALOGUE
-from infra.domain.tree import Node
 from infra.domain.organisation.units import load_tree
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.programme.model import Unit
+from infra.domain.tree import Node
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.activity_counts import count_facts
 from services.membership.organisation.commitments import fulfil_commitment, publish_commitments
@@ -163,7 +163,10 @@ def test_only_held_role_cannot_be_removed(small_database: Database, vault: Vault
 def test_last_holder_cannot_lose_leadership(small_database: Database, vault: Vault) -> None:
     officer(small_database, vault, "chair", "SE", home="0001")
     officer(small_database, vault, "vice_chair", "norr", home="0001")
-    roles = {**PROGRAMME.roles, "chair": replace(PROGRAMME.roles["chair"], responsibilities=["fees"])}
+    roles = {
+        **PROGRAMME.roles,
+        "chair": replace(PROGRAMME.roles["chair"], responsibilities=["fees"]),
+    }
 
     assert set(refusal(small_database, roles=roles)) == {"roles.chair.responsibilities"}
     officer(small_database, vault, "vice_chair", "SE", home="0001")

@@ -11,9 +11,9 @@ from sqlalchemy import event
 from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
+from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Invalid, NotFound
 from infra.events.event import Event
-from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.permissions import reaches_all
@@ -34,12 +34,12 @@ from services.membership.organisation.support import (
     list_support_needs,
 )
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
+from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.roles.held_roles import void_role
 from services.membership.roles.models import HeldRole
-from services.membership.privacy.pseudonymise import pseudonymise
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import Row, create_member, leave, transfer, unit_request
 
 TODAY = clock.today()
@@ -181,9 +181,7 @@ def test_new_role_updates_last_activity_date(database: Database, vault: Vault) -
     assert needs_by_unit(database, "skane")["1280"]["heard_on"] == LATELY
 
 
-def test_voided_role_does_not_update_last_activity_date(
-    database: Database, vault: Vault
-) -> None:
+def test_voided_role_does_not_update_last_activity_date(database: Database, vault: Vault) -> None:
     request = role_request(
         create_member(database, vault, unit="1280", joined_on=LONG_AGO).id, started_on=LATELY
     )
@@ -357,10 +355,14 @@ def test_support_agreement_with_invalid_date_or_unit_is_rejected(
     assert set(refused.value.errors) == {field}
 
 
-def test_ended_support_agreement_is_not_listed_as_open(small_database: Database, vault: Vault) -> None:
+def test_ended_support_agreement_is_not_listed_as_open(
+    small_database: Database, vault: Vault
+) -> None:
     sooner, _ = add_support_agreement(small_database, vault, support_agreement_request(until=TODAY))
     later, _ = add_support_agreement(small_database, vault, support_agreement_request())
-    other, _ = add_support_agreement(small_database, vault, support_agreement_request(unit="0003", text=None))
+    other, _ = add_support_agreement(
+        small_database, vault, support_agreement_request(unit="0003", text=None)
+    )
 
     def open_ones() -> tuple[int, date]:
         need = needs_by_unit(small_database, "norr")["0001"]
@@ -423,7 +425,9 @@ def test_support_agreement_is_created_listed_and_ended_over_http(membership: Cli
     ended = {**expected, "ended_on": str(TODAY)}
     assert post("end", {"ended_on": str(TODAY)}).json() == ended
     assert open_by_unit("norrbotten")["2583"] == 0
-    assert get("/support-agreements?unit=norrbotten")["items"] == [{**ended, "unit_name": "Haparanda"}]
+    assert get("/support-agreements?unit=norrbotten")["items"] == [
+        {**ended, "unit_name": "Haparanda"}
+    ]
 
     assert post("reopen", {}).json() == expected
     assert open_by_unit("norrbotten")["2583"] == 1

@@ -9,9 +9,9 @@ from sqlalchemy import select
 from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation.units import TreeVersion, Unit, VersionCache, load_tree
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import Conflict, Invalid, NotFound
 from services.membership.member_details.member import SIDE_ORGANISATIONS, Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import (
@@ -22,10 +22,10 @@ from services.membership.organisation.units import (
     lock_tree,
     register_unit,
 )
-from services.membership.roles.models import HeldRole
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import (
     apply_units,
     clear_outbox,
@@ -302,7 +302,9 @@ def test_empty_unit_can_be_closed(small_database: Database, vault: Vault) -> Non
     member = create_member(small_database, vault, unit="0003")
     with small_database.transaction() as session:
         end_membership(
-            session, locked(session, Member, member.id), DepartureRequest(left_on=DAY, reason="unpaid")
+            session,
+            locked(session, Member, member.id),
+            DepartureRequest(left_on=DAY, reason="unpaid"),
         )
     change(small_database, "0001-by", open=False)
 

@@ -10,8 +10,8 @@ from sqlalchemy import select
 
 from infra import clock, context
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.panel.models import Tally, Wave

@@ -9,8 +9,8 @@ from sqlalchemy.exc import DBAPIError
 
 from infra import clock, context
 from infra.database import Database
-from infra.events.event import Event
 from infra.domain.organisation.units import load_tree
+from infra.events.event import Event
 from infra.security.caller import Caller
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.audit_log import (
@@ -23,19 +23,19 @@ from services.membership.member_details.audit_log import (
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import OfficerResponse
+from services.membership.privacy.audit import AuditResponse, list_audit
+from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.export import export_member
+from services.membership.privacy.harassment import name_contacts
+from services.membership.register.merges import merge_members, void_merge
 from services.membership.roles.held_roles import (
     end_role,
     resume_roles,
     void_role,
 )
 from services.membership.roles.models import HeldRole
-from services.membership.privacy.audit import AuditResponse, list_audit
-from services.membership.privacy.erasure import erase_member
-from services.membership.privacy.export import export_member
-from services.membership.privacy.harassment import name_contacts
-from services.membership.register.merges import merge_members, void_merge
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member, leave, transfer
 from tests.membership.factories.officers import acting, officer
 

@@ -11,13 +11,13 @@ from sqlalchemy import select
 
 from infra import clock, context
 from infra.database import Database
-from infra.errors import Forbidden
 from infra.domain.organisation.units import load_tree
+from infra.errors import Forbidden
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.audit import check_readings
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.officers import acting, officer
 

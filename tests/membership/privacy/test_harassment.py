@@ -9,17 +9,11 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid
 from infra.validation.query_strings import Paging
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.roles.report_recipients import (
-    HarassmentContacts,
-    HarassmentReport,
-    close_reports,
-    reopen_reports,
-)
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.harassment import (
     HarassmentReportRequest,
@@ -30,6 +24,12 @@ from services.membership.privacy.harassment import (
     report_harassment,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.roles.report_recipients import (
+    HarassmentContacts,
+    HarassmentReport,
+    close_reports,
+    reopen_reports,
+)
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import leave, published_events, seed_member
 

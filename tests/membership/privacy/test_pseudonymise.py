@@ -6,8 +6,8 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Forbidden
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Forbidden
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import OfficerName, delete_old_names
@@ -16,8 +16,8 @@ from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.named_lists import is_on_list
 from services.membership.welcome.call_lists import awaits_welcome
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.changes import Changes
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import published_events
 from tests.membership.factories.officers import acting, officer
 

@@ -130,7 +130,9 @@ def test_exports_and_erasure_of_prospect_need_the_passkey_again(site: System) ->
         running.with_purpose(f"/members/{chair['id']}/export", token=stale),
         running.with_purpose(f"{prospect}/export", token=stale),
         site.call("POST", "membership", f"{prospect}/erase", {}, stale),
-        site.call("POST", "membership", f"/members/{new_member(site)['id']}/pseudonymise", {}, stale),
+        site.call(
+            "POST", "membership", f"/members/{new_member(site)['id']}/pseudonymise", {}, stale
+        ),
     ):
         assert response.json()["type"] == "confirmation_needed"
 

@@ -13,22 +13,22 @@ from infra.errors import Conflict, Forbidden, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.roles.held_roles import lock_open_roles
 from services.membership.register.corrections import (
     CorrectionRequest,
     correct_membership,
     void_departure,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.roles.held_roles import lock_open_roles
 from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,
-    role_request,
-    create_role,
     create_mentorship,
+    create_role,
     elected_office_request,
     mentorship_request,
+    role_request,
     seed_mentor,
 )
 from tests.membership.factories.members import (
@@ -91,8 +91,7 @@ def test_undoing_departure_restores_membership_and_roles(database: Database, vau
     facts = published_events(database)
     assert [name for name, _ in facts][:2] == ["membership_voided", "member_joined"]
     assert sorted(event_names(database)[2:]) == sorted(
-        ["role_voided", "role_started"] * 2
-        + ["mentorship_voided", "mentorship_started"]
+        ["role_voided", "role_started"] * 2 + ["mentorship_voided", "mentorship_started"]
     )
     assert (facts[0][1]["left_on"], facts[0][1]["revision"]) == (str(LEFT), 1)
     clear_outbox(database)

@@ -14,11 +14,11 @@ from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,
-    role_request,
-    create_role,
     create_mentorship,
+    create_role,
     elected_office_request,
     mentorship_request,
+    role_request,
     seed_mentor,
 )
 from tests.membership.factories.members import (
@@ -86,9 +86,7 @@ def test_backdated_departure_cannot_end_role_before_start_date(
     assert list(ended(database).values()) == ["2024-10-01"]
 
 
-def test_leaving_does_not_change_already_ended_roles(
-    database: Database, vault: Vault
-) -> None:
+def test_leaving_does_not_change_already_ended_roles(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
     held_role, _ = create_role(database, role_request(holder))
     with database.transaction() as session:

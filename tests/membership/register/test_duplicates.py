@@ -22,8 +22,8 @@ from services.membership.register.duplicates import (
     dismiss_duplicate,
     list_duplicates,
 )
-from services.membership.register.new_memberships import join_all
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.new_memberships import join_all
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, personal_number_of
 

@@ -43,7 +43,9 @@ def join_in(session: Session, vault: Vault, **changes: Any) -> Member:
 
 def leave_in(session: Session, member: Member, left_on: date, reason: str = "unpaid") -> None:
     end_membership(
-        session, locked(session, Member, member.id), DepartureRequest(left_on=left_on, reason=reason)
+        session,
+        locked(session, Member, member.id),
+        DepartureRequest(left_on=left_on, reason=reason),
     )
 
 

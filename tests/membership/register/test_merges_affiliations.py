@@ -8,8 +8,8 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.new_memberships import join
 from services.membership.register.merges import merge_members
+from services.membership.register.new_memberships import join
 from tests.membership.factories.members import join_request
 
 

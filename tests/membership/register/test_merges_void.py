@@ -14,8 +14,6 @@ from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.roles.held_roles import lock_open_roles
-from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.merges import (
@@ -26,13 +24,15 @@ from services.membership.register.merges import (
     void_merge,
 )
 from services.membership.register.updates import update_member
+from services.membership.roles.held_roles import lock_open_roles
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
-    role_request,
-    create_role,
     create_mentorship,
+    create_role,
     mentorship_request,
+    role_request,
     seed_mentor,
 )
 from tests.membership.factories.members import clear_outbox, leave, published_events, seed_member

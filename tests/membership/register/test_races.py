@@ -9,8 +9,8 @@ from uuid import uuid4
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.errors import Conflict, Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.identities import Duplicate, update_identity_indexes
 from services.membership.member_details.member import Member
@@ -27,7 +27,6 @@ from services.membership.register.duplicates import (
     dismiss_duplicate,
     list_duplicates,
 )
-from services.membership.register.new_memberships import join_all
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
@@ -37,6 +36,7 @@ from services.membership.register.memberships import (
     transfer_member,
 )
 from services.membership.register.merges import merge_members
+from services.membership.register.new_memberships import join_all
 from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.members import (
     apply_units,
@@ -200,7 +200,9 @@ def test_concurrent_identical_rejoins_publish_one_event(
     with small_postgresql.transaction() as session:
         member, _ = join_work(vault)(session)
         end_membership(
-            session, locked(session, Member, member.id), DepartureRequest(left_on=DAY, reason="unpaid")
+            session,
+            locked(session, Member, member.id),
+            DepartureRequest(left_on=DAY, reason="unpaid"),
         )
 
     def rejoin(session: Session) -> tuple[Member, bool]:

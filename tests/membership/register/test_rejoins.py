@@ -18,8 +18,8 @@ from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.new_memberships import join
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (
     Row,

@@ -11,15 +11,18 @@ from sqlalchemy import select
 
 from infra import clock, context
 from infra.database import Database
-from infra.errors import Conflict, Forbidden
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Forbidden
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.harassment import name_contacts
-from services.membership.register.single_sign_on import describe_matching, find_single_sign_on_member
-from tests.membership.factories.held_roles import role_request, create_role
+from services.membership.register.single_sign_on import (
+    describe_matching,
+    find_single_sign_on_member,
+)
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.fee_files import preview_rows
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.officers import acting, officer
 from tests.membership.factories.uploads import appoint
 from tests.membership.register.test_addresses import address, former_address, reported

@@ -17,13 +17,13 @@ from services.membership.member_details.member import PERSONAL_FIELDS, UPDATABLE
 from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.register.new_memberships import join
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
     end_membership,
     rejoin_member,
 )
+from services.membership.register.new_memberships import join
 from services.membership.register.updates import changes_personal_data, update_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import (

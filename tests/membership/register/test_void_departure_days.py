@@ -5,15 +5,15 @@ from infra.database.queries import get_row
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.roles.held_roles import start_role
 from services.membership.register.corrections import void_departure
-from services.membership.register.new_memberships import join
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
     end_membership,
     rejoin_member,
 )
+from services.membership.register.new_memberships import join
+from services.membership.roles.held_roles import start_role
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import role_request
 from tests.membership.factories.members import clear_published, join_request, published_events

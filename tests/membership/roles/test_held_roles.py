@@ -10,8 +10,8 @@ from sqlalchemy import func, select
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid, NotFound
 from infra.validation.schema import from_attributes
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import UnitPatch, change_unit, lock_tree, register_unit
@@ -29,9 +29,9 @@ from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,
-    role_request,
     create_role,
     elected_office_request,
+    role_request,
 )
 from tests.membership.factories.members import (
     JOINED,
@@ -90,9 +90,7 @@ def test_role_is_stored_and_published(database: Database, vault: Vault) -> None:
 
 
 def test_event_is_published_when_role_ends(database: Database, vault: Vault) -> None:
-    held_role, _ = create_role(
-        database, role_request(seed_member(database, vault), role="mentor")
-    )
+    held_role, _ = create_role(database, role_request(seed_member(database, vault), role="mentor"))
     clear_outbox(database)
 
     ended, new = end(database, held_role, LATER)
@@ -104,9 +102,7 @@ def test_event_is_published_when_role_ends(database: Database, vault: Vault) -> 
     assert (data["first"], data["days_since_joined"]) == (True, 26)
 
 
-def test_only_one_role_per_member_is_marked_as_first(
-    database: Database, vault: Vault
-) -> None:
+def test_only_one_role_per_member_is_marked_as_first(database: Database, vault: Vault) -> None:
     holder, other = seed_member(database, vault), seed_member(database, vault)
     create_role(database, role_request(holder))
     create_role(database, role_request(holder, started_on=JOINED))
@@ -144,9 +140,7 @@ def test_id_cannot_be_reused_with_different_fields(
     assert len(published_events(database)) == 1
 
 
-def test_role_cannot_be_ended_again_with_different_date(
-    database: Database, vault: Vault
-) -> None:
+def test_role_cannot_be_ended_again_with_different_date(database: Database, vault: Vault) -> None:
     held_role, _ = create_role(database, role_request(seed_member(database, vault)))
     end(database, held_role, LATER)
 
@@ -178,18 +172,16 @@ def test_unknown_role_cannot_be_ended(database: Database) -> None:
 def test_member_can_be_assigned_in_own_or_ancestor_unit(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    assert create_role(database, role_request(seed_member(database, vault), unit=unit))[
-        1
-    ]
+    assert create_role(database, role_request(seed_member(database, vault), unit=unit))[1]
 
 
 @pytest.mark.parametrize("unit", ["1281", "stockholms-lan"])
 def test_member_of_another_unit_cannot_be_assigned(
     database: Database, vault: Vault, unit: str
 ) -> None:
-    assert invalid_fields(
-        database, role_request(seed_member(database, vault), unit=unit)
-    ) == {"member_id"}
+    assert invalid_fields(database, role_request(seed_member(database, vault), unit=unit)) == {
+        "member_id"
+    }
 
 
 def test_unknown_or_former_member_cannot_be_assigned(database: Database, vault: Vault) -> None:
@@ -218,9 +210,9 @@ def test_role_in_ineligible_unit_is_rejected(database: Database, vault: Vault) -
 def test_start_date_must_be_between_join_date_and_today(
     database: Database, vault: Vault, day: date
 ) -> None:
-    assert invalid_fields(
-        database, role_request(seed_member(database, vault), started_on=day)
-    ) == {"started_on"}
+    assert invalid_fields(database, role_request(seed_member(database, vault), started_on=day)) == {
+        "started_on"
+    }
 
 
 @pytest.mark.parametrize(
@@ -239,10 +231,7 @@ def test_start_date_must_be_between_join_date_and_today(
 def test_fields_are_validated_against_role(
     database: Database, vault: Vault, changes: dict[str, Any], fields: set[str]
 ) -> None:
-    assert (
-        invalid_fields(database, role_request(seed_member(database, vault), **changes))
-        == fields
-    )
+    assert invalid_fields(database, role_request(seed_member(database, vault), **changes)) == fields
 
 
 def test_mandate_cannot_end_before_it_starts(database: Database, vault: Vault) -> None:
@@ -267,9 +256,7 @@ def test_unit_has_one_welcome_officer_at_a_time(database: Database, vault: Vault
     assert create_role(database, welcome_officer_request(other, unit="skane"))[1]
     end(database, held_role, LATER)
     with pytest.raises(Conflict):
-        create_role(
-            database, welcome_officer_request(other, started_on=LATER - timedelta(days=1))
-        )
+        create_role(database, welcome_officer_request(other, started_on=LATER - timedelta(days=1)))
     assert create_role(database, welcome_officer_request(other, started_on=LATER))[1]
 
 
@@ -286,9 +273,7 @@ def test_elected_office_has_one_holder_at_a_time(database: Database, vault: Vaul
 def test_non_exclusive_roles_allow_several_holders(database: Database, vault: Vault) -> None:
     for role in ("mentor", "union_leader", "nominating_committee"):
         for _ in range(2):
-            assert create_role(
-                database, role_request(seed_member(database, vault), role=role)
-            )[1]
+            assert create_role(database, role_request(seed_member(database, vault), role=role))[1]
 
 
 def listed_ids(database: Database, **query: Any) -> list[UUID]:
@@ -296,9 +281,7 @@ def listed_ids(database: Database, **query: Any) -> list[UUID]:
     defaults = {"unit": "SE", "role": None, "member_id": None, "open": None, "limit": 100}
     with database.read_only() as session:
         tree = load_tree(session)
-        page = list_roles(
-            session, tree, RolesQuery(**{**defaults, "cursor": None, **query})
-        )
+        page = list_roles(session, tree, RolesQuery(**{**defaults, "cursor": None, **query}))
         return [each.id for each in page.items]
 
 

@@ -15,9 +15,9 @@ from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,
-    role_request,
     create_role,
     elected_office_request,
+    role_request,
 )
 from tests.membership.factories.members import clear_outbox, published_events, seed_member
 
@@ -42,17 +42,13 @@ def test_elected_office_can_be_refilled_after_role_is_voided(
     ((name, data),) = published_events(database)
     assert (name, data["revision"], data["started_on"]) == ("role_voided", 1, str(STARTED))
     assert create_role(database, elected_office_request(successor))[1]
-    query = RolesQuery(
-        unit="1280", role=None, member_id=holder, open=None, limit=9, cursor=None
-    )
+    query = RolesQuery(unit="1280", role=None, member_id=holder, open=None, limit=9, cursor=None)
     with database.transaction() as session:
         assert list_roles(session, load_tree(session), query).items == []
         assert first_role_day(session, holder) is None
 
 
-def test_next_role_becomes_first_when_first_is_voided(
-    database: Database, vault: Vault
-) -> None:
+def test_next_role_becomes_first_when_first_is_voided(database: Database, vault: Vault) -> None:
     holder = seed_member(database, vault)
     mistake, real = role_request(holder), role_request(holder)
     create_role(database, mistake)
@@ -61,9 +57,7 @@ def test_next_role_becomes_first_when_first_is_voided(
 
     void(database, mistake.id)
 
-    facts = [
-        (name, data["role_id"], data["first"]) for name, data in published_events(database)
-    ]
+    facts = [(name, data["role_id"], data["first"]) for name, data in published_events(database)]
     assert facts == [
         ("role_voided", str(mistake.id), True),
         ("role_voided", str(real.id), False),

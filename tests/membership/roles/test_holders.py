@@ -9,23 +9,23 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.errors import Conflict, Forbidden
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Forbidden
 from services.membership.member_details.vault import Vault
+from services.membership.privacy.harassment import (
+    HarassmentReportRequest,
+    name_contacts,
+    report_harassment,
+)
 from services.membership.roles.held_roles import (
     end_role,
     export_roles,
     void_role,
 )
 from services.membership.roles.models import HeldRole
-from services.membership.privacy.harassment import (
-    HarassmentReportRequest,
-    name_contacts,
-    report_harassment,
-)
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
 from tests.membership.factories.changes import LATER, LEFT, Changes
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import personal_number_of, published_events
 from tests.membership.factories.officers import acting, as_system, officer
 from tests.support.concurrency import during

@@ -14,14 +14,6 @@ from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, UnionRequest
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import end_role
-from services.membership.roles.models import HeldRole
-from services.membership.roles.nominations import (
-    NominationsQuery,
-    candidates_by_competence,
-    ending_mandates,
-)
-from services.membership.roles.willingness import WillingnessRequest, set_consent
 from services.membership.register.segments.counting import (
     Tally,
     begin_run,
@@ -31,12 +23,20 @@ from services.membership.register.segments.counting import (
 )
 from services.membership.register.segments.published_numbers import office_holders
 from services.membership.register.updates import update_member
+from services.membership.roles.held_roles import end_role
+from services.membership.roles.models import HeldRole
+from services.membership.roles.nominations import (
+    NominationsQuery,
+    candidates_by_competence,
+    ending_mandates,
+)
+from services.membership.roles.willingness import WillingnessRequest, set_consent
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     CONSENT,
-    role_request,
     create_role,
     elected_office_request,
+    role_request,
 )
 from tests.membership.factories.members import Row, seed_member
 
@@ -74,9 +74,7 @@ def candidates(database: Database, unit: str = "SE") -> list[Row]:
 def holder(database: Database, vault: Vault, title: str, **told: Any) -> UUID:
     """Create a member who holds an elected office."""
     found = seed_member(database, vault, **told)
-    create_role(
-        database, elected_office_request(found, title=title, unit=told.get("unit", "1280"))
-    )
+    create_role(database, elected_office_request(found, title=title, unit=told.get("unit", "1280")))
     return found
 
 

@@ -7,14 +7,14 @@ from sqlalchemy import select, update
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Forbidden, Invalid, TooManyRequests
 from infra.domain.organisation.units import load_tree
+from infra.errors import Forbidden, Invalid, TooManyRequests
 from infra.security.caller import Caller
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.privacy.export import export_member
 from services.membership.roles import nominees
 from services.membership.roles.nominees import Nomination, NominationRequest
-from services.membership.privacy.export import export_member
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.officers import acting

@@ -9,11 +9,12 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
+from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.roles.held_roles import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.tasks import (
@@ -34,9 +35,8 @@ from services.membership.roles.willingness import (
     reassign_consents,
     set_consent,
 )
-from services.membership.register.memberships import RejoinRequest, rejoin_member
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import leave, published_events, seed_member
 from tests.support.typed_requests import request_of
 

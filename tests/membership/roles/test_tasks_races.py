@@ -12,14 +12,14 @@ from infra.database import Database
 from infra.errors import Conflict, Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.roles.held_roles import RoleRequest, start_role
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.roles.held_roles import RoleRequest, start_role
 from services.membership.welcome.mentorships import MentorshipRequest, start_mentorship
 from tests.membership.concurrency import locked, locked_tree
 from tests.membership.factories.held_roles import (
-    role_request,
     create_role,
     mentorship_request,
+    role_request,
 )
 from tests.membership.factories.journeys import (
     handle_obligations,
@@ -89,17 +89,13 @@ def test_only_one_concurrent_role_is_flagged_as_first(
     assert sorted(data["first"] for _, data in published_events(small_postgresql)) == [False, True]
 
 
-def test_role_is_rejected_while_member_is_leaving(
-    small_postgresql: Database, vault: Vault
-) -> None:
+def test_role_is_rejected_while_member_is_leaving(small_postgresql: Database, vault: Vault) -> None:
     holder = seed_branch_member(small_postgresql, vault)
 
     def leave(session: Session) -> Any:
         return end_membership(session, locked(session, Member, holder), LEAVING)
 
-    refused = during(
-        small_postgresql, leave, starts(role_request(holder, unit="0003"))
-    ).exception()
+    refused = during(small_postgresql, leave, starts(role_request(holder, unit="0003"))).exception()
 
     assert isinstance(refused, Invalid)
     assert [name for name, _ in published_events(small_postgresql)] == ["member_left"]

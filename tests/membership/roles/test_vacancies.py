@@ -12,7 +12,7 @@ from services.membership.roles.held_roles import end_role
 from services.membership.roles.models import HeldRole
 from services.membership.roles.vacancies import vacancies_of_units
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import apply_units, edition_unit, seed_member, small_edition
 
 
@@ -46,9 +46,7 @@ def test_required_roles_depend_on_unit_kind(small_with_club: Database) -> None:
     assert len(vacancies_of(small_with_club)) == 12
 
 
-def test_role_is_vacant_again_after_role_ends(
-    small_with_club: Database, vault: Vault
-) -> None:
+def test_role_is_vacant_again_after_role_ends(small_with_club: Database, vault: Vault) -> None:
     holder = seed_member(small_with_club, vault, unit="0003")
     role = {"role": "welcome_officer", "unit": "0003"}
     held_role, _ = create_role(small_with_club, role_request(holder, **role))

@@ -15,12 +15,12 @@ from services.membership.welcome.call_lists import (
     list_mentors,
 )
 from services.membership.welcome.calls import MemberCall
+from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.held_roles import (
     create_mentorship,
     mentorship_request,
     seed_mentor,
 )
-from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.journeys import (
     handle_obligations,
     obligation_met,

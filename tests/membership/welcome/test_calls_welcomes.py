@@ -111,7 +111,9 @@ def test_backdated_rejoin_is_welcomed_and_survives_erasure(
 
     with database.transaction() as session:
         end_membership(
-            session, locked(session, Member, member), DepartureRequest(left_on=ago(50), reason="unpaid")
+            session,
+            locked(session, Member, member),
+            DepartureRequest(left_on=ago(50), reason="unpaid"),
         )
         request = RejoinRequest(unit="1281", joined_on=ago(2), source="digital")
         rejoin_member(session, load_tree(session), locked(session, Member, member), request)

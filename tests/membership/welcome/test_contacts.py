@@ -8,19 +8,19 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.roles.tasks import TaskRequest, add_task
 from services.membership.register.correspondence.audience import list_senders
 from services.membership.register.own_pages.tasks import list_tasks, take_task
+from services.membership.roles.tasks import TaskRequest, add_task
 from services.membership.welcome.contacts import (
     Visibility,
     list_contacts,
     set_visibility,
 )
 from tests.membership.factories.held_roles import (
-    role_request,
-    create_role,
     create_mentorship,
+    create_role,
     mentorship_request,
+    role_request,
 )
 from tests.membership.factories.members import leave, seed_member
 

@@ -9,8 +9,8 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.history import task_history
 from services.membership.welcome.mentorships import (
@@ -27,10 +27,10 @@ from services.membership.welcome.mentorships import (
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,
-    role_request,
-    create_role,
     create_mentorship,
+    create_role,
     mentorship_request,
+    role_request,
     seed_mentor,
 )
 from tests.membership.factories.members import (

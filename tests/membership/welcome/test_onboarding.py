@@ -24,7 +24,7 @@ from services.membership.welcome.onboarding import (
     journey_steps,
     merge_journeys,
 )
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.journeys import (
     course_completed,
     handle_completions,

@@ -16,13 +16,13 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
-from services.membership.roles.models import HeldRole
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import MemberCall
-from services.membership.welcome.prospect_to_active import PathResponse, describe_path
 from services.membership.welcome.onboarding import CompletedTraining
+from services.membership.welcome.prospect_to_active import PathResponse, describe_path
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member, join_request, leave, transfer
 from tests.membership.factories.prospects import create_prospect
 

@@ -8,8 +8,8 @@ import pytest
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Invalid
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.welcome.retention import Grouping, LifeTable, describe_retention
 

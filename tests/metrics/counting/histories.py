@@ -7,9 +7,9 @@ from uuid import uuid4
 from hypothesis import strategies as st
 from sqlalchemy.orm import Session
 
-from infra.events.event import Event
 from infra.domain.organisation import units
 from infra.domain.organisation.units import UnitData
+from infra.events.event import Event
 from services.metrics.counting.counters import (
     Increment,
     load_history,

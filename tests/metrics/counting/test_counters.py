@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.events.event import Event
 from infra.domain.organisation.units import UnitData, VersionCache
+from infra.events.event import Event
 from services.metrics.counting.counters import (
     Increment,
     add_increments,

@@ -23,7 +23,6 @@ from tests.metrics.factories import (
     TODAY,
     UNITS,
     SampleEvent,
-    role_started,
     board,
     counted,
     create_empty_metrics,
@@ -38,6 +37,7 @@ from tests.metrics.factories import (
     on_postgresql,
     organisations,
     resigned,
+    role_started,
 )
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
@@ -125,7 +125,9 @@ def test_taking_part_is_counted_until_it_is_voided(metrics: Metrics) -> None:
 
 def test_obligations_other_than_leader_education_are_ignored(metrics: Metrics) -> None:
     name, data = leader_obligation(ANNA, 1, DAYS[2], "met")
-    deliver(metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]), (name, {**data, "kind": "academy"}))
+    deliver(
+        metrics, elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]), (name, {**data, "kind": "academy"})
+    )
     assert leader_split(metrics, "SE") == {"due": 1}
 
 
@@ -240,7 +242,9 @@ def test_percentages_are_correct_despite_shuffled_and_duplicate_events(
 
 def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:
     deliver(
-        metrics, resigned(ROLE_IDS[0], BO, "1001", DAYS[9]), elected(ROLE_IDS[0], ANNA, "1001", DAYS[0])
+        metrics,
+        resigned(ROLE_IDS[0], BO, "1001", DAYS[9]),
+        elected(ROLE_IDS[0], ANNA, "1001", DAYS[0]),
     )
     deliver(metrics, elected(ROLE_IDS[1], ANNA, "north", DAYS[1]), merged(ANNA, BO))
     deliver(metrics, leader_obligation(BO, 1, None), leader_obligation(BO, 2, DAYS[5], "met"))

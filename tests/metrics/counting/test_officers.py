@@ -18,8 +18,6 @@ from tests.metrics.factories import (
     UNITS,
     SampleEvent,
     added_goals,
-    role_ended,
-    role_started,
     board,
     counted,
     create_empty_metrics,
@@ -31,6 +29,8 @@ from tests.metrics.factories import (
     new_goal,
     organisations,
     registered,
+    role_ended,
+    role_started,
     start_units,
 )
 from tests.metrics.feeds import Metrics, rows
@@ -125,9 +125,7 @@ def test_other_roles_do_not_count_as_officers(metrics: Metrics) -> None:
 
 def test_officer_is_not_counted_until_unit_is_registered(tmp_path: Path) -> None:
     metrics = create_empty_metrics(tmp_path)
-    deliver(
-        metrics, registered("SE"), role_started(IDS[0], "1001", "programme_officer", DAYS[0])
-    )
+    deliver(metrics, registered("SE"), role_started(IDS[0], "1001", "programme_officer", DAYS[0]))
     assert board(metrics, "SE")["programme_officers"].value == 0
 
     deliver(metrics, registered("1001"), registered("north"))

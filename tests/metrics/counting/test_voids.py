@@ -11,13 +11,13 @@ from tests.metrics.factories import (
     DAYS,
     ROLE_IDS,
     SampleEvent,
-    role_ended,
-    role_started,
     counted,
     deliver,
     elected,
     leader_split,
     merged,
+    role_ended,
+    role_started,
 )
 from tests.metrics.feeds import Metrics
 

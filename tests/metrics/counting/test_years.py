@@ -94,7 +94,9 @@ def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     counted = rows(metrics.database, *COUNTERS)
     assert counted == rows(copy, *COUNTERS), "SQL and the handlers count alike"
     markers = rows(metrics.database, ProcessedEvents)["processed_events"]
-    assert [row for row in markers if row[1] == "campaign"] == rows(copy, ProcessedEvents)["processed_events"]
+    assert [row for row in markers if row[1] == "campaign"] == rows(copy, ProcessedEvents)[
+        "processed_events"
+    ]
     assert max(v for u, *_, v in counted["year_counter"] if u == "SE") > 0
 
     for number in range(3):

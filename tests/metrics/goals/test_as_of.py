@@ -14,9 +14,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.events.event import Event
 from infra.domain.organisation import units
 from infra.domain.organisation.units import UnitData
+from infra.events.event import Event
 from services.metrics.counting.counters import Increment, add_increments, load_history
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

@@ -8,10 +8,10 @@ from uuid import uuid4
 import pytest
 
 from infra import clock
-from infra.errors import Invalid
 from infra.domain.organisation.units import load_tree
 from infra.domain.programme.counters import Kind, available_counts
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import Invalid
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals import statuses
 from services.metrics.goals.board import GoalReader
@@ -25,11 +25,11 @@ from services.metrics.trends.series import goal_series
 from tests.metrics.factories import (
     TODAY,
     added_goals,
-    role_started,
     board,
     deliver,
     increment,
     new_goal,
+    role_started,
     start_units,
 )
 from tests.metrics.feeds import Metrics

@@ -8,9 +8,9 @@ import orjson
 from sqlalchemy import func, select
 
 from infra.database import Database
-from infra.events.outbox import OutboxRow
-from infra.domain.tree import Node, Tree
 from infra.domain.organisation.units import Units
+from infra.domain.tree import Node, Tree
+from infra.events.outbox import OutboxRow
 from services.metrics.goals.lag import LagSummary
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.statuses import (

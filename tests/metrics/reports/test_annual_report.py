@@ -45,7 +45,9 @@ def goals_of(report: AnnualReport) -> dict[str, AnnualReportGoal]:
 def test_period_has_the_goals_of_each_year_with_data(metrics: Metrics) -> None:
     count(metrics, *(("1001", "conversations.door", date(y, 5, 1), y) for y in (2022, 2024, 2025)))
     with metrics.database.read_only() as session:
-        report = write_annual_report(session, load_tree(session), "north", Period(2025, TODAY), since=2021)
+        report = write_annual_report(
+            session, load_tree(session), "north", Period(2025, TODAY), since=2021
+        )
     earlier = [report_of(metrics, "north", year).goals for year in (2022, 2024)]
     assert report.earlier_goals == earlier[0] + earlier[1]
     values = {goal.year: goal.value for goal in report.earlier_goals if goal.key == "conversations"}

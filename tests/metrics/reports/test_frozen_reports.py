@@ -11,15 +11,19 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from infra.clock import today
-from infra.formats.json import dumps
 from infra.domain.organisation.units import load_tree
+from infra.formats.json import dumps
 from infra.security.caller import Caller
 from infra.validation.schema import dump
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.reports.annual_report import write_annual_report
+from services.metrics.reports.frozen_reports import (
+    get_frozen_report,
+    redact_frozen_report,
+    store_frozen_report,
+)
 from services.metrics.reports.schemas import FrozenReportRequest, FrozenReportResponse
-from services.metrics.reports.frozen_reports import get_frozen_report, redact_frozen_report, store_frozen_report
 from tests.conftest import System
 from tests.contract.given.values import LESSONS
 from tests.metrics.factories import TODAY, fetch_goal, increment, new_goal
@@ -70,7 +74,9 @@ def test_frozen_report_is_unaffected_by_later_events(system: System) -> None:
 def test_frozen_report_includes_departures_even_if_creator_cannot_see_them(system: System) -> None:
     body = {"id": str(uuid4()), "year": 2023, "unit": "1280"}
     token = system.token("metrics:targets", "1280")
-    first, replay = (system.call("POST", "metrics", "/frozen-reports", body, token) for _ in range(2))
+    first, replay = (
+        system.call("POST", "metrics", "/frozen-reports", body, token) for _ in range(2)
+    )
     assert (first.status_code, replay.status_code) == (201, 200)
     assert first.json() == replay.json()
     assert "members_left" not in first.text
@@ -105,7 +111,10 @@ def test_earlier_years_keep_departures_from_other_units(system: System) -> None:
     frozen = post_frozen_report(system, first_year=2023, year=2024)
     outsider = system.token("metrics:read membership:read", "1281")
     assert "members_left" in str(frozen["content"]["earlier_goals"])
-    for path in (f"/frozen-reports/{frozen['id']}", "/annual-report?unit=1280&first_year=2023&year=2024"):
+    for path in (
+        f"/frozen-reports/{frozen['id']}",
+        "/annual-report?unit=1280&first_year=2023&year=2024",
+    ):
         seen = system.call("GET", "metrics", path, token=outsider)
         assert seen.ok
         assert "members_left" not in seen.text
@@ -124,7 +133,9 @@ def test_database_rejects_changes_to_frozen_reports(metrics: Metrics, postgresql
         request = FrozenReportRequest(year=TODAY.year)
         with database.transaction() as session:
             increment(session, "1001", "conversations.door", TODAY, 3)
-            report = write_annual_report(session, load_tree(session), "SE", Period(TODAY.year, TODAY))
+            report = write_annual_report(
+                session, load_tree(session), "SE", Period(TODAY.year, TODAY)
+            )
             store_frozen_report(session, request, report, "somebody")
         for statement in ("UPDATE frozen_report SET content = '{}'", "DELETE FROM frozen_report"):
             with pytest.raises(DBAPIError, match="never changed"), database.transaction() as other:

@@ -12,10 +12,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
-from infra.errors import Invalid
-from infra.events.feed_table import Entry
 from infra.domain.organisation import units
 from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
+from infra.errors import Invalid
+from infra.events.feed_table import Entry
 from services.metrics.goals.programme import GOALS
 from services.metrics.rebuilds.use_cases import Rebuilds
 from services.metrics.trends.panel_waves import is_more_than_noise, panel_waves, share_interval

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Invalid
 from infra.domain.tree import Node, Tree
+from infra.errors import Invalid
 from infra.validation.schema import load
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period

@@ -31,9 +31,9 @@ from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.admissions import approve
-from services.membership.register.new_memberships import join
 from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.merges import merge_members
+from services.membership.register.new_memberships import join
 from tests.membership.factories.members import apply_units, join_request
 from tests.samtal.backup.installation import BRANCH, CIPHER, Installation
 from tests.support.databases import copy_empty_file
@@ -71,12 +71,16 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
         times = {"created_at": clock.now(), "until": clock.now() + timedelta(days=1)}
         for each in (STAYS, RESET):
             add_passkey(session, each)
-            session.add(CanvassLink(id=each, digest=each.bytes, unit=BRANCH, devices=1, opened=0, **times))
+            session.add(
+                CanvassLink(id=each, digest=each.bytes, unit=BRANCH, devices=1, opened=0, **times)
+            )
     samtal.samtal("backup", tmp_path / "night")
     with transaction(samtal, "membership") as session:
         merge_members(session, VAULT, DUPLICATE, ERASED, lambda _: None)
         member = session.get_one(Member, ERASED)
-        end_membership(session, member, DepartureRequest(left_on=clock.today(), reason="own_request"))
+        end_membership(
+            session, member, DepartureRequest(left_on=clock.today(), reason="own_request")
+        )
         erase_member(session, member, reaches_all)
     with transaction(samtal, "access") as session:
         remove_passkeys(session, Passkey.member_id == RESET)
@@ -96,9 +100,9 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         assert len(session.scalars(events).all()) == 2
     with transaction(samtal, "access") as session:
         assert session.scalars(select(Passkey.member_id)).all() == [STAYS]
-        assert [each.id for each in session.scalars(select(CanvassLink)) if each.state == "open"] == [
-            STAYS
-        ]
+        assert [
+            each.id for each in session.scalars(select(CanvassLink)) if each.state == "open"
+        ] == [STAYS]
         revocations = select(OutboxRow.body).where(OutboxRow.name.contains("tokens_revoked"))
         assert str(RESET) in session.scalars(revocations).one()
 
@@ -151,7 +155,9 @@ def test_member_is_pseudonymised_again(samtal: Installation, tmp_path: Path) -> 
 def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_path: Path) -> None:
     person: dict[str, Any] = {"name": "Åsa Öberg", "email": "asa@example.se", "unit": BRANCH}
     with transaction(samtal, "membership") as session:
-        form = JoiningRequest(token=uuid4().hex, consent=True, birth_date=date(1980, 5, 17), **person)
+        form = JoiningRequest(
+            token=uuid4().hex, consent=True, birth_date=date(1980, 5, 17), **person
+        )
         submit_form(session, lock_tree(session), VAULT, form, "")
         session.scalars(select(Application)).one().set_status("waiting")
     samtal.samtal("backup", tmp_path / "later")

@@ -14,9 +14,9 @@ from infra.database import Database
 from infra.events import outbox
 from infra.rabbitmq import users
 from samtal.broker import rabbitmq_subscribers
-from samtal.feeds.catalogue import facts
-from samtal.doctor.finding import NAME_WIDTH
 from samtal.broker.management_api import ManagementApi
+from samtal.doctor.finding import NAME_WIDTH
+from samtal.feeds.catalogue import facts
 from tests.infra.samples import ThingHappened
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host

@@ -10,8 +10,8 @@ from infra.config import SERVICES
 from infra.rabbitmq import users
 from infra.rabbitmq.users import User
 from samtal.broker.broker_definitions import own_users
-from samtal.doctor import broker as doctor
 from samtal.broker.management_api import ManagementApi
+from samtal.doctor import broker as doctor
 from tests.servers import RabbitServer
 from tests.support.process import DATA_KEY, TOKEN_KEY
 

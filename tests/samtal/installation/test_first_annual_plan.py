@@ -8,8 +8,8 @@ import pytest
 
 from infra import clock, config
 from infra.domain.programme.current import PROGRAMME
-from samtal.installation import first_annual_plan
 from samtal.client import Client, Refused
+from samtal.installation import first_annual_plan
 from tests.support import fork_server
 from tests.support.process import Running, eventually
 
@@ -28,7 +28,9 @@ def test_interrupted_first_annual_plan_is_completed_and_never_repeated(
     running: Running, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     client, year = Client(config.load(), ["campaign:read", "campaign:write"]), clock.today().year
-    eventually(lambda: running.call("GET", "campaign", "/annual-plans?unit=1280").ok, "units are known")
+    eventually(
+        lambda: running.call("GET", "campaign", "/annual-plans?unit=1280").ok, "units are known"
+    )
     first, second, *_ = templates = PROGRAMME.templates
     with monkeypatch.context() as patch:
         faulty = [first, replace(second, months=[[3, 1]])]
@@ -36,7 +38,9 @@ def test_interrupted_first_annual_plan_is_completed_and_never_repeated(
         with pytest.raises(Refused):
             first_annual_plan.create_first_annual_plan(client, year)
 
-    created = [first_annual_plan.create_first_annual_plan(client, each) for each in (year, year, year + 1)]
+    created = [
+        first_annual_plan.create_first_annual_plan(client, each) for each in (year, year, year + 1)
+    ]
 
     (annual_plan,) = client.pages("campaign", "/annual-plans", unit="1280")
     entries = client.get("campaign", f"/annual-plans/{annual_plan['id']}", unit="1280")["entries"]

@@ -69,7 +69,11 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
     assert result.stdout.split()[-1].startswith(f"{site}/start#i=")
     browser, token = Device(embedded), token_in(result.stdout)
     options = ok(browser.post("/access/invitations/preview", {"token": token}))["options"]
-    body = {"token": token, "credential": Authenticator(site).create(options), "is_own_device": True}
+    body = {
+        "token": token,
+        "credential": Authenticator(site).create(options),
+        "is_own_device": True,
+    }
     member_id = ok(browser.post("/access/invitations/accept", body))["member_id"]
     eventually(lambda: count("members_total", "2039", year) == 1, "the chair is counted")
     assert count("members_recruited", "2039", year) == 0

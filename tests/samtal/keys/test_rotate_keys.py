@@ -11,8 +11,8 @@ import pytest
 from cryptography.fernet import Fernet, InvalidToken
 
 from infra.database import Database
-from infra.security.encryption import Cipher
 from infra.secrets import derive_webhook_keys
+from infra.security.encryption import Cipher
 from services.access.webhooks.models import Webhook
 from services.membership.privacy import key_rotation
 from tests.access.webhooks.sample_site import SECRET, with_atlas

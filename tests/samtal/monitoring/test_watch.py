@@ -11,8 +11,8 @@ import requests
 
 from infra import config
 from infra.config import Config
-from samtal.monitoring import watch
 from samtal.doctor.finding import UPDATES, Finding
+from samtal.monitoring import watch
 from samtal.monitoring.watch import Notifier, Watcher
 from tests.samtal.backup.installation import Installation, get
 from tests.servers import free_ports

@@ -8,10 +8,10 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.occasions import OwnOccasionsRequest
 from infra.database.queries import get_row
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.domain.correspondence.occasions import OwnOccasionsRequest
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Forbidden, Invalid
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.coverage import CoverageQuery, find_coverage
 from services.training.courses.models import Course, CourseSession

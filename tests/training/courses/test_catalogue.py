@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.training.courses.catalogue import (
     CourseRequest,
     CoursesQuery,

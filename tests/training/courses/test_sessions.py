@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import get_row
+from infra.domain.tree import Tree
 from infra.errors import Conflict, Invalid, NotFound
 from infra.formats.ical import render
-from infra.domain.tree import Tree
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import (
     SessionChange,

@@ -7,8 +7,8 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.training.courses.models import Course
 from services.training.courses.study_plans import (
     PlannedCourseRequest,

@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.occasions import OwnOccasionsRequest
-from infra.errors import Forbidden, NotFound
 from infra.domain.tree import Tree
+from infra.errors import Forbidden, NotFound
 from services.training.enrolments.calendars import (
     check_member_within,
     list_own_occasions,

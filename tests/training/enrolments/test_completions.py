@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Invalid
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Invalid
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment

@@ -7,9 +7,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Conflict, Forbidden
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.errors import Conflict, Forbidden
 from services.training.courses.catalogue import (
     CourseChange,
     change_course,

@@ -5,8 +5,8 @@ from uuid import UUID
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.errors import Conflict, Forbidden, NotFound
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Forbidden, NotFound
 from services.training.courses.models import Course
 from services.training.enrolments.own_courses import (
     OwnSession,

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
-from infra.errors import Invalid
 from infra.domain.organisation import units
+from infra.errors import Invalid
 from services.training.courses.catalogue import require_courses
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.own_courses import enrol_self

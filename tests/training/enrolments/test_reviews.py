@@ -8,8 +8,8 @@ from sqlalchemy.orm import Session
 
 from infra.context import Context, working_on
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Invalid
 from services.training.courses.models import Course, CourseSession
 from services.training.enrolments.reviews import (
     SUPPRESSED,

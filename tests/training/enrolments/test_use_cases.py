@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row
-from infra.errors import Conflict, Invalid, NotFound
 from infra.domain.tree import Tree
+from infra.errors import Conflict, Invalid, NotFound
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
 from services.training.enrolments.queries import list_enrolments

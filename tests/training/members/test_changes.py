@@ -131,7 +131,9 @@ def test_out_of_order_resignation_still_cancels_leader_education(session: Sessio
 def test_fulfilled_leader_education_is_not_reopened_on_reelection(session: Session) -> None:
     deliver(session, [elected(date(2026, 2, 1), OFFICE)])
     offer_training(session, date(2026, 3, 1), LEADERS)
-    deliver(session, [resigned(date(2026, 4, 1), OFFICE), elected(date(2026, 5, 1), ANOTHER_OFFICE)])
+    deliver(
+        session, [resigned(date(2026, 4, 1), OFFICE), elected(date(2026, 5, 1), ANOTHER_OFFICE)]
+    )
 
     assert obligation_statuses(session) == {LEADERS: "met"}
 

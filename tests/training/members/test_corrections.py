@@ -8,10 +8,10 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.events.event import Event
 from infra.domain.organisation.held_roles import RoleData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.tree import Tree
+from infra.events.event import Event
 from infra.validation.schema import from_attributes
 from services.training.enrolments.models import Enrolment
 from services.training.obligations.models import Obligation

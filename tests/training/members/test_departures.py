@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Invalid
 from infra.domain.tree import Tree
+from infra.errors import Invalid
 from services.training.courses.models import CourseSession
 from tests.training.factories import (
     LONG_AGO,

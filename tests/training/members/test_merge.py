@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.events.outbox import OutboxRow
 from infra.domain.tree import Tree
+from infra.events.outbox import OutboxRow
 from services.training.known_members import (
     KnownMember,
     MembershipEnd,

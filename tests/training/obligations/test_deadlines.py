@@ -40,7 +40,9 @@ def test_add_months_never_overflows_into_next_month(day: date, months: int) -> N
 
 
 def test_training_is_due_one_and_six_months_after_joining() -> None:
-    result = deadlines_of_new_membership(date(2026, 1, 31), imported=False, known_on=date(2026, 2, 1))
+    result = deadlines_of_new_membership(
+        date(2026, 1, 31), imported=False, known_on=date(2026, 2, 1)
+    )
     assert result == {
         "digital_introduction": date(2026, 2, 28),
         "member_education": date(2026, 7, 31),
@@ -48,7 +50,9 @@ def test_training_is_due_one_and_six_months_after_joining() -> None:
 
 
 def test_deadlines_count_from_join_date_even_if_registered_late() -> None:
-    result = deadlines_of_new_membership(date(2010, 1, 15), imported=False, known_on=date(2026, 3, 1))
+    result = deadlines_of_new_membership(
+        date(2010, 1, 15), imported=False, known_on=date(2026, 3, 1)
+    )
     assert result == {
         "digital_introduction": date(2010, 2, 15),
         "member_education": date(2010, 7, 15),
@@ -73,5 +77,8 @@ def test_imported_member_who_joined_recently_is_owed_introduction(
 
 def test_imported_member_is_owed_nothing_after_six_months() -> None:
     joined_on, last = date(2026, 1, 15), date(2026, 7, 15)
-    assert deadlines_of_new_membership(joined_on, imported=True, known_on=last)["member_education"] == last
+    assert (
+        deadlines_of_new_membership(joined_on, imported=True, known_on=last)["member_education"]
+        == last
+    )
     assert deadlines_of_new_membership(joined_on, imported=True, known_on=date(2026, 7, 16)) == {}

@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Invalid
 from infra.domain.tree import Tree
+from infra.errors import Invalid
 from services.training.obligations.schemas import OpeningRequest
 from services.training.obligations.use_cases import open_introductions
 from tests.support.typed_requests import request_of

@@ -13,8 +13,8 @@ import { t } from "../../texts/app/index.js";
 import { compareTexts, formatDay } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
 import { byLanguage, inLanguage } from "../../texts/names.js";
-import { responsibilitiesOf, ROLES } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
+import { ROLES, responsibilitiesOf } from "../../texts/roles.js";
 
 /** @typedef {Campaign["GuideResponse"]} Guide */
 

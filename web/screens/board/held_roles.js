@@ -98,8 +98,7 @@ export function endMenu(heldRole, name) {
 export function evaluate(heldRole) {
   const { id, grade, experience } = heldRole;
   /** @param {Membership["RoleEvaluationRequest"]} body */
-  const save = (body) =>
-    put("/membership/roles/{role_id}/evaluation", { path: { role_id: id }, body });
+  const save = (body) => put("/membership/roles/{role_id}/evaluation", { path: { role_id: id }, body });
   const grades = GRADES.map((each) => ({ value: String(each), label: t(`activities.grade.${each}`) }));
   const text = { isOptional: true, maxLength: 1000, hint: t("tasks.experience_hint"), invalid: t("tasks.no_contact") };
   return openForm({

@@ -24,12 +24,12 @@ import {
 } from "../../subjects/roles/holders.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
-import { responsibilitiesOf, FIRST_LEADER, roleTitle } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
-import { endMenu } from "./held_roles.js";
+import { FIRST_LEADER, responsibilitiesOf, roleTitle } from "../../texts/roles.js";
 import { endRole, inviteAgain } from "./changes.js";
 import { commitmentsCard } from "./commitments.js";
 import { contactCard } from "./contact.js";
+import { endMenu } from "./held_roles.js";
 
 /** @typedef {Resource<Map<string, Access["Holder"]>>} States */
 

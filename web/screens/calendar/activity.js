@@ -8,13 +8,13 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, mailLink, page, phoneLink, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { sharedLink } from "../../parts/share.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
+import { changeActivity, copyActivity } from "../../subjects/activities/activity_form.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/activities/details.js";
 import { leaderName, partnersOf, readLeaders } from "../../subjects/activities/hosts.js";
-import { changeActivity, copyActivity } from "../../subjects/activities/activity_form.js";
 import { readDates, seriesCard } from "../../subjects/activities/series.js";
 import { hoursOf } from "../../subjects/activities/times.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
@@ -48,7 +48,9 @@ export default function activityPage({ path, session }) {
     const activity = summary.value;
     const content = part(summary, (loaded) => cards(loaded, context));
     const list = activity && stageOf(activity) !== "upcoming" ? stageOf(activity) : null;
-    const back = canChange ? { back: { label: t("activities.title"), address: addressOf("/activities", { list }) } } : {};
+    const back = canChange
+      ? { back: { label: t("activities.title"), address: addressOf("/activities", { list }) } }
+      : {};
     if (!activity) return page({ title: t("activities.activity"), ...back }, content);
     const stage = stageOf(activity);
     const subtitle = tag(t(`activities.status.${stage}`), COLOURS[stage]);

@@ -5,8 +5,8 @@ import { post } from "../../api/client.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { act, askAndAct } from "../../parts/notice.js";
-import { REASONS, reasonOf } from "../../subjects/activities/details.js";
 import { signupNotice } from "../../subjects/activities/activity_form.js";
+import { REASONS, reasonOf } from "../../subjects/activities/details.js";
 import { reachField, readLaterDates } from "../../subjects/activities/series.js";
 import { t } from "../../texts/app/index.js";
 

@@ -167,7 +167,8 @@ export class Canvass {
       for (const { subject } of phones) {
         await post("/campaign/areas/take-back", { body: { unit: this.unit, assignee: subject } });
       }
-      for (const { id } of links) await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: id }, body: {} });
+      for (const { id } of links)
+        await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: id }, body: {} });
       return { done: t("doors.ended") };
     });
   }

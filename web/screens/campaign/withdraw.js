@@ -46,7 +46,8 @@ export const withdrawPhone = (device) =>
  */
 async function withdrawPhones(device, values) {
   const isWholeLink = values.isTicked("link");
-  if (isWholeLink) await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: device.link_id }, body: {} });
+  if (isWholeLink)
+    await post("/access/canvass-links/{link_id}/revoke", { path: { link_id: device.link_id }, body: {} });
   else await revoke(device);
   // More phones may have opened the link since the form was opened.
   const phones = await readPhones(device);

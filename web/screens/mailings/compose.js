@@ -23,8 +23,8 @@ import {
   describeSelection,
   draftKey,
   listChoices,
-  roleField,
   readWords,
+  roleField,
   selectionOf,
 } from "../../subjects/mail/selection.js";
 import { t } from "../../texts/app/index.js";

@@ -9,9 +9,9 @@ import { button, card, dateBadge, empty, facts, rows, tag } from "../../parts/la
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { organisation } from "../../parts/organisation.js";
-import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
 import { hostLines, withLeaders } from "../../subjects/activities/hosts.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { askLine } from "../../subjects/members/contacts.js";
 import { personalLink } from "../../subjects/members/personal_link.js";
 import { t } from "../../texts/app/index.js";
@@ -129,7 +129,9 @@ function actionOf(activity, first = async () => {}) {
 /** @param {Activity} activity */
 function linkOf({ link, mode, is_cancelled }) {
   if (mode === "physical" || is_cancelled) return null;
-  return link ? html`<a href=${link} rel="noreferrer">${t("own_activities.open_link")}</a>` : t("own_activities.no_link");
+  return link
+    ? html`<a href=${link} rel="noreferrer">${t("own_activities.open_link")}</a>`
+    : t("own_activities.no_link");
 }
 
 /** Names the leader, or else the organiser's officer or address. Failing those, the member's own officers can pass a question on. @param {Activity} activity */
@@ -194,7 +196,9 @@ const withSeries = (activities) =>
   });
 
 const loadActivities = () =>
-  load(async () => withSeries(await withLeaders(await getAll("/campaign/me/activities", {}), (each) => each.has_leader)));
+  load(async () =>
+    withSeries(await withLeaders(await getAll("/campaign/me/activities", {}), (each) => each.has_leader)),
+  );
 
 /** The next few activities, for the first page. @returns {Card} */
 export function nearCard() {
@@ -213,6 +217,7 @@ export function activitiesCard() {
   const activities = loadActivities();
   const list = shortList(10);
   /** @param {Activity[]} all */
-  const view = (all) => (all.length ? list(all.map((activity) => row(activity, true))) : empty(t("own_activities.none")));
+  const view = (all) =>
+    all.length ? list(all.map((activity) => row(activity, true))) : empty(t("own_activities.none"));
   return () => card({ title: t("own_activities.title") }, part(activities, view));
 }

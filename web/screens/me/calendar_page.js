@@ -4,10 +4,10 @@
 /** @import { Card } from "./cards.js" */
 import { page } from "../../parts/layout.js";
 import { t } from "../../texts/app/index.js";
+import { activitiesCard } from "./activities.js";
 import { subscriptionCard } from "./calendar.js";
 import { columns } from "./cards.js";
 import { coursesCard } from "./courses.js";
-import { activitiesCard } from "./activities.js";
 
 /** @type {Screen} */
 export default function calendar() {

@@ -12,7 +12,7 @@ import { switches } from "../../parts/switches.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { askLine } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
-import { answer, canTick, explain, guideLink, activityFacts, postAnswer, readLedActivities } from "./leading.js";
+import { activityFacts, answer, canTick, explain, guideLink, postAnswer, readLedActivities } from "./leading.js";
 
 /** @typedef {Campaign["LedActivity"]} Activity */
 /** @typedef {Membership["NamedSheet"]} Sheet */

@@ -7,7 +7,7 @@ import { html } from "../../parts/html.js";
 import { button } from "../../parts/layout.js";
 import { askAndAct, reportFailure } from "../../parts/notice.js";
 import { MAIL_LISTS, writeTo } from "../../subjects/mail/selection.js";
-import { inviteToCourse, inviteToActivity } from "../../subjects/members/invite.js";
+import { inviteToActivity, inviteToCourse } from "../../subjects/members/invite.js";
 import { PURPOSES } from "../../subjects/members/purposes.js";
 import { t } from "../../texts/app/index.js";
 import { formatNumber, today } from "../../texts/formats.js";

@@ -6,8 +6,8 @@ import { addressOf } from "../../parts/address.js";
 import { organisation } from "../../parts/organisation.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
-import { roleInSentence } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
+import { roleInSentence } from "../../texts/roles.js";
 
 /**
  * @typedef {object} Step
@@ -128,7 +128,11 @@ export async function readBranchSteps(unit) {
     { key: "members", isDone: need.members > 1, address: addressOf("/members/import") },
     { key: "officers", isDone: !roles, address: addressOf("/roles"), words: { roles } },
     contact,
-    { key: "activity", isDone: activities.some((each) => each.status !== "cancelled"), address: addressOf("/activities") },
+    {
+      key: "activity",
+      isDone: activities.some((each) => each.status !== "cancelled"),
+      address: addressOf("/activities"),
+    },
     { key: "course", isDone: course, address: addressOf("/courses/sessions") },
     { key: "mentor", isDone: counts.mentors > 0, address: addressOf("/roles/tasks", { list: "mentors" }) },
     { key: "task", isDone: tasks > 0, address: addressOf("/roles/tasks") },

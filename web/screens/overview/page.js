@@ -7,9 +7,9 @@ import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, empty, page, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { startTimeOf } from "../../subjects/activities/times.js";
 import { goalRows, isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
 import { lagNotice } from "../../subjects/goals/live_board.js";
-import { startTimeOf } from "../../subjects/activities/times.js";
 import { weekCard } from "../../subjects/week/week.js";
 import { t } from "../../texts/app/index.js";
 import { firstDay } from "./first_day.js";
@@ -29,7 +29,9 @@ function activityRow(activity, unit) {
   return {
     lead: dateBadge(activity.starts_at),
     title: html`<a href=${addressOf(`/activities/${activity.activity_id}`)}>${activity.title}</a>`,
-    about: [startTimeOf(activity), activity.unit === unit ? activity.place : activity.unit_name].filter(Boolean).join(", "),
+    about: [startTimeOf(activity), activity.unit === unit ? activity.place : activity.unit_name]
+      .filter(Boolean)
+      .join(", "),
     end: count ? html`<span class="soft">${t("overview.signed_up", { count })}</span>` : undefined,
   };
 }

@@ -2,7 +2,7 @@
 
 import { ApiError, send } from "../../api/requests.js";
 import { enterCanvass } from "../../canvass/entry.js";
-import { id, token, readLink } from "../../canvass/link.js";
+import { id, readLink, token } from "../../canvass/link.js";
 import { readState } from "../../canvass/queue.js";
 import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";

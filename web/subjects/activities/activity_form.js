@@ -12,9 +12,9 @@ import { loadOnce } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, dayOf, formatLongDay, instantOf, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
+import { activityFields, kindField, repeatFields, templateField } from "./activity_fields.js";
 import { FIRST_KIND, kinds } from "./details.js";
 import { hostFields, hostsOf } from "./host_fields.js";
-import { kindField, activityFields, repeatFields, templateField } from "./activity_fields.js";
 import { reachField, readDates, readLaterDates } from "./series.js";
 import { Times } from "./times.js";
 
@@ -120,7 +120,9 @@ export function changeActivity(activity, hasInvited) {
   const hosts = hostFields(draft, activity.unit);
   return openForm({
     title: t("activities.change_title"),
-    fields: (fields) => html`${signupNotice(activity, hasInvited)}${reachField(fields, activity, t("activities.keeps_own"))}
+    fields: (
+      fields,
+    ) => html`${signupNotice(activity, hasInvited)}${reachField(fields, activity, t("activities.keeps_own"))}
       ${activityFields(fields, draft, times)}${hosts(fields)}`,
     async save(values) {
       const { changes, earlier } = difference(editableOf(activity), requestOf(draft, times, values));
@@ -157,13 +159,17 @@ async function changeSeries(activity, body) {
 /** @type {(done: string, activity: Activity, changes: Campaign["ActivityChange"]) => string} */
 function withWhoIsTold(done, activity, changes) {
   const isMoved = MOVING_FIELDS.some((name) => name in changes);
-  return isMoved && activity.signed_up_members + activity.signed_up_prospects ? `${done} ${t("activities.told")}` : done;
+  return isMoved && activity.signed_up_members + activity.signed_up_prospects
+    ? `${done} ${t("activities.told")}`
+    : done;
 }
 
 /** @type {(activity: Activity, hasInvited: boolean) => unknown} */
 export function signupNotice(activity, hasInvited) {
   const hasSignups = activity.signed_up_members + activity.signed_up_prospects > 0;
-  const sentences = [hasSignups && t("activities.notified"), hasInvited && t("activities.not_notified")].filter(Boolean);
+  const sentences = [hasSignups && t("activities.notified"), hasInvited && t("activities.not_notified")].filter(
+    Boolean,
+  );
   return sentences.length ? html`<p class="ds-alert" data-color="info">${sentences.join(" ")}</p>` : nothing;
 }
 

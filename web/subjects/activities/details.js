@@ -47,4 +47,5 @@ export const placeOf = (activity) => (activity.mode === "remote" ? t("activities
 export const cancelReasonOf = (activity) => t(`activities.reason.${reasonOf(activity.cancel_reason)}`);
 
 /** @param {{grade: number | null}} activity */
-export const gradeOf = ({ grade }) => (grade === null ? null : t("activities.grade_of", { grade: formatNumber(grade) }));
+export const gradeOf = ({ grade }) =>
+  grade === null ? null : t("activities.grade_of", { grade: formatNumber(grade) });

@@ -17,7 +17,9 @@ export const startTimeOf = ({ starts_at, all_day }) => (all_day ? t("activities.
 export function hoursOf({ starts_at: start, ends_at: end, all_day }) {
   if (all_day) {
     const last = addDays(dayOf(end), -1);
-    return last === dayOf(start) ? t("activities.all_day") : t("activities.all_day_until", { day: formatLongDay(last) });
+    return last === dayOf(start)
+      ? t("activities.all_day")
+      : t("activities.all_day_until", { day: formatLongDay(last) });
   }
   const dash = dayOf(start) === dayOf(end) ? "–" : ` – ${formatDay(end)} `;
   return `${formatTime(start)}${dash}${formatTime(end)}`;

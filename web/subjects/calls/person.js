@@ -12,7 +12,7 @@ import { button, facts, mailLink, phoneLink, rows } from "../../parts/layout.js"
 import { act, askAndAct, report } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
-import { inviteToCourse, inviteToActivity } from "../members/invite.js";
+import { inviteToActivity, inviteToCourse } from "../members/invite.js";
 import { CallForm } from "./call_form.js";
 import { COLUMNS, nameOf } from "./cells.js";
 import { callEntry, mentorEntry, STEPS, taskEntry, withdrawOffers } from "./entries.js";

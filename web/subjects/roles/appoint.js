@@ -14,7 +14,7 @@ import { leaveFor } from "../../parts/notice.js";
 import { pickMember } from "../../parts/pickers.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { responsibilitiesOf, isLeader, ROLES, roleInSentence, roleTitle } from "../../texts/roles.js";
+import { isLeader, ROLES, responsibilitiesOf, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { addressFacts, readAddress } from "./address.js";
 import { nameOf, PURPOSE, placeName, readStates } from "./holders.js";
 import { Succession } from "./succession.js";
@@ -104,8 +104,12 @@ function describeRights(name, role, unit) {
   if (!responsibilities.length) return t("roles.rights.none", words);
   if (isLeader(role))
     return t(unit.code === PARTY ? "roles.rights.party_leadership" : "roles.rights.leadership", words);
-  const shown = responsibilities.filter((responsibility) => responsibility !== "activities" || !responsibilities.includes("campaigns"));
-  const seesContacts = responsibilities.some((responsibility) => ["register", "welcome", "union", "nominations"].includes(responsibility));
+  const shown = responsibilities.filter(
+    (responsibility) => responsibility !== "activities" || !responsibilities.includes("campaigns"),
+  );
+  const seesContacts = responsibilities.some((responsibility) =>
+    ["register", "welcome", "union", "nominations"].includes(responsibility),
+  );
   return [
     ...shown.map((responsibility) => t(`roles.rights.${responsibility}`, words)),
     seesContacts ? "" : t("roles.rights.no_contacts", words),

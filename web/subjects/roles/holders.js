@@ -5,8 +5,8 @@ import { getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, compareTexts } from "../../texts/formats.js";
-import { FIRST_LEADER, isLeader, ROLES, roleTitle } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
+import { FIRST_LEADER, isLeader, ROLES, roleTitle } from "../../texts/roles.js";
 import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {Membership["ListedRole"]} Holder */

@@ -9,8 +9,8 @@ import { nothing } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { today } from "../../texts/formats.js";
-import { roleInSentence } from "../../texts/roles.js";
 import { programme } from "../../texts/programme.js";
+import { roleInSentence } from "../../texts/roles.js";
 import { nameOf, PURPOSE, placeName } from "./holders.js";
 
 /** Create one for each choice of role and unit. */

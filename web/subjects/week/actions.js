@@ -17,8 +17,8 @@ import { openAppointment } from "../roles/appoint.js";
 import { shown } from "../roles/cells.js";
 import { PURPOSE, placeName } from "../roles/holders.js";
 
-export { planSession } from "../courses/session_form.js";
 export { planActivity } from "../activities/activity_form.js";
+export { planSession } from "../courses/session_form.js";
 
 const KIND = "member_education";
 const MAX_INVITED = 1000;

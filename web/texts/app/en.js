@@ -1867,7 +1867,8 @@ export default {
   "me.why": "Why",
   "me.willing.offices": "Elected offices",
   "me.willing.tasks": "Small tasks",
-  "me.willing_about.offices": "Those who prepare elections see your name among those who would consider an elected office.",
+  "me.willing_about.offices":
+    "Those who prepare elections see your name among those who would consider an elected office.",
   "me.willing_about.tasks": "Your {role.welcome} can get in touch when something suits you.",
   "me.willingness": "Feel free to ask me about",
 
@@ -1898,7 +1899,8 @@ export default {
     "The notice goes to everybody who is listed under The board, also to those elected without rights. Nobody else sees it.",
   "activities.cancel": "Call off",
   "activities.cancel_signup": "Cancel sign-up",
-  "activities.cancel_signup_about": "{name} is taken off the list. A free seat goes to the first person who is waiting.",
+  "activities.cancel_signup_about":
+    "{name} is taken off the list. A free seat goes to the first person who is waiting.",
   "activities.cancel_title": "Call off the activity",
   "activities.cancelled": "The activity is cancelled.",
   "activities.cancelled_series": { one: "{count} activity is cancelled.", other: "{count} activities are cancelled." },
@@ -1970,7 +1972,8 @@ export default {
   "activities.new_kind": "New kind of activity",
   "activities.no_contact": "There is no contact address. It is set under “Board”.",
   "activities.no_name": "Name not shown ({number})",
-  "activities.no_signups": "Nobody has signed up. Members do that on their own page, and others with the activity’s link.",
+  "activities.no_signups":
+    "Nobody has signed up. Members do that on their own page, and others with the activity’s link.",
   "activities.no_signups_closed": "Nobody has signed up. Members do that on their own page.",
   "activities.not_evaluated": "Write down what worked, and the next activity is easier to plan.",
   "activities.notified": "Those who signed up get an e-mail if the activity is moved or cancelled.",
@@ -2609,8 +2612,7 @@ export default {
   "person.remove_bounce_consequence":
     "Do this if you know that the address works. If mail keeps coming back, we stop again.",
   "person.bounce_removed": "The address gets mail again.",
-  "person.restored_partly":
-    "The membership applies again. Roles or mentorships that could not be restored: {count}.",
+  "person.restored_partly": "The membership applies again. Roles or mentorships that could not be restored: {count}.",
   "person.rejoin": "Register a return",
   "person.about.rejoin": "The person wants to be a member again",
   "person.rejoin_of": "{name} returns",
@@ -2954,7 +2956,8 @@ export default {
   "annual_report.print_about": "Print on A4, or save as a PDF in the print dialog.",
   "annual_report.source": "This report is at",
   "annual_report.too_few": "Too few, or not ready",
-  "annual_report.unfinished": "The year was not over. The results run until {day}, but the targets are for the whole year.",
+  "annual_report.unfinished":
+    "The year was not over. The results run until {day}, but the targets are for the whole year.",
   "annual_report.period": "Period",
   "annual_report.only_year": "Only {year}",
   "annual_report.whole_period": "The whole period, {years}",
@@ -2966,7 +2969,8 @@ export default {
   "annual_report.last_year": "{year} in detail",
   "annual_report.trials": "Trials",
   "annual_report.no_trials": "No trial ran in the period.",
-  "annual_report.about_trials": "New members in the whole {party.one} were randomly assigned to one of two ways of welcoming.",
+  "annual_report.about_trials":
+    "New members in the whole {party.one} were randomly assigned to one of two ways of welcoming.",
   "annual_report.templates": "Templates",
   "annual_report.about_templates":
     "The unit's activities in the period, for the most used templates. The grade is the average of all reviews.",
@@ -3440,7 +3444,8 @@ export default {
   "trials.started": "The trial has started. New members are enrolled from now on.",
   "trials.name": "What do you want to find out?",
   "trials.name_hint": "Enrolled members can read the question and the name of their trial arm.",
-  "trials.arms_hint": "Everybody gets the ordinary welcome. Write what each trial arm adds. One of them may add nothing.",
+  "trials.arms_hint":
+    "Everybody gets the ordinary welcome. Write what each trial arm adds. One of them may add nothing.",
   "trials.first_arm": "First trial arm",
   "trials.second_arm": "Second trial arm",
   "trials.arm_name": "Name",

@@ -3644,7 +3644,8 @@ export default {
   "annual_plan.none": "Det finns inget årshjul för {year}.",
   "annual_plan.none_own":
     "Ni har inget eget årshjul för {year}. Med ett eget föreslår ni fler aktiviteter för era {branch.other}.",
-  "annual_plan.not_owner": "Bara {party.the} och {district.the_other} har årshjul. Ni anpassar aktiviteterna i er årsplan.",
+  "annual_plan.not_owner":
+    "Bara {party.the} och {district.the_other} har årshjul. Ni anpassar aktiviteterna i er årsplan.",
   "annual_plan.of": "{some} av {all}",
   "annual_plan.planned": "Planerade",
   "annual_plan.publish": "Publicera",

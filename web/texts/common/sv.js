@@ -75,7 +75,8 @@ export default {
   "choices.what.week": "måndagsmejl",
   "choices.what.reminders": "påminnelser",
 
-  "confirmation.about_single_sign_on": "Det här kräver att du loggar in igen. {Party.the}s inloggning öppnas i en ny flik.",
+  "confirmation.about_single_sign_on":
+    "Det här kräver att du loggar in igen. {Party.the}s inloggning öppnas i en ny flik.",
   "confirmation.about_passkey": "Det här kräver att du använder din nyckel igen.",
   "confirmation.single_sign_on": "Bekräfta med ditt konto hos {party.the}",
   "confirmation.passkey": "Bekräfta med nyckel",

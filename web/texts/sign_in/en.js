@@ -57,8 +57,10 @@ export default {
   "single_sign_on.expired": "The sign-in has expired, or began in another browser. Sign in again.",
   "single_sign_on.unavailable": "{Party.the}'s sign-in does not answer right now. Try again in a while.",
   "single_sign_on.second_factor": "A password is not enough. Sign in with two-step verification, or with your passkey.",
-  "single_sign_on.refused": "The sign-in could not be confirmed. Try again. If it happens again, ask {party.the}'s support.",
-  "single_sign_on.no_member": "Your {party.one} account is not connected to your membership. Ask {party.the}'s support.",
+  "single_sign_on.refused":
+    "The sign-in could not be confirmed. Try again. If it happens again, ask {party.the}'s support.",
+  "single_sign_on.no_member":
+    "Your {party.one} account is not connected to your membership. Ask {party.the}'s support.",
   "canvass.go_on": "Go on knocking on doors in {unit}",
   "canvass.have_code": "I knock on doors and have a code",
   "canvass.title": "Continue the canvass here",

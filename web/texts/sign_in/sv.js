@@ -57,8 +57,10 @@ export default {
   "single_sign_on.expired": "Inloggningen gäller inte längre, eller började i en annan webbläsare. Logga in igen.",
   "single_sign_on.unavailable": "{Party.the}s inloggning svarar inte just nu. Försök igen om en stund.",
   "single_sign_on.second_factor": "Ett lösenord räcker inte. Logga in med tvåstegsverifiering, eller med din nyckel.",
-  "single_sign_on.refused": "Inloggningen kunde inte bekräftas. Försök igen. Händer det igen, fråga {party.the}s support.",
-  "single_sign_on.no_member": "Ditt konto hos {party.the} är inte kopplat till ditt medlemskap. Fråga {party.the}s support.",
+  "single_sign_on.refused":
+    "Inloggningen kunde inte bekräftas. Försök igen. Händer det igen, fråga {party.the}s support.",
+  "single_sign_on.no_member":
+    "Ditt konto hos {party.the} är inte kopplat till ditt medlemskap. Fråga {party.the}s support.",
   "canvass.go_on": "Fortsätt knacka dörr i {unit}",
   "canvass.have_code": "Jag knackar dörr och har en kod",
   "canvass.title": "Fortsätt kvällen här",

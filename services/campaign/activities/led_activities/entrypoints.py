@@ -3,8 +3,6 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
-from infra.http import route
-from infra.domain.tree import ROOT, Tree
 from infra.domain.privacy.leaders import (
     Leaders,
     LeadersRequest,
@@ -13,10 +11,11 @@ from infra.domain.privacy.leaders import (
     Sheet,
     SheetRequest,
 )
+from infra.domain.tree import ROOT, Tree
+from infra.http import route
 from infra.rpc.internal import internal
 from infra.service import Service
 from infra.validation.query_strings import Paging
-from services.campaign.known_members import lock_merges, signed_in_member
 from services.campaign.activities import leaders
 from services.campaign.activities.led_activities import use_cases
 from services.campaign.activities.led_activities.use_cases import (
@@ -24,6 +23,7 @@ from services.campaign.activities.led_activities.use_cases import (
     LedActivity,
     SheetReport,
 )
+from services.campaign.known_members import lock_merges, signed_in_member
 
 
 class LeaderEntrypoints(Service):

@@ -11,9 +11,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.errors import Conflict, NotFound, invalid
-from infra.domain.tree import Tree
 from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
+from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound, invalid
 from infra.validation.fields import Count, Text, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes

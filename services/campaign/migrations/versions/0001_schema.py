@@ -552,7 +552,9 @@ def upgrade() -> None:
         sa.Column("withdrawn_at", INSTANT),
         sa.Column("sender", sa.LargeBinary),
     )
-    op.create_index("annual_plan_entry_by_window", "annual_plan_entry", ["plan_id", "from_on", "id"])
+    op.create_index(
+        "annual_plan_entry_by_window", "annual_plan_entry", ["plan_id", "from_on", "id"]
+    )
     op.create_table(
         "annual_plan_adaptation",
         sa.Column("entry_id", sa.Uuid, sa.ForeignKey("annual_plan_entry.id"), primary_key=True),

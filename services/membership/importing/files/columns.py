@@ -9,11 +9,11 @@ from pathlib import Path
 from rapidfuzz import fuzz, process
 
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.texts import CATALOGUES
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.rejects import PROBLEM_COLUMN
 from infra.spreadsheets.sheets import IsHeader
 from infra.spreadsheets.tables import Row
-from infra.domain.texts import CATALOGUES
 from services.membership.importing.files.spellings import WORDS, expand, fold_words
 
 NAME_PARTS = ("first_name", "last_name")

@@ -9,8 +9,8 @@ from datetime import date, timedelta
 from typing import Literal, NamedTuple
 
 from infra import clock
-from infra.spreadsheets.cells import ISO_DAY, SERIAL_DAY, TIME, iso_day, plain_number
 from infra.domain.texts import CATALOGUES
+from infra.spreadsheets.cells import ISO_DAY, SERIAL_DAY, TIME, iso_day, plain_number
 from services.membership.importing.files.findings import Finding, ask
 
 FIRST_YEAR = 1900

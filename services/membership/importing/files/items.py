@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from infra.errors import Invalid, describe_errors, invalid
 from infra.domain.tree import KINDS
+from infra.errors import Invalid, describe_errors, invalid
 from infra.spreadsheets.cells import DateOrder, restore_unit_code
 from infra.spreadsheets.fields import BodyFields
 from infra.spreadsheets.tables import Row, Table

@@ -17,12 +17,12 @@ from services.membership.importing.files.days import Days
 from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.places import Place, Places
-from services.membership.importing.files.roles import read_roles
 from services.membership.importing.files.protected_rows import DROPPED
+from services.membership.importing.files.roles import read_roles
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.rows.schemas import (
-    FIELD_TYPES,
     DEPARTURE_FIELDS,
+    FIELD_TYPES,
     MEMBER_KEYS,
     RegisterRow,
     RowRole,

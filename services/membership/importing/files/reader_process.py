@@ -12,8 +12,8 @@ from typing import IO, Any, cast
 
 import orjson
 
-from infra.errors import Unavailable
 from infra.domain.programme.current import PROGRAMME
+from infra.errors import Unavailable
 from services.membership.importing.files import reader
 
 WAIT_SECONDS = 0.5

@@ -6,9 +6,9 @@ from typing import Any
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import Invalid, invalid
-from infra.domain.tree import Tree
 from infra.domain.date_checks import check_not_before
+from infra.domain.tree import Tree
+from infra.errors import Invalid, invalid
 from infra.validation.partial_dates import agree, first_day, includes, last_day
 from services.membership.importing.files.findings import Rejected
 from services.membership.importing.rows.first_chair import is_first_row

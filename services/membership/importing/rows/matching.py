@@ -7,8 +7,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import rows_by_id
-from infra.errors import Conflict
 from infra.domain.tree import Tree
+from infra.errors import Conflict
 from infra.validation.partial_dates import agree
 from services.membership.importing.rows.first_chair import find_awaiting, is_first_row, is_same_name
 from services.membership.importing.rows.schemas import RegisterRow
@@ -20,9 +20,9 @@ from services.membership.member_details.identities import (
     Match,
     Matches,
     NameWord,
+    blind_indexes_of_name,
     blocks,
     identity_indexes_of,
-    blind_indexes_of_name,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
@@ -94,7 +94,11 @@ def find_namesakes(
 ) -> set[UUID]:
     """Return the members in the row's branch whom a row with only a name may mean."""
     blind_indexes = blind_indexes_of_name(vault, row.name)
-    named = select(NameWord.member_id).where(NameWord.blind_index.in_(blind_indexes)).group_by(NameWord.member_id)
+    named = (
+        select(NameWord.member_id)
+        .where(NameWord.blind_index.in_(blind_indexes))
+        .group_by(NameWord.member_id)
+    )
     units = [unit for unit in tree.branch_units(row.unit or "") if reaches(unit)]
     query = select(Member).where(
         Member.unit.in_(units), Member.id.in_(named.having(func.count() == len(blind_indexes)))
@@ -145,8 +149,14 @@ def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
 
 def _find_renamed(session: Session, people: Sequence[Indexes]) -> dict[bytes | None, list[Match]]:
     """Find members without a number by the blind index of their former name and e-mail address."""
-    blind_indexes = [blind_index.hex() for indexes in people if (blind_index := indexes[FORMER_IDENTITY])]
-    query = select(UnsentChange.former, Member).join(Member).where(UnsentChange.former.in_(blind_indexes))
+    blind_indexes = [
+        blind_index.hex() for indexes in people if (blind_index := indexes[FORMER_IDENTITY])
+    ]
+    query = (
+        select(UnsentChange.former, Member)
+        .join(Member)
+        .where(UnsentChange.former.in_(blind_indexes))
+    )
     rows = session.execute(
         query.where(Member.member_number_index.is_(None), Member.status != "merged")
     )

@@ -11,8 +11,8 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome
 from infra.database.queries import is_among
-from infra.errors import Invalid
 from infra.domain.tree import Tree
+from infra.errors import Invalid
 from services.membership.importing.rows.matching import Lookup
 from services.membership.member_details.identities import ErasedPeople
 from services.membership.member_details.member import Member
@@ -75,7 +75,9 @@ class NewMembers:
     def _judge(self, requests: Requests) -> tuple[NewMembershipRules, Outcomes]:
         lookup, today = self.lookup, clock.today()
         people = [lookup.people[n] for n in requests] if lookup else []
-        memberships = prepare_new_memberships(self.session, self.vault, list(requests.values()), people)
+        memberships = prepare_new_memberships(
+            self.session, self.vault, list(requests.values()), people
+        )
         for _, member in memberships:
             member.imported_on = today
         matches = lookup.matches if lookup else None

@@ -10,10 +10,10 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock, context
-from infra.errors import Problem
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.errors import Problem
 from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.places import LOCAL_KINDS
 from services.membership.importing.files.spellings import WORDS
@@ -45,14 +45,21 @@ class RowRoles:
             unit = self._unit_of(member, row_role)
             # If the cell names no unit, it may mean a role that the member holds in a higher unit.
             units = self.tree.path(unit) if not (row_role.unit or row_role.level) else (unit,)
-            ends = [each.ended_on for each in earlier if each.unit in units and _is_it(each, row_role)]
+            ends = [
+                each.ended_on for each in earlier if each.unit in units and _is_it(each, row_role)
+            ]
             if None in ends:
                 continue
-            detail = f"{row_role.title or _name_of(row_role.role)}, {self.tree.check_known(unit).name}"
+            detail = (
+                f"{row_role.title or _name_of(row_role.role)}, {self.tree.check_known(unit).name}"
+            )
             about = context.current()
             if member.status != "member":
                 yield Finding("former_role", "roles", detail)
-            elif row_role.level in LOCAL_KINDS and self.tree.check_known(unit).kind not in LOCAL_KINDS:
+            elif (
+                row_role.level in LOCAL_KINDS
+                and self.tree.check_known(unit).kind not in LOCAL_KINDS
+            ):
                 yield Finding("role_without_unit", "roles", detail)
             # An outdated file must not restore a role that has ended.
             elif any(end and (row.role_started_on or end) <= end for end in ends):
@@ -69,7 +76,9 @@ class RowRoles:
         if row_role.unit and self.tree.get(row_role.unit):
             return row_role.unit
         path = self.tree.path(member.unit)
-        return next((c for c in path if self.tree.check_known(c).kind == row_role.level), member.unit)
+        return next(
+            (c for c in path if self.tree.check_known(c).kind == row_role.level), member.unit
+        )
 
     def _ask(self, row_role: RowRole, unit: str, detail: str, *, may_have_passkey: bool) -> Finding:
         is_held = exists().where(

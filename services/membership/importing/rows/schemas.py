@@ -3,9 +3,9 @@ from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
-from infra.domain.tree import ROOT
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
+from infra.domain.tree import ROOT
 from infra.spreadsheets.fields import types_of
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
@@ -42,7 +42,10 @@ class RowRole:
 def is_for_one(role: str, unit: str) -> bool:
     """Return whether a second holder of the role in the unit is likely to be a mistake."""
     definition = PROGRAMME.roles.get(role)
-    return bool(definition and definition.responsibilities and (definition.board or definition.single)) and unit != ROOT
+    return (
+        bool(definition and definition.responsibilities and (definition.board or definition.single))
+        and unit != ROOT
+    )
 
 
 @dataclass(frozen=True, kw_only=True)

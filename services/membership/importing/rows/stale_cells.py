@@ -90,7 +90,11 @@ class StaleCells:
         if row.joined_on and str(first_day(row.joined_on)) in replaced.get("joined_on", ()):
             cells |= {"joined_on": None, "source": None}
         if _is_stale_departure(member, row, replaced.get("left_on", ())):
-            cells |= {"left_on": member.left_on, "reason": member.departure_reason, "has_left": False}
+            cells |= {
+                "left_on": member.left_on,
+                "reason": member.departure_reason,
+                "has_left": False,
+            }
             if member.left_on:
                 cells["unit"] = member.unit
         return cells

@@ -10,9 +10,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import Outcome
+from infra.domain.tree import Tree
 from infra.errors import Forbidden, Problem
 from infra.ids import new_id
-from infra.domain.tree import Tree
 from infra.validation.partial_dates import first_day, last_day
 from services.membership.importing.files.findings import SKIP, Finding, Rejected, ask
 from services.membership.importing.rows.changes import (
@@ -130,14 +130,18 @@ class RegisterImport:
         requests = {}
         for n, row in rows.items():
             try:
-                requests[n] = self._with_departure(n, self._with_token(row), None).as_member_request()
+                requests[n] = self._with_departure(
+                    n, self._with_token(row), None
+                ).as_member_request()
             except Rejected as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
         if not requests:
             return outcomes
         newcomers = NewMembers(self.session, self.tree, self.vault, self.reaches, lookup)
         holders = {n for n, row in rows.items() if row.roles}
-        results = newcomers.preview(requests, holders) if self.preview else newcomers.store(requests)
+        results = (
+            newcomers.preview(requests, holders) if self.preview else newcomers.store(requests)
+        )
         again = {}
         for n, outcome in results.items():
             outcomes[n] = outcome
@@ -154,7 +158,9 @@ class RegisterImport:
         left_on, reason = row.left_on, row.reason
         if member and member.left_on and not is_rejoin(member, row):
             left_on, reason = left_on or member.left_on, reason or member.departure_reason
-        elif member and self._ask(n, Finding("departures", "left_on", choices=["end", SKIP])) == SKIP:
+        elif (
+            member and self._ask(n, Finding("departures", "left_on", choices=["end", SKIP])) == SKIP
+        ):
             return row.without(*DEPARTURE_FIELDS)
         if not left_on:
             self.findings[n].append(Finding("no_leaving_day", "left_on"))

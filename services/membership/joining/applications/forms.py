@@ -9,13 +9,13 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import is_within
+from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
+from infra.domain.organisation.units import load_tree
+from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.tree import Tree, check_open_unit
-from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
-from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
 from infra.security.link_tokens import digest
 from services.membership.joining.applications.models import (
     RETENTION,
@@ -23,8 +23,8 @@ from services.membership.joining.applications.models import (
     ApplicationDeclined,
     ApplicationSubmitted,
     Details,
-    details_of,
     blind_index_of_email,
+    details_of,
 )
 from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
 from services.membership.joining.petitions.models import Signature
@@ -33,8 +33,8 @@ from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.identities import (
     NameWord,
     ProspectNameWord,
-    caller_unit,
     blind_index_of_first_name,
+    caller_unit,
 )
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
@@ -227,7 +227,10 @@ def try_joining_code(
 
 def use_up_codes(session: Session, application: Application) -> None:
     """Invalidate the codes of all forms with this applicant's e-mail address and first name."""
-    same = {"email_index": application.email_index, "first_name_index": application.first_name_index}
+    same = {
+        "email_index": application.email_index,
+        "first_name_index": application.first_name_index,
+    }
     session.execute(update(Application).filter_by(**same).values(attempts=MAX_ATTEMPTS))
 
 

@@ -15,8 +15,8 @@ from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import (
     Application,
     Details,
-    details_of,
     blind_index_of_email,
+    details_of,
 )
 from services.membership.joining.applications.schemas import KnownMember
 from services.membership.joining.prospects.models import InterestToken, Prospect

@@ -7,8 +7,8 @@ from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
-from infra.domain.correspondence.languages import Language
 from infra.database import Instant
+from infra.domain.correspondence.languages import Language
 from infra.domain.mailed_codes import MailedCode
 from services.membership.events import MembershipFact
 from services.membership.member_details.identities import (

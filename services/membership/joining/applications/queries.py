@@ -7,12 +7,12 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.recipients import ApplicantLetter, Recipient
 from infra.database.paging import page
 from infra.database.queries import get_row, is_within
-from infra.errors import NotFound
-from infra.domain.tree import ROOT, Tree
+from infra.domain.correspondence.recipients import ApplicantLetter, Recipient
 from infra.domain.organisation.units import load_tree
+from infra.domain.tree import ROOT, Tree
+from infra.errors import NotFound
 from infra.validation.query_strings import UnitPageQuery
 from services.membership.joining.applications.forms import has_sender
 from services.membership.joining.applications.matching import find_likely_members, find_member

@@ -7,8 +7,8 @@ from marshmallow import ValidationError
 
 from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
-from infra.domain.programme.current import PROGRAMME
 from infra.domain.mailed_codes import TypedCode
+from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via

@@ -4,13 +4,13 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import context
-from infra.domain.correspondence.recipients import SignerLetters, SignersRequest
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
-from infra.http import Created, route
-from infra.domain.tree import ROOT, Tree
-from infra.rpc.internal import internal
+from infra.domain.correspondence.recipients import SignerLetters, SignersRequest
 from infra.domain.mailed_codes import wrong_code
+from infra.domain.tree import ROOT, Tree
+from infra.http import Created, route
+from infra.rpc.internal import internal
 from infra.service.job import job
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase

@@ -8,9 +8,9 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
 from infra.database.idempotent_create import Replayable
-from infra.errors import Conflict
-from infra.domain.tree import Tree
 from infra.domain.mailed_codes import MailedCode
+from infra.domain.tree import Tree
+from infra.errors import Conflict
 from infra.validation.fields import Count, UnitCode
 from services.membership.events import MembershipFact
 

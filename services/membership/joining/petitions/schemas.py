@@ -4,8 +4,8 @@ from typing import Annotated
 from uuid import UUID
 
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
-from infra.ids import new_id
 from infra.domain.mailed_codes import TypedCode
+from infra.ids import new_id
 from infra.validation.fields import Count, NewId, Text, UnitCode
 from infra.validation.schema import UNSET
 from services.membership.joining.interest_form import LinkToken

@@ -10,10 +10,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
-from infra.errors import NotFound
-from infra.domain.tree import ROOT
-from infra.domain.organisation.units import Unit, load_tree
 from infra.domain.mailed_codes import LIFETIME
+from infra.domain.organisation.units import Unit, load_tree
+from infra.domain.tree import ROOT
+from infra.errors import NotFound
 from infra.security.link_tokens import digest
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
@@ -52,7 +52,9 @@ def list_signers(
 
 
 def find_by_link(session: Session, token: str) -> Signature | None:
-    return session.scalar(select(Signature).where(Signature.link_digest == digest(token), IS_SIGNED))
+    return session.scalar(
+        select(Signature).where(Signature.link_digest == digest(token), IS_SIGNED)
+    )
 
 
 def describe_own(session: Session, vault: Vault, signature: Signature | None) -> OwnSignature:

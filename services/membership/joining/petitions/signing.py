@@ -6,16 +6,16 @@ from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import get_row
 from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import Recipient, SignerLetter
-from infra.database.queries import get_row
+from infra.domain.mailed_codes import try_code, wrong_code
+from infra.domain.texts import ADDRESSES
+from infra.domain.tree import Tree
 from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.tree import Tree
-from infra.domain.mailed_codes import try_code, wrong_code
 from infra.security.link_tokens import digest
-from infra.domain.texts import ADDRESSES
 from services.membership.joining.interest_form import RETRY_SECONDS
 from services.membership.joining.personal_links import register_confirmed_prospect
 from services.membership.joining.petitions.models import (
@@ -28,7 +28,7 @@ from services.membership.joining.petitions.models import (
 )
 from services.membership.joining.petitions.schemas import SignatureCodeRequest, SignatureRequest
 from services.membership.member_details.attempts import mailbox_of, use_attempt
-from services.membership.member_details.identities import lock_identities, blind_index_of_first_name
+from services.membership.member_details.identities import blind_index_of_first_name, lock_identities
 from services.membership.member_details.vault import Vault
 
 MAX_DAILY_FORMS_PER_CLIENT = 100

@@ -7,11 +7,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.domain.correspondence.recipients import MAX_IDS
 from infra.database.idempotent_create import create_one, matches_request
+from infra.domain.correspondence.recipients import MAX_IDS
+from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.validation.schema import from_attributes, provided_fields
 from services.membership.joining.petitions.models import (
     IS_SIGNED,

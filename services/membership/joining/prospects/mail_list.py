@@ -52,7 +52,9 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
 
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
     """Erase all prospects with this e-mail address, and unconfirmed ones with variants of it."""
-    session.add(FormAttempt(blind_index=prospect.mailbox_index, expires_at=clock.now() + WITHDRAWAL_PERIOD))
+    session.add(
+        FormAttempt(blind_index=prospect.mailbox_index, expires_at=clock.now() + WITHDRAWAL_PERIOD)
+    )
     query = select(Prospect.id).where(
         Prospect.mailbox_index == prospect.mailbox_index,
         or_(Prospect.email_index == prospect.email_index, ~_IS_CONFIRMED),

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session, aliased
 
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
-from infra.domain.tree import ROOT, Tree
 from infra.domain.organisation.units import Unit
+from infra.domain.tree import ROOT, Tree
 from infra.security.caller import Caller
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
@@ -84,8 +84,18 @@ def members_like(session: Session, tree: Tree, prospect: Prospect) -> Sequence[U
 
     Only the prospect's unit and its sub-units are searched.
     """
-    blind_indexes = {Member.email_index: prospect.email_index, Member.phone_index: prospect.phone_index}
-    same = or_(false(), *(column == blind_index for column, blind_index in blind_indexes.items() if blind_index is not None))
+    blind_indexes = {
+        Member.email_index: prospect.email_index,
+        Member.phone_index: prospect.phone_index,
+    }
+    same = or_(
+        false(),
+        *(
+            column == blind_index
+            for column, blind_index in blind_indexes.items()
+            if blind_index is not None
+        ),
+    )
     return session.scalars(
         select(Member.id).where(same, is_within(Member.unit, tree, prospect.unit))
     ).all()

@@ -13,10 +13,10 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.idempotent_create import create_one
+from infra.domain.date_checks import check_not_future
+from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.domain.tree import Tree
-from infra.domain.date_checks import check_not_future
 from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectLinked, ProspectRegistered
 from services.membership.joining.prospects.models import (
@@ -141,7 +141,11 @@ def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Pro
     Relatives can share contact details, so a prospect with a different first name is not a match.
     """
     blind_indexes = {"email_index": requested.email_index, "phone_index": requested.phone_index}
-    same = [getattr(Prospect, name) == blind_index for name, blind_index in blind_indexes.items() if blind_index is not None]
+    same = [
+        getattr(Prospect, name) == blind_index
+        for name, blind_index in blind_indexes.items()
+        if blind_index is not None
+    ]
     if not same:
         return None
     # Serialise registrations, because concurrent requests would not see each other's new prospect.

@@ -15,15 +15,15 @@ from infra.domain.correspondence.recipients import (
     Senders,
 )
 from infra.domain.organisation.roles import BOARD_ROLES
-from infra.domain.tree import ROOT, Tree
 from infra.domain.programme.vocabulary import ELECTED_OFFICE
+from infra.domain.tree import ROOT, Tree
 from services.membership.joining.prospects.mail_list import is_on_mail_list
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.member import Member
 from services.membership.panel.models import Drawn
-from services.membership.roles.models import HeldRole
 from services.membership.register.lists.named_lists import has_words, lists_of_current_members
+from services.membership.roles.models import HeldRole
 
 MAX_INDEXED_UNITS = 50
 """Above this many units, scanning all members by id is faster than using the index on the unit."""

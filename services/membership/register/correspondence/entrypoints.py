@@ -15,17 +15,17 @@ from infra.domain.correspondence.recipients import (
     SendersRequest,
 )
 from infra.domain.correspondence.sign_in import (
-    SingleSignOnMember,
-    SingleSignOnMemberRequest,
     AddressOwners,
     AddressRequest,
     Identities,
     IdentitiesRequest,
+    SingleSignOnMember,
+    SingleSignOnMemberRequest,
 )
 from infra.domain.correspondence.weeks import Officers, OfficersRequest, PeopleOfUnits, WeekRequest
+from infra.domain.tree import ROOT
 from infra.events.event import Event
 from infra.http import route
-from infra.domain.tree import ROOT
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
@@ -136,7 +136,9 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             return get_identities(session, vault, body)
 
     @internal("membership:identify")
-    def internal_find_single_sign_on_member(self, body: SingleSignOnMemberRequest) -> SingleSignOnMember:
+    def internal_find_single_sign_on_member(
+        self, body: SingleSignOnMemberRequest
+    ) -> SingleSignOnMember:
         """Find the member who owns a single sign-on account. This decrypts nothing."""
         vault = self.open_vault()
         with self.database.read_only() as session:

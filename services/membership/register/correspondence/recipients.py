@@ -46,8 +46,8 @@ from services.membership.member_details.contact_flags import (
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.roles.holders import find_sharing
 from services.membership.register.addresses import AddressChange, FormerAddressData
+from services.membership.roles.holders import find_sharing
 from services.membership.welcome.trials.random_assignments import arms_of
 
 REPORTING = "Reporting a change of address"
@@ -143,7 +143,9 @@ def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes |
     households = defaultdict(list)
     for blind_index, member_id in session.execute(query.where(Member.is_current())):
         households[blind_index].append(member_id)
-    return {blind_index: ids for blind_index, ids in households.items() if len(ids) <= MAX_HOUSEHOLD}
+    return {
+        blind_index: ids for blind_index, ids in households.items() if len(ids) <= MAX_HOUSEHOLD
+    }
 
 
 def find_people(
@@ -200,7 +202,9 @@ def _reach(
         address_id=address_id(person_id, person.email_index),
         language=known_language(personal.get("language")),
         invitation_token=(
-            None if person.is_member else create_invitation_token(vault, person.id, person.email_index)
+            None
+            if person.is_member
+            else create_invitation_token(vault, person.id, person.email_index)
         ),
     )
 
@@ -246,7 +250,9 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
         for each, count, bounced in rows
         if count <= MAX_OWNERS
     ]
-    return AddressOwners(email=email.casefold() if owners else None, blind_index=blind_index.hex(), owners=owners)
+    return AddressOwners(
+        email=email.casefold() if owners else None, blind_index=blind_index.hex(), owners=owners
+    )
 
 
 def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -> Identities:

@@ -9,6 +9,7 @@ from sqlalchemy import Select, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.queries import is_within
 from infra.domain.correspondence.weeks import (
     Group,
     Officer,
@@ -17,11 +18,10 @@ from infra.domain.correspondence.weeks import (
     PeopleOfUnits,
     WeekRequest,
 )
-from infra.database.queries import is_within
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.domain.tree import Tree
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members

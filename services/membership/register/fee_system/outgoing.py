@@ -12,10 +12,10 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.errors import invalid
-from infra.domain.tree import Tree
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import TEXTS
+from infra.domain.tree import Tree
+from infra.errors import invalid
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery

@@ -6,13 +6,13 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
-from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
 from infra.database.paging import Page
+from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
+from infra.domain.organisation.roles import boards_of_caller
+from infra.domain.privacy.schemas import Seats, SeatsRequest
+from infra.domain.tree import Tree
 from infra.errors import NotFound, Unavailable, invalid
 from infra.http import Raw, exports, route
-from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.tree import Tree
-from infra.domain.privacy.schemas import Seats, SeatsRequest
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
@@ -29,7 +29,6 @@ from services.membership.member_details.permissions import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
-from services.membership.roles.oversight import report_export
 from services.membership.register.correspondence import letters
 from services.membership.register.fee_system import outgoing
 from services.membership.register.fee_system.outgoing import FeeSystemQuery
@@ -44,6 +43,7 @@ from services.membership.register.lists.search import (
     SearchResponse,
     search_members,
 )
+from services.membership.roles.oversight import report_export
 
 ENTRIES_PER_TRANSACTION = 2000
 

@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import is_within
-from infra.errors import Conflict
 from infra.domain.tree import Tree
+from infra.errors import Conflict
 from infra.validation.fields import UnitCode
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery

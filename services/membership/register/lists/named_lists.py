@@ -14,14 +14,14 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.domain.correspondence.recipients import MemberList
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
-from infra.errors import invalid
-from infra.domain.tree import Tree
+from infra.domain.correspondence.recipients import MemberList
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import TEXTS
 from infra.domain.texts.sorting import name_key
+from infra.domain.tree import Tree
+from infra.errors import invalid
 from infra.validation.fields import HEX_ID, UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery

@@ -4,11 +4,9 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.recipients import AddressCode, AddressCodeRequest
 from infra.database.paging import Page
-from infra.errors import Conflict, NotFound, Unavailable
-from infra.http import route
-from infra.domain.tree import ROOT, Tree
+from infra.domain.correspondence.recipients import AddressCode, AddressCodeRequest
+from infra.domain.mailed_codes import wrong_code
 from infra.domain.privacy.leaders import (
     Byline,
     BylineRequest,
@@ -19,9 +17,11 @@ from infra.domain.privacy.leaders import (
     Sheet,
     SheetRequest,
 )
-from infra.rpc.internal import internal
-from infra.domain.mailed_codes import wrong_code
 from infra.domain.texts import TEXTS
+from infra.domain.tree import ROOT, Tree
+from infra.errors import Conflict, NotFound, Unavailable
+from infra.http import route
+from infra.rpc.internal import internal
 from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase, Reply
 from services.membership.member_details.identities import lock_identities
@@ -36,11 +36,11 @@ from services.membership.member_details.vocabulary import (
     WordResponse,
     list_words,
 )
-from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.own_pages import details, leaders, new_address, tasks
 from services.membership.register.own_pages.details import acting_for_self, describe_self
 from services.membership.register.updates import update_member
+from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
@@ -235,7 +235,9 @@ class LeaderEntrypoints(EntrypointsBase):
             view = self._view(session, vault, leaders.FINDING)
             return leaders.name_offers(view, tree, offers.items, query)
 
-    @route("GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",))
+    @route(
+        "GET", "/me/led-activities/<uuid:activity_id>/sheet", "me", checks_itself=("activity_id",)
+    )
     def get_leader_sheet(self, tree: Tree, vault: Vault, activity_id: UUID) -> leaders.NamedSheet:
         """List who signed up for an activity that the caller leads, within a week of its date.
 

@@ -11,10 +11,10 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.domain.tree import ROOT, Tree
 from infra.domain.privacy.leaders import Byline, Leader, Offer, Sheet, SheetEntry
 from infra.domain.programme.vocabulary import ELECTED_OFFICE
 from infra.domain.texts import TEXTS
+from infra.domain.tree import ROOT, Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
@@ -24,8 +24,8 @@ from services.membership.member_details.permissions import Reaches, reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.member_details.vocabulary import VocabularyText
-from services.membership.roles.models import HeldRole
 from services.membership.register.lists.profiles import NamesRequest, read_names
+from services.membership.roles.models import HeldRole
 from services.membership.welcome.contacts import visible_details
 
 MAX_ACTIVITIES = 100

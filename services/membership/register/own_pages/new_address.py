@@ -13,17 +13,16 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import AddressCode, Recipient
+from infra.domain.mailed_codes import TypedCode, try_code
 from infra.errors import NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.domain.mailed_codes import TypedCode, try_code
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.contact_flags import is_flagged, remove_bounces
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import EmailData, Vault
-from services.membership.roles.holders import check_may_change
 from services.membership.register.addresses import (
     REQUEST_RETENTION,
     AddressRequest,
@@ -31,6 +30,7 @@ from services.membership.register.addresses import (
     address_of,
 )
 from services.membership.register.updates import update_member
+from services.membership.roles.holders import check_may_change
 
 MAX_REQUESTS_PER_DAY = 5
 MAX_DAILY_CODES_PER_MAILBOX = 10

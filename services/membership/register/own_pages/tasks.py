@@ -9,8 +9,8 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.errors import NotFound
 from infra.domain.tree import ROOT, Tree
+from infra.errors import NotFound
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault

@@ -9,13 +9,12 @@ from sqlalchemy import Row, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Instant, insert_all
-from infra.events import outbox
-from infra.domain.tree import Tree
 from infra.domain.privacy.cell_suppression import Numbers
+from infra.domain.tree import Tree
+from infra.events import outbox
 from services.membership.member_details.formats import is_younger
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.roles.models import HeldRole
 from services.membership.register.segments.published_numbers import (
     Cell,
     NumbersByCell,
@@ -23,6 +22,7 @@ from services.membership.register.segments.published_numbers import (
     PublishedNumbers,
     SegmentCounted,
 )
+from services.membership.roles.models import HeldRole
 
 SEGMENT_PARTS = {
     "young": 2,

@@ -14,8 +14,8 @@ from services.membership.member_details.member import Member, PastMembership
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 from services.membership.welcome.onboarding import CompletedTraining
-from services.membership.welcome.trials.random_assignments import select_assignments
 from services.membership.welcome.trials.models import RandomAssignment, Trial
+from services.membership.welcome.trials.random_assignments import select_assignments
 from services.membership.welcome.trials.schemas import Group
 
 FLAGS = ("opted_out", "was_called", "was_reached", "has_address", "has_outcome")
@@ -50,10 +50,17 @@ def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False)
 
 def note_payments(session: Session) -> None:
     """Record the outcome for the members who have paid during their observation period."""
-    is_new = (Trial.outcome == "paid", ~RandomAssignment.has_outcome, ~RandomAssignment.opted_out, _has_outcome("paid"))
+    is_new = (
+        Trial.outcome == "paid",
+        ~RandomAssignment.has_outcome,
+        ~RandomAssignment.opted_out,
+        _has_outcome("paid"),
+    )
     paid = session.scalars(select_assignments(RandomAssignment.id).where(*is_new)).all()
     for ids in in_chunks(paid, UPDATE_BATCH_SIZE):
-        session.execute(update(RandomAssignment).where(RandomAssignment.id.in_(ids)).values(has_outcome=True))
+        session.execute(
+            update(RandomAssignment).where(RandomAssignment.id.in_(ids)).values(has_outcome=True)
+        )
 
 
 def erase_random_assignments(session: Session, member_id: UUID) -> None:
@@ -63,7 +70,9 @@ def erase_random_assignments(session: Session, member_id: UUID) -> None:
     and tasks are erased.
     """
     is_own = Member.id == member_id
-    assignments = session.execute(select_assignments(RandomAssignment.id, Trial).where(is_own)).all()
+    assignments = session.execute(
+        select_assignments(RandomAssignment.id, Trial).where(is_own)
+    ).all()
     for trial in {trial for _, trial in assignments}:
         outcome = _has_outcome(trial.outcome) & ~RandomAssignment.opted_out
         [person] = _read_people(session, outcome, is_own, RandomAssignment.trial_id == trial.id)
@@ -71,7 +80,10 @@ def erase_random_assignments(session: Session, member_id: UUID) -> None:
         cleared = dict.fromkeys(("member_id", "number", "enrolled_on", "last_day"))
         session.execute(update(RandomAssignment).filter_by(id=person.id).values(**flags, **cleared))
     if assignments:
-        later = (RandomAssignment.id.in_([assignment_id for assignment_id, _ in assignments]), RandomAssignment.member_id.is_not(None))
+        later = (
+            RandomAssignment.id.in_([assignment_id for assignment_id, _ in assignments]),
+            RandomAssignment.member_id.is_not(None),
+        )
         session.execute(delete(RandomAssignment).where(*later))
 
 
@@ -104,9 +116,13 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
     is_running = RandomAssignment.last_day >= clock.today()
     is_paid = Member.paid_until.is_not(None) & (Member.paid_until >= RandomAssignment.enrolled_on)
     # Rejoining clears `paid_until`, but the earlier payment still counts.
-    has_rejoined = Member.previous_left_on.is_not(None) & (Member.previous_left_on >= RandomAssignment.enrolled_on)
+    has_rejoined = Member.previous_left_on.is_not(None) & (
+        Member.previous_left_on >= RandomAssignment.enrolled_on
+    )
     # An activity on the day of enrolment is usually the one at which the member joined.
-    is_later_activity = (done.kind == "activity") & (done.completed_on > RandomAssignment.enrolled_on)
+    is_later_activity = (done.kind == "activity") & (
+        done.completed_on > RandomAssignment.enrolled_on
+    )
     was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
     return {
         "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),
@@ -122,7 +138,11 @@ def _in_time(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnEle
 
     The period starts at enrolment, so correcting the joining date cannot move it.
     """
-    return exists().where(member_id == Member.id, day.between(RandomAssignment.enrolled_on, RandomAssignment.last_day), *rules)
+    return exists().where(
+        member_id == Member.id,
+        day.between(RandomAssignment.enrolled_on, RandomAssignment.last_day),
+        *rules,
+    )
 
 
 def _covers(membership: type[Member | PastMembership]) -> ColumnElement[bool]:

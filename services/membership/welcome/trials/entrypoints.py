@@ -4,8 +4,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page, page
-from infra.http import Created, route
 from infra.domain.tree import ROOT
+from infra.http import Created, route
 from infra.service.job import job
 from infra.validation.query_strings import Paging
 from services.membership.dependencies import EntrypointsBase

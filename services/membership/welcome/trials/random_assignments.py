@@ -40,8 +40,14 @@ def enrol_in_trial(session: Session, members: Sequence[Member]) -> None:
     last_day = today + timedelta(days=trial.days)
     for member in joiners[: trial.size - trial.enrolled]:
         trial.enrolled += 1
-        assignment = RandomAssignment(id=uuid4(), trial_id=trial.id, member_id=member.id, number=trial.enrolled)
-        assignment.arm, assignment.enrolled_on, assignment.last_day = secrets.randbelow(2), today, last_day
+        assignment = RandomAssignment(
+            id=uuid4(), trial_id=trial.id, member_id=member.id, number=trial.enrolled
+        )
+        assignment.arm, assignment.enrolled_on, assignment.last_day = (
+            secrets.randbelow(2),
+            today,
+            last_day,
+        )
         session.add(assignment)
     if trial.enrolled == trial.size:
         trial.status, trial.ends_on = "waiting", last_day + timedelta(days=1)
@@ -73,7 +79,9 @@ def select_assignments(*columns: Any) -> Select[*tuple[Any, ...]]:
     chain = chain.union_all(step.where(Member.merged_into.is_not(None)))
     remains: ColumnElement[bool] = (Member.id == chain.c.member_id) & Member.merged_into.is_(None)
     query = select(*columns).select_from(chain).join(Member, remains)
-    query = query.join(RandomAssignment, RandomAssignment.id == chain.c.id).join(Trial, Trial.id == RandomAssignment.trial_id)
+    query = query.join(RandomAssignment, RandomAssignment.id == chain.c.id).join(
+        Trial, Trial.id == RandomAssignment.trial_id
+    )
     return query.order_by(Trial.started_at, RandomAssignment.number)
 
 
@@ -90,13 +98,19 @@ def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
     """Return the member's running trials. A member has several only after a merge."""
     return [
         from_attributes(
-            OwnTrial, assignment, name=trial.name, arm=trial.arms[assignment.arm]["name"], outcome=trial.outcome
+            OwnTrial,
+            assignment,
+            name=trial.name,
+            arm=trial.arms[assignment.arm]["name"],
+            outcome=trial.outcome,
         )
         for _, assignment, trial in _counted_assignments(session, [member_id])
     ]
 
 
-def _counted_assignments(session: Session, member_ids: Collection[UUID]) -> list[tuple[UUID, RandomAssignment, Trial]]:
+def _counted_assignments(
+    session: Session, member_ids: Collection[UUID]
+) -> list[tuple[UUID, RandomAssignment, Trial]]:
     """Return each member's first random assignment per trial, or the one they opted out of."""
     counted: dict[tuple[UUID, UUID], tuple[UUID, RandomAssignment, Trial]] = {}
     query = select_assignments(Member.id, RandomAssignment, Trial).where(Member.id.in_(member_ids))
@@ -109,8 +123,14 @@ def _counted_assignments(session: Session, member_ids: Collection[UUID]) -> list
 
 def opt_out(session: Session, member_id: UUID) -> None:
     """Opt the member out for good: they get the ordinary welcome, and no outcome is counted."""
-    ids = session.scalars(select_assignments(RandomAssignment.id).where(Member.id == member_id)).all()
-    session.execute(update(RandomAssignment).where(RandomAssignment.id.in_(ids)).values(opted_out=True, has_outcome=False))
+    ids = session.scalars(
+        select_assignments(RandomAssignment.id).where(Member.id == member_id)
+    ).all()
+    session.execute(
+        update(RandomAssignment)
+        .where(RandomAssignment.id.in_(ids))
+        .values(opted_out=True, has_outcome=False)
+    )
 
 
 def export_trials(session: Session, _: object, member_id: UUID) -> list[Mapping[str, object]]:

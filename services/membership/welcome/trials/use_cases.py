@@ -9,16 +9,16 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import create_one
 from infra.database.queries import get_row
-from infra.errors import Conflict, invalid
-from infra.domain.programme.current import PROGRAMME
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.domain.programme.current import PROGRAMME
+from infra.errors import Conflict, invalid
 from infra.validation.schema import from_attributes
 from services.membership.member_details.identities import lock_identities
 from services.membership.welcome.calls import WELCOME_WITHIN
 from services.membership.welcome.trials.comparison import compare_shares
 from services.membership.welcome.trials.counting import count_groups, note_payments
 from services.membership.welcome.trials.models import RUNNING, RandomAssignment, Trial
-from services.membership.welcome.trials.schemas import Group, TrialRequest, TrialResponse, TrialArm
+from services.membership.welcome.trials.schemas import Group, TrialArm, TrialRequest, TrialResponse
 
 
 def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:

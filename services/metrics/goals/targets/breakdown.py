@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from infra.domain.organisation.apportion import apportion
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.domain.organisation.apportion import apportion
 from infra.validation.fields import UnitCode
 from infra.validation.schema import UNSET
 from services.metrics.events import GoalKey, MetricsFact, Year

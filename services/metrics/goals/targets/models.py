@@ -8,8 +8,8 @@ from sqlalchemy import Float, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, BigKey, Instant
-from infra.domain.tree import ROOT, Tree
 from infra.domain.programme.counters import SHARES, Kind
+from infra.domain.tree import ROOT, Tree
 from services.metrics.counting.panel_answers import first_shares
 from services.metrics.counting.queries import year_sums
 from services.metrics.goals.pace import as_number

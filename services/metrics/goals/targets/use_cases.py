@@ -7,9 +7,9 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
-from infra.errors import invalid
 from infra.domain.programme.checks import MAX_TARGET
 from infra.domain.programme.counters import SHARES
+from infra.errors import invalid
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.models import Baseline, Target, TargetChange

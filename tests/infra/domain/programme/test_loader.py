@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from infra.errors import ConfigError
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.programme.loader import SHIPPED, find_folder, load_programme
+from infra.errors import ConfigError
 from tests.support.programmes import copy_programme, edit
 
 TOML, CSV = "programme.toml", "units.csv"
@@ -30,7 +30,13 @@ def refusal(folder: Path) -> str:
         (TOML, "time_zone", "timezone", "country.timezone", 'Did you mean "time_zone"?'),
         (TOML, "[roles.greeter]", "[role.greeter]", "role", 'Did you mean "roles"?'),
         (TOML, '"recruited"', '"recruits"', "goals.new_members.counts", 'mean "recruited"?'),
-        (TOML, '["leadership"]', '["boss"]', "roles.convenor.responsibilities", "Use one of: leadership"),
+        (
+            TOML,
+            '["leadership"]',
+            '["boss"]',
+            "roles.convenor.responsibilities",
+            "Use one of: leadership",
+        ),
         (TOML, "Europe/Dublin", "Dublin", "country.time_zone", "Write its IANA name"),
         (TOML, '["en"]', '["en", "sv"]', "roles.convenor.name", "Has no text in sv. Write it"),
         (TOML, '["en"]', '["xx"]', "languages", "Use one of: en"),

@@ -85,7 +85,12 @@ def test_row_with_another_id_is_rejected_whole(register: Register) -> None:
         ({}, {"left_on": "2024-12-01"}, "changed", ["departures", "no_reason"]),
         ({}, {"reason": "death"}, "changed", ["departures", "no_leaving_day:left_on"]),
         ({}, {**DEPARTURE, "left_on": "2999-01-01"}, "exists", ["impossible:left_on"]),
-        ({}, {**DEPARTURE, "joined_on": "2025-01-01"}, "changed", ["departures", "impossible:joined_on"]),
+        (
+            {},
+            {**DEPARTURE, "joined_on": "2025-01-01"},
+            "changed",
+            ["departures", "impossible:joined_on"],
+        ),
         ({"birth_date": "1990"}, {"joined_on": "1980"}, "exists", ["impossible:joined_on"]),
         ({}, {"joined_on": "2020"}, "exists", []),
         ({**DEPARTURE, "reason": "death"}, {"left_on": "2024-12-01"}, "exists", []),
@@ -207,7 +212,9 @@ def test_outdated_row_does_not_reactivate_former_member(register: Register, row:
     assert register.read(member, "status") == ("left",)
 
 
-@pytest.mark.parametrize("row", [person(), person(**DEPARTURE), {"member_number": "7003", **DEPARTURE}])
+@pytest.mark.parametrize(
+    "row", [person(), person(**DEPARTURE), {"member_number": "7003", **DEPARTURE}]
+)
 def test_outdated_row_is_rejected_after_member_rejoins(register: Register, row: Row) -> None:
     register.add(person(**DEPARTURE))
     assert register.status(person(joined_on="2025-03-03")) == "changed"

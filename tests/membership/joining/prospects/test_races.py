@@ -75,7 +75,9 @@ def test_prospect_cannot_be_contacted_while_joining(
 
     def join(session: Session) -> None:
         tree = locked_tree(session)
-        new_memberships.join(session, tree, join_request(unit="0003", prospect_id=prospect.id), vault)
+        new_memberships.join(
+            session, tree, join_request(unit="0003", prospect_id=prospect.id), vault
+        )
 
     def ask(session: Session) -> None:
         contact_prospect(session, get_prospect(session, prospect.id, lock=True), ask_request(DAY))

@@ -18,8 +18,8 @@ from services.membership.joining.prospects.schemas import ProspectsQuery
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree, register_unit
-from services.membership.register.new_memberships import join
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, unit_request
 from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
@@ -47,7 +47,9 @@ def former(
         tree = lock_tree(session)
         member, _ = join(session, tree, join_request(email=None, phone=None, unit=unit), vault)
         end_membership(
-            session, locked(session, Member, member.id), DepartureRequest(left_on=DAY, reason=reason)
+            session,
+            locked(session, Member, member.id),
+            DepartureRequest(left_on=DAY, reason=reason),
         )
         kind = column.removesuffix("_index")
         session.execute(

@@ -12,15 +12,15 @@ from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.roles.models import HeldRole
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.merges import merge_members
+from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
     STARTED,
-    role_request,
     create_role,
     elected_office_request,
+    role_request,
 )
 from tests.membership.factories.mail import audience, recipients
 from tests.membership.factories.members import create_member, leave, seed_member

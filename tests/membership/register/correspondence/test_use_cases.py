@@ -9,8 +9,8 @@ from sqlalchemy import func, select
 
 from infra import clock
 from infra.database import Database
-from infra.errors import Invalid
 from infra.domain.organisation.units import load_tree
+from infra.errors import Invalid
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.member_details.contact_flags import (
     BouncedAddress,

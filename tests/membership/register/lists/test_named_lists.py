@@ -9,16 +9,14 @@ from uuid import UUID, uuid4
 import pytest
 
 from infra import clock
-from infra.domain.correspondence.recipients import AudienceCounts, AudienceRequest, MemberList
 from infra.database import Database
 from infra.database.paging import Page
-from infra.errors import Invalid
+from infra.domain.correspondence.recipients import AudienceCounts, AudienceRequest, MemberList
 from infra.domain.organisation.units import load_tree
 from infra.domain.texts.sorting import name_key
+from infra.errors import Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.roles.models import HeldRole
-from services.membership.roles.willingness import TaskConsent
 from services.membership.register.correspondence.audience import count_audience, list_audience
 from services.membership.register.lists.named_lists import (
     MemberFilters,
@@ -28,6 +26,8 @@ from services.membership.register.lists.named_lists import (
     export_rows,
     list_ids,
 )
+from services.membership.roles.models import HeldRole
+from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.calls import MemberCallRequest, record_call
 from services.membership.welcome.onboarding import Journey
 from tests.membership.factories.members import leave, seed_member
@@ -70,7 +70,9 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
     leave(database, former, today)
     with database.transaction() as session:
         session.add_all([Journey(member_id=came, first_activity_on=today), Journey(member_id=new)])
-        session.add(TaskConsent(member_id=willing, tasks=True, offices=False, consent_at=clock.now()))
+        session.add(
+            TaskConsent(member_id=willing, tasks=True, offices=False, consent_at=clock.now())
+        )
         session.add(TaskConsent(member_id=came, tasks=False, offices=True, consent_at=clock.now()))
         session.add_all([task_of(busy), task_of(came, ended_on=today)])
     expected = {

@@ -71,9 +71,7 @@ def test_task_goes_to_one_member_until_handed_back(membership: Client) -> None:
 
     assert loser.call("POST", f"/tasks/{held['id']}/end", {})[0] == 404
     assert winner.call("POST", f"/tasks/{held['id']}/end", {})[1]["held"] == []
-    assert (
-        membership.get(f"/roles?unit={BRANCH}&member_id={winner.member['id']}")["items"] == []
-    )
+    assert membership.get(f"/roles?unit={BRANCH}&member_id={winner.member['id']}")["items"] == []
     assert loser.take(task)[0] == 200
 
 

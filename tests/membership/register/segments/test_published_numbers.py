@@ -6,10 +6,9 @@ from uuid import uuid4
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.events import outbox
 from infra.domain.organisation.units import load_tree
 from infra.domain.privacy.cell_suppression import Numbers
-from services.membership.roles.nominations import Holders
+from infra.events import outbox
 from services.membership.register.segments.published_numbers import (
     Cell,
     Publication,
@@ -17,6 +16,7 @@ from services.membership.register.segments.published_numbers import (
     SegmentCounted,
     office_holders,
 )
+from services.membership.roles.nominations import Holders
 
 EARLIER, RECRUITED = Cell("earlier", "union_active"), Cell("recruited", "union_active")
 NumbersByDistrict = dict[str, Numbers]

@@ -31,9 +31,9 @@ from services.membership.welcome.onboarding import AttendedData, apply_attendanc
 from services.membership.welcome.trials import random_assignments, use_cases
 from services.membership.welcome.trials.comparison import compare_shares
 from services.membership.welcome.trials.models import RandomAssignment, Trial
-from services.membership.welcome.trials.schemas import TrialRequest, TrialResponse, TrialArm
+from services.membership.welcome.trials.schemas import TrialArm, TrialRequest, TrialResponse
 from tests.membership.concurrency import locked
-from tests.membership.factories.held_roles import role_request, create_role
+from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.journeys import (
     course_completed,
     handle_completions,
@@ -298,7 +298,11 @@ def test_erased_member_counts_and_opted_out_does_not(
     party.erase(erased)
     with party.database.read_only() as session:
         assignment = session.scalars(select(RandomAssignment).filter_by(member_id=None)).one()
-        assert (assignment.number, assignment.enrolled_on, assignment.last_day) == (None, None, None)
+        assert (assignment.number, assignment.enrolled_on, assignment.last_day) == (
+            None,
+            None,
+            None,
+        )
 
     assert party.result() == [(1, 6), (0, 5)]
     counts = [(each.enrolled, each.opted_out, each.erased) for each in party.read().groups]

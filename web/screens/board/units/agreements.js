@@ -26,10 +26,12 @@ const end = (id, day) =>
   post("/membership/support-agreements/{agreement_id}/end", { path: { agreement_id: id }, body: { ended_on: day } });
 
 /** @param {string} id */
-const reopen = (id) => post("/membership/support-agreements/{agreement_id}/reopen", { path: { agreement_id: id }, body: {} });
+const reopen = (id) =>
+  post("/membership/support-agreements/{agreement_id}/reopen", { path: { agreement_id: id }, body: {} });
 
 /** @param {string} id */
-const discard = (id) => post("/membership/support-agreements/{agreement_id}/void", { path: { agreement_id: id }, body: {} });
+const discard = (id) =>
+  post("/membership/support-agreements/{agreement_id}/void", { path: { agreement_id: id }, body: {} });
 
 /** @param {Unit} unit */
 export function addAgreement(unit) {

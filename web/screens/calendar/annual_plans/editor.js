@@ -69,7 +69,8 @@ function beginAnnualPlan(unit, year, earlier) {
 }
 
 /** @param {Whole} annualPlan */
-const postPublish = ({ id = "" }) => post("/campaign/annual-plans/{plan_id}/publish", { path: { plan_id: id }, body: {} });
+const postPublish = ({ id = "" }) =>
+  post("/campaign/annual-plans/{plan_id}/publish", { path: { plan_id: id }, body: {} });
 
 /** @param {Whole} annualPlan */
 const postUnpublish = ({ id = "" }) =>
@@ -135,7 +136,8 @@ function annualPlanCard(annualPlan, year) {
   const [active, withdrawn] = [entries.filter((each) => !each.withdrawn_at), entries.filter((e) => e.withdrawn_at)];
   const canPublish = !annualPlan.published_at && active.length > 0;
   const variant = canPublish ? "secondary" : "primary";
-  const undo = annualPlan.published_at && button(t("annual_plan.unpublish"), () => unpublish(annualPlan), { isDestructive: true });
+  const undo =
+    annualPlan.published_at && button(t("annual_plan.unpublish"), () => unpublish(annualPlan), { isDestructive: true });
   const actions = html`${button(t("annual_plan.add"), () => addEntry(annualPlan, year), { icon: "plus", variant })}
     ${canPublish ? button(t("annual_plan.publish"), () => publish(annualPlan), { variant: "primary" }) : nothing}
     ${moreMenu([undo], annualPlan.title)}`;
@@ -144,7 +146,9 @@ function annualPlanCard(annualPlan, year) {
     : html`${tag(t("annual_plan.draft"), "warning")} ${t("annual_plan.draft_about")}`;
   /** @type {(title: string, list: Entry[]) => unknown} */
   const group = (title, list) =>
-    list.length ? html`<h3 class="soft">${title}</h3>${rows(list.map((entry) => row(annualPlan, year, entry)))}` : nothing;
+    list.length
+      ? html`<h3 class="soft">${title}</h3>${rows(list.map((entry) => row(annualPlan, year, entry)))}`
+      : nothing;
   return card(
     { title: annualPlan.title, actions },
     html`<p class="buttons soft">${status}</p>
@@ -157,11 +161,14 @@ function annualPlanCard(annualPlan, year) {
 export default function editor(context) {
   const [{ unit }, year] = [context, yearOf(context)];
   const back = { label: t("plan.title"), address: addressInYear("/plan", year) };
-  if (!canOwnAnnualPlan(unit)) return () => deadEnd(t("annual_plan.edit"), t("annual_plan.not_owner"), button(back.label, back.address));
+  if (!canOwnAnnualPlan(unit))
+    return () => deadEnd(t("annual_plan.edit"), t("annual_plan.not_owner"), button(back.label, back.address));
   const loaded = load(() => getAnnualPlans(unit, year));
   const view = () =>
     part(loaded, ({ annualPlans, earlier }) =>
-      annualPlans.length ? annualPlans.map((annualPlan) => annualPlanCard(annualPlan, year)) : noAnnualPlan(unit, year, earlier),
+      annualPlans.length
+        ? annualPlans.map((annualPlan) => annualPlanCard(annualPlan, year))
+        : noAnnualPlan(unit, year, earlier),
     );
   const title = t(unit.kind === "party" ? "annual_plan.edit" : "annual_plan.edit_own");
   return () => page({ title, back }, html`${yearSteps(year)}${view()}`);

@@ -64,7 +64,10 @@ export function addEntry(annualPlan, year) {
       const unit_kind = LEVELS.find((level) => level === values.text("unit_kind")) ?? null;
       const title = values.text("title") || template.title;
       const body = { ...entryValues(values), id, title, template_id: template.id, units: [annualPlan.unit], unit_kind };
-      const entry = await post("/campaign/annual-plans/{plan_id}/entries", { path: { plan_id: annualPlan.id ?? "" }, body });
+      const entry = await post("/campaign/annual-plans/{plan_id}/entries", {
+        path: { plan_id: annualPlan.id ?? "" },
+        body,
+      });
       return { done: t("annual_plan.added"), undo: () => save(entry, { withdrawn: true }) };
     },
   });
@@ -84,7 +87,8 @@ export function changeEntry(annualPlan, entry) {
     ${loaded.latest > version ? fields.checkbox("version", t("annual_plan.latest"), { value: true, invalid: t("annual_plan.no_material") }) : null}`;
   return openForm({
     title: t("annual_plan.change"),
-    fields: (fields) => html`${entryFields(fields, annualPlan, entry)}${part(template, (each) => material(fields, each))}`,
+    fields: (fields) =>
+      html`${entryFields(fields, annualPlan, entry)}${part(template, (each) => material(fields, each))}`,
     async save(values) {
       const latest = (values.isTicked("version") && template.value?.latest) || version;
       const { changes, earlier } = difference(

@@ -6,8 +6,8 @@ import { button, card, page } from "../../../parts/layout.js";
 import { t } from "../../../texts/app/index.js";
 import { programme } from "../../../texts/programme.js";
 import { adoptionCards } from "./adoption.js";
-import { canOwnAnnualPlan } from "./entries.js";
 import { annualPlan } from "./annual_plan.js";
+import { canOwnAnnualPlan } from "./entries.js";
 import { addressInYear, yearOf, yearSteps } from "./years.js";
 
 /** @type {Screen} */

@@ -9,8 +9,8 @@ import { button, card, empty, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { kindOf } from "../../../subjects/activities/details.js";
 import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
+import { kindOf } from "../../../subjects/activities/details.js";
 import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
@@ -60,7 +60,9 @@ export default function templatesScreen({ unit }) {
       { label: t("activities.kind"), cell: (each) => kindOf(each), sortBy: (each) => kindOf(each), onPhone: "hidden" },
       { label: t("activities.template.owner"), cell: (each) => unitName(each.unit), onPhone: "hidden" },
       ...usageColumns,
-      { cell: (each) => button(t("activities.template.use"), () => planFromTemplate(unit, each), { about: each.title }) },
+      {
+        cell: (each) => button(t("activities.template.use"), () => planFromTemplate(unit, each), { about: each.title }),
+      },
     ],
     empty: empty(t("activities.template.none")),
   });

@@ -9,8 +9,8 @@ import { button, card, empty, facts, page, rows, tag } from "../../../parts/layo
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { gradeOf } from "../../../subjects/activities/details.js";
 import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
+import { gradeOf } from "../../../subjects/activities/details.js";
 import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";

@@ -8,8 +8,8 @@ import { button, card, dateBadge, empty, page, rows } from "../../../parts/layou
 import { load, part } from "../../../parts/loading.js";
 import { askAndAct, leaveFor } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { FIRST_KIND, kindWith } from "../../../subjects/activities/details.js";
 import { planActivity } from "../../../subjects/activities/activity_form.js";
+import { FIRST_KIND, kindWith } from "../../../subjects/activities/details.js";
 import { t } from "../../../texts/app/index.js";
 import { formatInstant } from "../../../texts/formats.js";
 import { reportButton } from "../results/report_form.js";

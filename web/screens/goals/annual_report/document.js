@@ -69,7 +69,9 @@ function notes(report) {
     !isOver(report) && t("annual_report.unfinished", { day: formatDay(report.as_of) }),
     report.lagging && t("annual_report.lagging"),
     imported && t("annual_report.imported", { count: imported }),
-    ...report.goals.map((goal) => goal.parts_exceed_target && t("annual_report.parts_exceed", { goal: textOf(goal.name) })),
+    ...report.goals.map(
+      (goal) => goal.parts_exceed_target && t("annual_report.parts_exceed", { goal: textOf(goal.name) }),
+    ),
     ...report.moves.map(({ name, moved_on, old_parent, new_parent }) =>
       t("annual_report.moved", { name, day: formatDay(moved_on), from: old_parent, to: new_parent }),
     ),
@@ -109,7 +111,10 @@ function chapter(report, name) {
   const keys = FIGURES[name].split(/\s+/).filter((key) => key in report.figures);
   const goals = report.goals.filter((goal) => goal.chapter === name);
   if (!goals.length && !keys.length) return nothing;
-  return section(t(`annual_report.chapter.${name}`), html`${goalTable(goals)}${goals.map(split)}${figureTable(report, keys)}`);
+  return section(
+    t(`annual_report.chapter.${name}`),
+    html`${goalTable(goals)}${goals.map(split)}${figureTable(report, keys)}`,
+  );
 }
 
 /** @param {AnnualReport} report */

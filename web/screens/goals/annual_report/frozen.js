@@ -11,7 +11,9 @@ import { yearsOf } from "./period.js";
 
 /** @type {Screen} */
 export default function frozenScreen({ path, session }) {
-  const frozenReport = load(() => get("/metrics/frozen-reports/{frozen_report_id}", { path: { frozen_report_id: path.id ?? "" } }));
+  const frozenReport = load(() =>
+    get("/metrics/frozen-reports/{frozen_report_id}", { path: { frozen_report_id: path.id ?? "" } }),
+  );
   return () => {
     const report = frozenReport.value?.content;
     const back = { label: t("annual_report.all"), address: addressOf("/annual-report") };
@@ -19,7 +21,9 @@ export default function frozenScreen({ path, session }) {
       {
         title: t("annual_report.frozen_title"),
         // The browser suggests the tab's title as the name of the PDF.
-        tabTitle: report ? `${t("annual_report.heading", { year: yearsOf(report) })}, ${report.name}` : t("annual_report.title"),
+        tabTitle: report
+          ? `${t("annual_report.heading", { year: yearsOf(report) })}, ${report.name}`
+          : t("annual_report.title"),
         subtitle: t("annual_report.print_about"),
         ...(session.scopes.includes("metrics:targets") && { back }),
         actions: report && button(t("annual_report.print"), () => print(), { variant: "primary" }),

@@ -29,7 +29,8 @@ async function freeze(report, id) {
   const { unit, name, year, first_year, lessons } = report;
   const consequence = t("annual_report.freeze_about", { unit: name, year: yearsOf(report) });
   const action = t("annual_report.freeze");
-  if (!(await confirm({ title: t("annual_report.freeze_question"), consequence, action, isDestructive: false }))) return;
+  if (!(await confirm({ title: t("annual_report.freeze_question"), consequence, action, isDestructive: false })))
+    return;
   await act(async () =>
     location.assign(
       addressOfFrozen(
@@ -60,7 +61,8 @@ export default function reportScreen(context) {
     columns: [
       {
         label: t("annual_report.title"),
-        cell: (each) => html`<a href=${addressOfFrozen(each)}>${t("annual_report.heading", { year: yearsOf(each) })}</a>`,
+        cell: (each) =>
+          html`<a href=${addressOfFrozen(each)}>${t("annual_report.heading", { year: yearsOf(each) })}</a>`,
       },
       { label: t("annual_report.until"), cell: (each) => formatDay(each.as_of) },
       { label: t("annual_report.frozen"), cell: (each) => formatInstant(each.frozen_at) },

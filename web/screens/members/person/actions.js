@@ -18,7 +18,10 @@ import { correct, end, move, rejoin } from "./membership.js";
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
 function pseudonymise(member, session) {
   const change = async () => {
-    const made = await post("/membership/members/{member_id}/pseudonymise", { path: { member_id: member.id }, body: {} });
+    const made = await post("/membership/members/{member_id}/pseudonymise", {
+      path: { member_id: member.id },
+      body: {},
+    });
     // An association's officers do not reach the new record, which is the branch's.
     const isReached = session.unit.code !== member.unit || made.unit === member.unit;
     const done = t("person.pseudonymised", { name: made.code_name });

@@ -9,7 +9,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, card, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
-import { inviteToCourse, inviteToActivity } from "../../../subjects/members/invite.js";
+import { inviteToActivity, inviteToCourse } from "../../../subjects/members/invite.js";
 import { roleName } from "../../../subjects/roles/own_roles.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";

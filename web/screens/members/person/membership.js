@@ -52,9 +52,7 @@ function sourceField(fields, value) {
 
 /** @param {Member["held_roles"]} roles */
 const endingBanner = (roles) =>
-  roles.length
-    ? banner("warning", t("person.ending", { list: roles.map(heldRoleName).join(", ") }))
-    : nothing;
+  roles.length ? banner("warning", t("person.ending", { list: roles.map(heldRoleName).join(", ") })) : nothing;
 
 /** @type {(member: Member, session: Session) => Promise<unknown>} */
 export async function move(member, session) {

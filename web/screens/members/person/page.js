@@ -14,7 +14,7 @@ import { formatDay } from "../../../texts/formats.js";
 import { historyCard } from "../history.js";
 import { memberActions, voidMerge } from "./actions.js";
 import { bounceBanner } from "./bounce.js";
-import { heldRolesCard, coursesCard, journeySteps } from "./cards.js";
+import { coursesCard, heldRolesCard, journeySteps } from "./cards.js";
 import { detailsCard } from "./details.js";
 import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
 import { confirmMember, restore } from "./membership.js";

@@ -15,7 +15,7 @@ import { nameIn } from "../../../parts/organisation.js";
 import { via } from "../../../parts/via.js";
 import { programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
-import { description, activityFacts } from "./activities.js";
+import { activityFacts, description } from "./activities.js";
 
 /** @typedef {Membership["InterestRequest"]["wish"]} Wish */
 /** @typedef {{token: string, unit: string, wish: Wish, activity: Activity | undefined, isInvited?: boolean}} Receipt */

@@ -15,9 +15,9 @@ import { nameIn, organisation } from "../../../parts/organisation.js";
 import { copyableLink } from "../../../parts/share.js";
 import { addresses, programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
+import { activityFacts, activityList, invitation, readActivities, seriesButton, startOf } from "./activities.js";
 import { branchCodeIn, readBranches } from "./branches.js";
 import { answerInvitation, askForContact, idInLink, invitationToken, receipts } from "./interest.js";
-import { invitation, activityFacts, activityList, readActivities, seriesButton, startOf } from "./activities.js";
 import { removal } from "./removal.js";
 import { withdrawal } from "./withdrawal.js";
 

@@ -116,7 +116,11 @@ export default function petitionPage({ path }) {
   }
   return () => {
     if (petition.value === null)
-      return deadEnd(t("petition.missing"), t("petition.missing_about"), button(t("meet.to_activities"), addresses.meet));
+      return deadEnd(
+        t("petition.missing"),
+        t("petition.missing_about"),
+        button(t("meet.to_activities"), addresses.meet),
+      );
     const content = part(petition, (loaded) => loaded && view(loaded));
     return petition.value ? content : page({ title: t("petition.title") }, content);
   };

@@ -41,8 +41,8 @@ class OpenIdClient:
     """The client settings for the party's OpenID Connect provider.
 
     `issuer` is the provider that issues ID tokens. `member_claim` names the claim that holds the
-    member's `Config.single_sign_on_field`. If `second_factors` is set, an ID token's `amr` or `acr` claim
-    must contain one of its values.
+    member's `Config.single_sign_on_field`. If `second_factors` is set, an ID token's `amr` or `acr`
+    claim must contain one of its values.
     """
 
     issuer: str

@@ -32,7 +32,8 @@ class Phone(Device):
     def path_to_withdraw(self, kind: str) -> str:
         """`kind` is `canvass-links` or `sessions`."""
         listed = ok(self.system.call("GET", "access", f"/sessions?link_id={self.link['id']}"))
-        return f"/{kind}/{(self.link if kind == 'canvass-links' else listed['items'][-1])['id']}/revoke"
+        revoked = self.link if kind == "canvass-links" else listed["items"][-1]
+        return f"/{kind}/{revoked['id']}/revoke"
 
 
 @pytest.mark.parametrize("kind", ["canvass-links", "sessions"])

@@ -259,8 +259,8 @@ def search_and_report(site: Site, person: Person, member_id: str) -> None:
 def open_links(site: Site, member_id: str) -> list[str]:
     """Open a volunteer link and a consultation link.
 
-    Returns three secrets: the volunteer link's token, the session cookie and the consultation link's
-    token.
+    Returns three secrets: the volunteer link's token, the session cookie and the consultation
+    link's token.
     """
     until = clock.rfc3339(clock.now() + timedelta(days=1))
     link = {"unit": site.unit, "until": until}

@@ -160,7 +160,7 @@ class HostileBranch(RuleBasedStateMachine):
 
     @rule(record=RECORDS)
     def lead_activity(self, record: int) -> None:
-        """The chair leads an activity for which a record has signed up, and then asks that record."""
+        """The chair leads an activity that a record has signed up for, and asks that record."""
         chair, member_id = self.cast["chair"], self.pick(record)
         start, end = (clock.rfc3339(clock.now() + timedelta(hours=n)) for n in (1, 2))
         body = {"id": str(uuid4()), "unit": BRANCH, "kind": "theme_meeting", "title": "Skolan"}

@@ -197,6 +197,8 @@ def row_of(table: Table, **values: object) -> dict[str, object]:
             row[column.name] = THING
         elif column.name == "joined_precision":
             row[column.name] = "day"
+        elif table.name == "member" and column.name == "personal":
+            row[column.name] = VAULT.encrypt({"member_number": "1"})
         elif table.name == "trial" and column.name in TRIAL:
             row[column.name] = TRIAL[column.name]
         elif column.computed is None and (not column.nullable or isinstance(column.type, Date)):

@@ -1,4 +1,4 @@
-"""A representative offers to lead and is asked, and a member leads an activity and ticks who came."""
+"""A representative offers to lead and is asked. A member leads an activity and ticks who came."""
 
 from datetime import timedelta
 

@@ -98,8 +98,8 @@ class Senders:
 class RecipientsRequest:
     """Asks for the e-mail addresses of members or prospects. `purpose` goes in their access logs.
 
-    `despite_bounce` includes e-mail addresses with a bounce flag. `despite_departure` includes former
-    members, but those who have died only if `despite_death` is also set. Replies go to
+    `despite_bounce` includes e-mail addresses with a bounce flag. `despite_departure` includes
+    former members, but those who have died only if `despite_death` is also set. Replies go to
     `sending_unit`, or else to each person's own unit.
     """
 

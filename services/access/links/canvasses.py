@@ -98,8 +98,8 @@ class CanvassLinkResponse(CanvassLinkRequest):
 
     `creator` is the id of the member who created it, or the subject of another system's token.
 
-    The `token` is returned only when the link is created. The link is the site's URL plus `/start#k=`
-    and that token.
+    The `token` is returned only when the link is created. The link is the site's URL plus
+    `/start#k=` and that token.
     """
 
     opened: int

@@ -24,7 +24,7 @@ from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.signups import cancel_signup
 
-WRONG_TOKEN = "`token` is wrong or too old. Use the whole link of your latest message."
+WRONG_LINK = "`token` is wrong or too old. Use the whole link of your latest message."
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -124,7 +124,7 @@ def _find_signup(session: Session, cipher: Cipher, token: str) -> Signup:
     except (InvalidToken, KeyError):
         signup = None
     if signup is None or not (signup.prospect_id or signup.member_id):
-        raise NotFound(WRONG_TOKEN)
+        raise NotFound(WRONG_LINK)
     return signup
 
 

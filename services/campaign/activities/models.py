@@ -172,8 +172,8 @@ class Signup(Replayable):
     limit, so anonymous visitors cannot fill an activity. Remote sign-ups for a hybrid activity do
     not count either.
 
-    `cancelled_by_departure` marks a sign-up that was cancelled because the member left the party. The
-    sign-up is restored if that departure is voided. `cancelled_by_guest` marks a sign-up that a
+    `cancelled_by_departure` marks a sign-up that was cancelled because the member left the party.
+    The sign-up is restored if that departure is voided. `cancelled_by_guest` marks a sign-up that a
     guest withdrew through the link in their mail. If the guest signs up again, the public page
     sends the same id.
 

@@ -25,7 +25,7 @@ from services.campaign.activities.mail_lookups import details_of
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.known_members import has_left, resolve_member_ids
 
-WRONG_TOKEN = "The address no longer works. Create a new one on your own page."
+WRONG_LINK = "The calendar's URL no longer works. Create a new one on your own page."
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -97,5 +97,5 @@ def open_calendar(session: Session, request: OwnActivitiesRequest) -> OwnActivit
     if member_id is not None:
         member_id = resolve_member_ids(session, [member_id])[member_id]
     if member_id is None or has_left(session, member_id):
-        raise NotFound(WRONG_TOKEN)
+        raise NotFound(WRONG_LINK)
     return OwnActivities(member_id=member_id, items=list_own_activities(session, member_id))

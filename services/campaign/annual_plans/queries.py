@@ -68,7 +68,7 @@ def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) 
     if entry is None or not entry.reaches(tree, unit):
         raise invalid(
             "entry_id",
-            "The unit's annual plans have no such entry. `GET /annual-plans` lists the annual plans.",
+            "The unit's annual plans have no such entry. `GET /annual-plans` lists their entries.",
         )
 
 

@@ -68,8 +68,8 @@ RETRY_SECONDS = 3600
 class InterestRequest:
     """A person's request to be contacted, with their consent to store the details.
 
-    `token` lets the person withdraw the request later. `activity_id` is an activity that they plan to
-    attend, and `series` includes its later dates. `conversation_id` is the conversation with a
+    `token` lets the person withdraw the request later. `activity_id` is an activity that they plan
+    to attend, and `series` includes its later dates. `conversation_id` is the conversation with a
     volunteer that led to the request. `via` is the token in a member's personal link.
 
     A request without an activity also subscribes the person to invitations and mailings. With an
@@ -99,7 +99,7 @@ class InterestRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitedSignupRequest:
-    """A prospect's sign-up for an activity. `invitation_token` comes from their invitation's link."""
+    """A prospect's sign-up for an activity. `invitation_token` is in their invitation's link."""
 
     invitation_token: Annotated[str, Text(high=100)]
     activity_id: UUID

@@ -13,7 +13,7 @@ PERIOD = timedelta(days=1)
 
 
 class FormAttempt(Base):
-    """One attempt under a daily limit. `blind_index` is a blind index of the limit and whom it limits.
+    """One attempt under a daily limit. `blind_index` identifies the limit and whom it limits.
 
     A prospect who withdraws their consent leaves a longer-lived row with their `mailbox_index`.
     """

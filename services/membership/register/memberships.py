@@ -101,8 +101,8 @@ def end_membership(
 def end_roles_and_mentorships(session: Session, member_id: UUID, left_on: date) -> None:
     """End the open roles and mentorships of a member who leaves the party.
 
-    The date is also stored in `ended_by_departure`, so that they can be reopened if the departure is
-    undone.
+    The date is also stored in `ended_by_departure`, so that they can be reopened if the departure
+    is undone.
     """
     held_roles = lock_open_roles(session, member_id)
     mentorships = lock_open_mentorships(session, member_id)

@@ -1,5 +1,6 @@
-"""Registers new members, in three steps: `prepare_new_memberships`, `NewMembershipRules` and `store_new_memberships`.
+"""Registers new members.
 
+The three steps are `prepare_new_memberships`, `NewMembershipRules` and `store_new_memberships`.
 Admissions, imports and their previews combine the same steps in their own modules.
 """
 

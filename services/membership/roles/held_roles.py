@@ -371,7 +371,8 @@ def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
         return held_role, False
     check_chair_remains(session, [held_role])
     with corrected_role(session, held_role):
-        # Clear `single_role` and give the role zero length, so that lists and conflict checks ignore it.
+        # Clear `single_role` and give the role zero length, so that lists and conflict checks
+        # ignore it.
         held_role.voided, held_role.first, held_role.single_role = True, False, None
         held_role.ended_on = held_role.started_on
     record_roles(session, "role_voided", held_role)

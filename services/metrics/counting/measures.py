@@ -45,7 +45,7 @@ def check_all_claimed() -> None:
 def _claim(name: str, declared: set[str]) -> None:
     if not declared:
         raise LookupError(
-            f'The measure "{name}" is unknown. Declare it in infra/domain/programme/counters.py. Use '
-            "MeasureFamily for a name with a dot at either end, and claim_measure for any other."
+            f'The measure "{name}" is unknown. Declare it in infra/domain/programme/counters.py. '
+            "Use MeasureFamily for a name with a dot at either end, and claim_measure for any other."
         )
     _claimed.update(declared)

@@ -119,7 +119,7 @@ def test_token_gives_access_to_one_calendar_until_revoked(campaign: Client) -> N
         ("?token=" + "x" * 31 + "%00", 422),
         (f"?token={'x' * 32}&token={'x' * 32}", 422),
         (f"?token={'x' * 32}&x=1", 422),
-        ("?token=" + "x" * 32, 401),
+        ("?key=" + "x" * 32, 401),
     ],
 )
 def test_calendar_request_without_valid_token_is_refused(

@@ -46,7 +46,7 @@ class Form:
         self.code = self.row.code(vault.index)
 
     def confirm(self, code: str | None = None, token: str | None = None) -> str | None:
-        """Return the status, or None if the code is refused. Another browser has its own `token`."""
+        """Return the status, or None if the code is refused. Each browser has its own `token`."""
         token, email = token or self.request.token, self.request.email
         request = ConfirmationRequest(token=token, email=email, code=code or self.code)
         row = forms.try_joining_code(self.session, self.vault, request)

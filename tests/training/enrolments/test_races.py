@@ -45,8 +45,10 @@ def race_database(postgresql: Database, monkeypatch: pytest.MonkeyPatch) -> Data
     monkeypatch.setattr(clock, "now", lambda: NOW)
     tables = "course, course_requirement, planned_course, course_session, enrolment, completion"
     with postgresql.transaction() as session:
-        members = "obligation, membership_start, membership_end, training_merged_member, training_member_departure"
-        session.execute(text(f"TRUNCATE {tables}, {members}, outbox"))
+        members = (
+            "membership_start, membership_end, training_merged_member, training_member_departure"
+        )
+        session.execute(text(f"TRUNCATE {tables}, obligation, {members}, outbox"))
         join(session, *people(24))
     return postgresql
 

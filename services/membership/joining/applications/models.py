@@ -26,7 +26,7 @@ RETENTION = {
 
 
 class Details(TypedDict):
-    """What the applicant sent, stored as encrypted JSON. `interest_token` is a hexadecimal digest."""
+    """What the applicant sent, stored encrypted. `interest_token` is a hexadecimal digest."""
 
     name: str
     email: str
@@ -46,12 +46,14 @@ class Details(TypedDict):
 class Application(MailedCode):
     """A form from somebody who wants to join. The new member inherits its id and its access log.
 
-    `token_digest` is the hash of the token of the browser that sent or confirmed it. `personal` holds
-    the Details until the applicant has joined. `mailbox_index` is a blind index of the mailbox that
-    got the code, and None if no mail was sent. `client_index` is a blind index of the sender's IP
-    address, kept for a day. An erasure finds the form by `email_index` and `first_name_index`.
+    `token_digest` is the hash of the token of the browser that sent or confirmed it. `personal`
+    holds the Details until the applicant has joined. `mailbox_index` is a blind index of the
+    mailbox that got the code, and None if no mail was sent. `client_index` is a blind index of the
+    sender's IP address, kept for a day. An erasure finds the form by `email_index` and
+    `first_name_index`.
 
-    `sign_in_index` is the confirmed e-mail address's blind index, while the token can still sign in.
+    `sign_in_index` is the confirmed e-mail address's blind index, while the token can still sign
+    in.
     """
 
     __tablename__ = "application"

@@ -71,8 +71,8 @@ class SignerData(TypedDict):
 class Signature(MailedCode):
     """A signature form. Once confirmed, it counts on the day `signed_on` in the unit `counted_in`.
 
-    `personal` holds the encrypted SignerData. `token_digest` is the hash of the browser's token, and
-    `link_digest` of the token in the signer's mail. `mailbox_index` limits each mailbox to one
+    `personal` holds the encrypted SignerData. `token_digest` is the hash of the browser's token,
+    and `link_digest` of the token in the signer's mail. `mailbox_index` limits each mailbox to one
     signature. Export and erasure find the row by `email_index` and `first_name_index`.
     """
 

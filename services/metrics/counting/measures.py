@@ -46,6 +46,6 @@ def _claim(name: str, declared: set[str]) -> None:
     if not declared:
         raise LookupError(
             f'The measure "{name}" is unknown. Declare it in infra/domain/programme/counters.py. '
-            "Use MeasureFamily for a name with a dot at either end, and claim_measure for any other."
+            "Use MeasureFamily for a name with a dot at either end, and claim_measure otherwise."
         )
     _claimed.update(declared)

@@ -25,8 +25,8 @@ const programme = {
   obligations: {},
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
   roles: {
-    chair: { name: { sv: "ordförande" }, areas: ["leadership", "fees"] },
-    treasurer: { name: { sv: "kassör" }, areas: ["fees"] },
+    chair: { name: { sv: "ordförande" }, responsibilities: ["leadership", "fees"] },
+    treasurer: { name: { sv: "kassör" }, responsibilities: ["fees"] },
   },
 };
 

@@ -21,6 +21,14 @@ ForbiddenCode = Literal[
     "own_nomination",
 ]
 
+InvalidCode = Literal[
+    "invalid",
+    "training_not_owed",
+    "unknown_member",
+    "unknown_unit",
+    "unknown_word",
+]
+
 ConflictCode = Literal[
     # Any service
     "already_answered",
@@ -28,7 +36,6 @@ ConflictCode = Literal[
     "already_recorded",
     "email_address_shared",
     "id_in_use",
-    "membership_pending",
     "not_current_member",
     "word_in_use",
     # Membership: the register
@@ -159,7 +166,6 @@ ConflictCode = Literal[
 
 ErrorCode = Literal[
     "internal_error",
-    "invalid",
     "malformed",
     "method_not_allowed",
     "not_found",
@@ -170,6 +176,7 @@ ErrorCode = Literal[
     "unavailable",
     "unsupported_media_type",
     ForbiddenCode,
+    InvalidCode,
     ConflictCode,
 ]
 

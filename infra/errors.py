@@ -1,8 +1,11 @@
 """Errors. The class of a Problem decides the HTTP status, and its code names the cause."""
 
 from collections.abc import Mapping, Sequence
+from typing import TypeVar
 
-from infra.error_codes import ConflictCode, ErrorCode, ForbiddenCode
+from infra.error_codes import ConflictCode, ErrorCode, ForbiddenCode, InvalidCode
+
+NO_SUCH_MEMBER = "There is no such member, or the token does not reach their unit. Check the id."
 
 
 class Problem(Exception):
@@ -20,6 +23,8 @@ class Problem(Exception):
     status = 500
     title = "Internal error"
     code: ErrorCode = "internal_error"
+    owner: str | None = None
+    """The service whose events could change this refusal. See `based_on_copy`."""
 
     def __init__(self, detail: str = "", errors: dict[str, list[str]] | None = None) -> None:
         super().__init__(detail or self.title)
@@ -33,6 +38,19 @@ class Problem(Exception):
         document = {"type": self.code, "title": self.title, "status": self.status}
         optional = {"detail": self.detail, "errors": self.errors}
         return document | {key: value for key, value in optional.items() if value} | self.more
+
+
+Refusal = TypeVar("Refusal", bound=Problem)
+
+
+def based_on_copy(problem: Refusal, owner: str = "membership") -> Refusal:
+    """Mark a refusal as based on a copy of the data of the service `owner`, and return it.
+
+    The copy may be out of date, so a request with a token first waits for the owner's events and
+    runs again. In the owner itself, the mark has no effect.
+    """
+    problem.owner = owner
+    return problem
 
 
 class Malformed(Problem):
@@ -84,12 +102,27 @@ class Unsupported(Problem):
 class Invalid(Problem):
     """The request has invalid fields, which are listed in `errors`."""
 
-    status, title, code = 422, "Invalid", "invalid"
+    status, title = 422, "Invalid"
+    code: ErrorCode = "invalid"
 
 
 def invalid(field: str, message: str) -> Invalid:
     """Build an Invalid error for a single field."""
     return Invalid(message, {field: [message]})
+
+
+def unknown_reference(
+    code: InvalidCode, message: str, *fields: str, owner: str = "membership"
+) -> Invalid:
+    """Build the error for fields that name something which is missing in the copy from `owner`."""
+    problem = Invalid(message, {field: [message] for field in fields})
+    problem.code = code
+    return based_on_copy(problem, owner)
+
+
+def unknown_member(*fields: str) -> Invalid:
+    """Build the error for member ids that do not exist, or are outside the caller's units."""
+    return unknown_reference("unknown_member", NO_SUCH_MEMBER, *fields)
 
 
 def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
@@ -104,7 +137,7 @@ class TooManyRequests(Problem):
 
 
 class Unavailable(Problem):
-    """The database is down or the service is overloaded. The caller should retry."""
+    """The database is down, or the service is overloaded or behind. The caller should retry."""
 
     status, title, code = 503, "Try again in a moment", "unavailable"
 

@@ -1,7 +1,8 @@
 """Limits the work in progress, so that overload slows a service down but cannot collapse it."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
+from functools import partial
 
 from nameko.extensions import SharedExtension
 from sqlalchemy.exc import TimeoutError as WaitTimeout
@@ -26,6 +27,9 @@ HEAVY_WAIT_SECONDS = 10.0
 """How long a heavy request waits for its turn. Clients usually time out after 30 seconds."""
 
 AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
+
+Pause = Callable[[], AbstractContextManager[None]]
+"""Releases a heavy request's slot during a `with` block, and then queues for a slot again."""
 
 
 class Budget:
@@ -62,17 +66,30 @@ class Admission(SharedExtension):
         return self._memory.take(size if size > SMALL_BODY else 0)
 
     @contextmanager
-    def admit(self, route: Route, size: int) -> Iterator[None]:
-        """Let a request with a body of `size` bytes run during the block."""
-        with ExitStack() as held:
-            if route.max_body > SMALL_BODY and size > HEAVY_BODY:
-                try:
-                    held.enter_context(self._heavy.acquire())
-                except WaitTimeout:
-                    raise Unavailable(AT_CAPACITY) from None
-                if self.is_stopping:
-                    raise Unavailable("The service is stopping. Try again in a few seconds.")
+    def admit(self, route: Route, size: int) -> Iterator[Pause | None]:
+        """Let a request with a body of `size` bytes run during the block.
+
+        A heavy request gets a Pause, with which it lets others run while it waits for events.
+        """
+        is_heavy = route.max_body > SMALL_BODY and size > HEAVY_BODY
+        with ExitStack() as slot:
+            if is_heavy:
+                self._take_heavy_slot(slot)
             # Health checks, metrics and pages are served even when the service is at capacity.
             is_probe = route.scope is None and route.body is None and route.query is None
-            held.enter_context((self._probes if is_probe else self._requests).take())
-            yield
+            with (self._probes if is_probe else self._requests).take():
+                yield partial(self._pause, slot) if is_heavy else None
+
+    def _take_heavy_slot(self, slot: ExitStack) -> None:
+        try:
+            slot.enter_context(self._heavy.acquire())
+        except WaitTimeout:
+            raise Unavailable(AT_CAPACITY) from None
+        if self.is_stopping:
+            raise Unavailable("The service is stopping. Try again in a few seconds.")
+
+    @contextmanager
+    def _pause(self, slot: ExitStack) -> Iterator[None]:
+        slot.close()
+        yield
+        self._take_heavy_slot(slot)

@@ -7,7 +7,7 @@ from datetime import date
 
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import LEVELS
-from infra.errors import invalid
+from infra.errors import invalid, unknown_reference
 
 KINDS = LEVELS
 ACTIVE_KINDS = tuple(kind for kind in KINDS if kind != "side_organisation")
@@ -98,7 +98,7 @@ class Tree:
         """Return the unit, or raise Invalid for `field` if the code is unknown."""
         node = self._nodes.get(code)
         if node is None:
-            raise invalid(field, "There is no such unit.")
+            raise unknown_reference("unknown_unit", "There is no such unit. Check the code.", field)
         return node
 
     def check_active_on(self, code: str, day: date, field: str = "unit") -> None:

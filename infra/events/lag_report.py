@@ -9,7 +9,7 @@ import orjson
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.events import dead_letters, inbox, unroutable
+from infra.events import dead_letters, inbox, subscription, unroutable
 from infra.events.feed import END_OF_FEED, Feed
 from infra.events.feed_reader import cursor_of
 from infra.events.feed_table import Entry, Page
@@ -21,6 +21,9 @@ GAP_WINDOW = 2 * inbox.BLOCK_POSITIONS
 
 Gaps occur because replicas work in parallel and can handle events out of order.
 """
+
+MAX_GAP = 2 * subscription.BATCH_SIZE
+"""The same limit for `handled_until`, which must notice whole batches of other replicas."""
 
 BATCH_SIZE = 1000
 MAX_MISSING = 10_000
@@ -86,6 +89,25 @@ class LagReport:
             if entries:
                 return _seconds_since(entries[0])
         return 0.0
+
+    def handled_until(self, source: str, head: Page, after: int) -> int:
+        """Return the position up to which all events of a feed are handled or are dead letters.
+
+        `head` is the end of the feed. `after` is an earlier result in the same epoch, or 0.
+        """
+        with self.subscription.database.read_only() as session:
+            cursor = cursor_of(session, self.subscription, source)
+            after = max(after, cursor.position if cursor.epoch == head.epoch else 0)
+            if cursor.behind or after >= head.head:
+                return after
+            positions = self._last_positions(session, source)
+            after = max(after, _last_handled(positions, head) - MAX_GAP)
+            markers = inbox.blocks_after(session, self.subscription.name, positions, after)
+        while after < head.head:
+            missing, after = self._read_missing(source, after, markers)
+            if missing:
+                return missing[0].position - 1
+        return after
 
     def _measure(self, source: str) -> SourceLag:
         try:

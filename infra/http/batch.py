@@ -1,7 +1,7 @@
 """Batch requests. Each item gets its own result, and a bad item does not fail the rest."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Annotated, Any, Generic, TypeVar
 from uuid import UUID
@@ -9,9 +9,10 @@ from uuid import UUID
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
+from infra.api.event_wait import EventWait
 from infra.chunks import in_chunks
 from infra.database.idempotent_create import Outcome
-from infra.errors import Invalid, Problem
+from infra.errors import Invalid, Problem, Unavailable
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import MAX_ERRORS, first_errors, schema_of
@@ -70,15 +71,8 @@ class LoadedItems(Generic[Item]):
                 # The traceback would keep this batch in memory, in a reference cycle.
                 self.problems[index] = problem.with_traceback(None)
 
-    def results(self, outcomes: Sequence[Outcome[Any]], start: int) -> Iterator[Result]:
-        """Yield a Result for each item, numbered from `start`.
-
-        `outcomes` must have one entry for each valid item, in order.
-        """
-        stored = dict(zip(self.valid, outcomes, strict=True))
-        for index, outcome in stored.items():
-            if outcome.problem is not None:
-                self.problems[index] = outcome.problem
+    def results(self, stored: Mapping[int, Outcome[Any]], start: int) -> Iterator[Result]:
+        """Yield a Result for each item, numbered from `start`."""
         for index, item in enumerate(self.items):
             if problem := self.problems.get(index):
                 yield Result(
@@ -93,10 +87,11 @@ class LoadedItems(Generic[Item]):
                 yield Result(index=start + index, id=outcome.id, status=outcome.status)
 
 
+Store = Callable[[LoadedItems[Item]], Sequence[Outcome[Any]]]
+
+
 def store_items(
-    cls: type[Item],
-    items: Sequence[Any],
-    store: Callable[[LoadedItems[Item]], Sequence[Outcome[Any]]],
+    cls: type[Item], items: Sequence[Any], store: Store[Item], wait: EventWait
 ) -> BatchResponse:
     """Validate and store a batch, one chunk at a time.
 
@@ -104,12 +99,18 @@ def store_items(
     items and return their outcomes in order.
 
     Once the response holds MAX_ERRORS errors, each further rejected item gets only one error.
+
+    Raises Unavailable if an item needs events that have not arrived in time. If a retry would
+    duplicate an item that has no id, the late items are rejected as `unavailable` instead.
     """
     results: list[Result] = []
     for start in range(0, len(items), PART_ITEMS):
         named = sum(len(result.errors) for result in results if result.errors)
         part = load_items(cls, items[start : start + PART_ITEMS], MAX_ERRORS - named)
-        results += part.results(store(part), start)
+        results += part.results(_store_with_wait(part, store, wait), start)
+    late = [result for result in results if result.type == Unavailable.code]
+    if late and all(_id_of(items[each.index]) for each in results if each.status == "created"):
+        raise Unavailable(late[0].errors["body"][0])
     statuses = Counter(result.status for result in results)
     return BatchResponse(
         results=results,
@@ -117,6 +118,32 @@ def store_items(
         exists=statuses["exists"],
         rejected=statuses["rejected"],
     )
+
+
+def _store_with_wait(
+    part: LoadedItems[Item], store: Store[Item], wait: EventWait
+) -> dict[int, Outcome[Any]]:
+    """Store a chunk. After the batch's one wait, repeat the items that a late event can explain."""
+    loaded, problems = dict(part.valid), part.problems
+    stored = _store(part, store)
+    late = {key: item for key, item in loaded.items() if key in problems and problems[key].owner}
+    if any(wait.catch_up(problems[index]) for index in late):
+        for index in late:
+            del problems[index]
+        stored |= _store(LoadedItems(part.items, late, problems), store)
+    for index, problem in problems.items():
+        try:
+            wait.check_final(problem)
+        except Unavailable as behind:
+            problems[index] = behind.with_traceback(None)
+    return stored
+
+
+def _store(part: LoadedItems[Item], store: Store[Item]) -> dict[int, Outcome[Any]]:
+    outcomes = store(part)
+    stored = dict(zip(part.valid, outcomes, strict=True))
+    part.problems.update({index: each.problem for index, each in stored.items() if each.problem})
+    return stored
 
 
 def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> LoadedItems[Item]:

@@ -84,6 +84,13 @@ PROBLEM = {
     },
     "required": ["type", "title", "status"],
 }
+UNAVAILABLE = {
+    "description": "The service is busy, or has not yet received a change that the request depends "
+    "on. Repeat the same request after `Retry-After`.",
+    "headers": {
+        "Retry-After": {"description": "The seconds to wait.", "schema": {"type": "integer"}}
+    },
+}
 
 
 _building = Semaphore()
@@ -191,7 +198,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         "responses": {
             **dict.fromkeys(("201", "200") if route.creates else ("200",), done),
             "4XX": {"description": "Refused", "content": problem},
-            "503": {"description": "Try again after `Retry-After`", "content": problem},
+            "503": {**UNAVAILABLE, "content": problem},
         },
         "security": [{"token": []}] if route.scope is not None else [],
     }

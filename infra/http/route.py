@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 from infra.api.admission import Admission
 from infra.api.arguments import Arguments
 from infra.api.declaration import MAX_BODY, SMALL_BODY, Route, parse_body
+from infra.api.event_wait import with_event_wait
 from infra.api.results import Created, Raw
 from infra.context import Client
 from infra.database.paging import Page
@@ -74,12 +75,15 @@ def route(
             polled=polled,
             takes_link_token=takes_link_token,
             has_parameters="parameters" in hints,
-            max_body=max_body or _default_limit(hints.get("body")),
+            max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
             writes=method != "GET" if writes is None else writes,
             checks_itself=checks_itself,
         )
         arguments = Arguments(function, declared)
         function = arguments.wrap()
+        # A batch commits part by part, so `store_items` repeats only the refused items.
+        if not _is_batch(declared.body):
+            function = with_event_wait(function)
         # Any argument can be personal data, and so can a member's id in a path.
         sensitive = tuple(arguments.request_names)
         options = {"expected_exceptions": Problem, "sensitive_arguments": sensitive}
@@ -101,8 +105,8 @@ def _has_schema(content: Any) -> bool:
     return is_dataclass(content) and content is not Raw
 
 
-def _default_limit(body: Any) -> int:
-    return MAX_BODY if isinstance(body, type) and issubclass(body, Batch) else SMALL_BODY
+def _is_batch(body: Any) -> bool:
+    return isinstance(body, type) and issubclass(body, Batch)
 
 
 class HttpEntrypoint(HttpRequestHandler):
@@ -142,7 +146,7 @@ class HttpEntrypoint(HttpRequestHandler):
     def _respond(self, request: Any, caller: Caller | None, body: bytes) -> Response:
         route = self.route
         parameters = read_parameters(request) if route.has_parameters else None
-        with self.admission.admit(route, len(body)):
+        with self.admission.admit(route, len(body)) as pause:
             query = single_values(request) if route.query else {}
             headers = decoded_headers(request) if route.headers else {}
             arguments = request.path_values | route.load(caller, query, headers, parse_body(body))
@@ -151,5 +155,5 @@ class HttpEntrypoint(HttpRequestHandler):
             if caller is not None:
                 self.container.service_cls.check_caller(self.resources.database, caller)
             client = None if caller else Client(client_address(request))
-            result = run_worker(self, (), arguments, caller=caller, client=client)
+            result = run_worker(self, (), arguments, caller=caller, client=client, pause=pause)
             return response_to(request, result, route.response)

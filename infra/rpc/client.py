@@ -50,7 +50,8 @@ class RpcClient(DependencyProvider):
         return partial(self._call, worker_ctx)
 
     def _call(self, worker_ctx: Any, method: str, token: str, /, **arguments: Any) -> Any:
-        data = worker_ctx.context_data | {"auth_token": token, "caller": None, "client": None}
+        data = worker_ctx.context_data | {"auth_token": token}
+        data |= {"caller": None, "client": None, "pause": None}
         headers = {f"nameko.{key}": value for key, value in data.items() if value is not None}
         payload = json.dumps({"args": [], "kwargs": arguments})
         unavailable = Unavailable(f"{self._service} does not answer. Try again in a few seconds.")

@@ -94,7 +94,10 @@ class RpcEntrypoint(Entrypoint):
         caller = self.resources.tokens.caller(f"Bearer {token}")
         route.authorise(caller)
         check_size(len(payload), route.max_body)
-        with self.admission.reserve_memory(len(payload)), self.admission.admit(route, len(payload)):
+        with (
+            self.admission.reserve_memory(len(payload)),
+            self.admission.admit(route, len(payload)) as pause,
+        ):
             kwargs = self._keyword_arguments(_parse(payload))
             arguments = _path_values(route, kwargs)
             caller.check_resource(arguments.values())
@@ -102,7 +105,9 @@ class RpcEntrypoint(Entrypoint):
             arguments |= route.load(caller, _texts(kwargs, "query"), sent, kwargs.get("body", {}))
             stack = [] if route.anonymous else _call_ids(headers.get("nameko.call_id_stack"))
             self.container.service_cls.check_caller(self.resources.database, caller)
-            result = run_worker(self, (), arguments, caller=caller, call_id_stack=stack)
+            result = run_worker(
+                self, (), arguments, caller=caller, call_id_stack=stack, pause=pause
+            )
             if isinstance(result, Raw) and isinstance(result.body, bytes):
                 return result.body
             return as_json(result, route.response)

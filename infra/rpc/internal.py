@@ -1,11 +1,12 @@
 """The `@internal` decorator, which exposes a service method to Samtal's own services only."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar, get_type_hints
+from typing import Any, TypeVar, cast, get_type_hints
 
 from nameko.extensions import register_entrypoint
 
 from infra.api.declaration import Route
+from infra.api.event_wait import with_event_wait
 from infra.errors import Problem
 from infra.rabbitmq.topology import INTERNAL_PREFIX
 from infra.rpc.entrypoint import RpcEntrypoint
@@ -28,7 +29,8 @@ def internal(scope: str) -> Callable[[Method], Method]:
             "POST", name, scope=scope, body=hints["body"], response=hints["return"], polled=True
         )
         options = {"expected_exceptions": Problem, "sensitive_arguments": ("body",)}
-        register_entrypoint(function, RpcEntrypoint(route, **options))
-        return function
+        waiting = with_event_wait(function)
+        register_entrypoint(waiting, RpcEntrypoint(route, **options))
+        return cast("Method", waiting)
 
     return register

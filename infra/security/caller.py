@@ -8,7 +8,7 @@ from uuid import UUID
 
 from infra import clock
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden
+from infra.errors import Forbidden, based_on_copy
 
 NO_UNIT = ""
 """The unit in a token for a member's own pages. Such a token gives access to no unit."""
@@ -141,6 +141,6 @@ class Caller:
     def must_reach(self, tree: Tree, unit: str) -> None:
         """Raise Forbidden unless the caller's token covers `unit`."""
         if not self.reaches(tree, unit):
-            raise Forbidden(
-                "The token does not reach the unit. Use one for it, or for a unit above."
-            )
+            # The unit, or the caller's own, may be new or may just have moved.
+            text = "The token does not reach the unit. Check the code, or use a token that does."
+            raise based_on_copy(Forbidden(text))

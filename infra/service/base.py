@@ -24,6 +24,7 @@ from infra.service.dead_letters import DeadLetters
 from infra.service.dependencies import (
     CallerProvider,
     DatabaseProvider,
+    EventWaitProvider,
     RelayProvider,
     SettingsProvider,
     SubscriptionProvider,
@@ -86,6 +87,7 @@ class Service(DeadLetters, UnitAccess):
     settings = SettingsProvider()
     relay = RelayProvider()
     subscription = SubscriptionProvider()
+    event_wait = EventWaitProvider()
     gauges = gauges.Gauges()
 
     def __init_subclass__(cls) -> None:

@@ -4,9 +4,10 @@ import time
 from contextlib import suppress
 from typing import Any
 
-from nameko.extensions import DependencyProvider
+from nameko.extensions import DependencyProvider, SharedExtension
 
 from infra import context
+from infra.api.event_wait import EventWait
 from infra.config import Config
 from infra.context import Context
 from infra.database import DATABASE_ERRORS, Database, migrate
@@ -111,15 +112,36 @@ class CallerProvider(DependencyProvider):
         return worker_ctx.data.get("caller")  # type: ignore[no-any-return]
 
 
-class UnitsProvider(Provider):
-    """Provides the service's cached copy of the unit tree."""
+class UnitsCache(SharedExtension):
+    """Holds the service's cached copy of the unit tree."""
+
+    resources = Resources()
 
     def setup(self) -> None:
-        self._units = Units()
-        self.resources.database.after_commit(TREE_CHANGED, self._units.invalidate)
+        self.units = Units()
+        self.resources.database.after_commit(TREE_CHANGED, self.units.invalidate)
+
+
+class UnitsProvider(DependencyProvider):
+    """Provides the service's cached copy of the unit tree."""
+
+    cache = UnitsCache()
 
     def get_dependency(self, worker_ctx: Any) -> Units:
-        return self._units
+        return self.cache.units
+
+
+class EventWaitProvider(DependencyProvider):
+    """Provides `self.event_wait`. A request without a token never waits."""
+
+    runner = SubscriptionRunner()
+    cache = UnitsCache()
+
+    def get_dependency(self, worker_ctx: Any) -> EventWait:
+        data = worker_ctx.data
+        progress_in = self.runner.progress_in if data.get("caller") else lambda _source: None
+        # Another replica may handle the events, which does not invalidate this one's unit tree.
+        return EventWait(progress_in, data.get("pause"), self.cache.units.invalidate)
 
 
 class RelayProvider(Provider):

@@ -14,6 +14,7 @@ from infra.config import SERVICES
 from infra.events import local_bus
 from infra.events.event import data_class_of
 from infra.events.feed import Feed, RemoteFeed
+from infra.events.feed_progress import FeedProgress
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handle, Handler, Subscription
@@ -32,6 +33,7 @@ class SubscriptionRunner(SharedExtension):
     def __init__(self) -> None:
         self.handlers: dict[str, Handler] = {}
         self.methods: dict[str, Handle] = {}
+        self._progress: dict[str, FeedProgress] = {}
 
     def setup(self) -> None:
         service_cls, database = self.container.service_cls, self.resources.database
@@ -58,6 +60,15 @@ class SubscriptionRunner(SharedExtension):
 
     def lag_report(self) -> LagReport:
         return LagReport(self.subscription, self.feeds())
+
+    def progress_in(self, source: str) -> FeedProgress | None:
+        """Return the progress in a service's feed, or None if no events can come from there."""
+        is_absent = self.resources.settings.embedded and source not in local_bus.BUS.feeds
+        if is_absent or source not in self.subscription.sources:
+            return None
+        if source not in self._progress:
+            self._progress[source] = FeedProgress(self.lag_report(), source)
+        return self._progress[source]
 
     def is_catching_up(self, source: str) -> bool:
         """Whether the initial read of the given service's event feed is still in progress."""

@@ -22,7 +22,10 @@ class Result:
     status: Annotated[str, Word("created", "exists", "rejected")]
     """What became of the item. `exists` means that it was already stored."""
     type: str = UNSET
-    """The error code of a rejected item, as in a problem document. See `ErrorCode`."""
+    """The error code of a rejected item, as in a problem document. See `ErrorCode`.
+
+    Send an item again later if its code is `unavailable`.
+    """
     errors: Annotated[
         dict[str, list[str]], fields.Dict(keys=fields.String(), values=fields.List(Text()))
     ] = UNSET

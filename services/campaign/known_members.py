@@ -26,7 +26,7 @@ from infra.domain.organisation.departures import (
 )
 from infra.domain.organisation.merges import UNDO_PERIOD, ChainEnd, follow_merges
 from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.errors import Forbidden, based_on_copy, unknown_member
 from infra.events.event import Event
 from infra.security.caller import Caller
 
@@ -250,9 +250,7 @@ def resolve_known_members(
     unchanged = {member_id for member_id, current in current_ids.items() if current == member_id}
     unknown = unchanged - units_of_members(session, unchanged).keys()
     if unknown:
-        message = "There is no such member. A new member is known here after a few seconds."
-        fields = [field for field, member_id in ids_by_field.items() if member_id in unknown]
-        raise Invalid("Some members are unknown.", {field: [message] for field in fields})
+        raise unknown_member(*(field for field, each in ids_by_field.items() if each in unknown))
     return current_ids
 
 
@@ -265,18 +263,17 @@ class SignedInMember(NamedTuple):
 
     def require_unit(self) -> str:
         if self.unit is None:
-            raise Conflict(
-                "membership_pending",
-                "Your membership is not known here yet. Try again in a few seconds.",
-            )
+            raise unknown_member()
         return self.unit
 
     def require_confirmed_unit(self) -> str:
         unit = self.require_unit()
         if self.confirmed_at is None:
-            raise Forbidden(
-                "Your membership is not confirmed yet. Ask your branch to confirm it.",
-                code="membership_unconfirmed",
+            raise based_on_copy(
+                Forbidden(
+                    "Your membership is not confirmed yet. Ask your branch to confirm it.",
+                    code="membership_unconfirmed",
+                )
             )
         return unit
 
@@ -290,8 +287,10 @@ def signed_in_member(session: Session, caller: Caller) -> SignedInMember:
     member_id = caller.require_person().member_id
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None or has_left(session, current_id):
-        raise Forbidden(
-            "You have left the party. Join again to use these pages.", code="membership_ended"
+        raise based_on_copy(
+            Forbidden(
+                "You have left the party. Join again to use these pages.", code="membership_ended"
+            )
         )
     unit = units_of_members(session, [current_id]).get(current_id)
     return SignedInMember(current_id, unit, confirmation_time(session, current_id))

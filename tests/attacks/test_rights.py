@@ -164,6 +164,19 @@ FROM_THE_ROOT = {
 }
 """Routes that need a party-wide token. The service is named if another has the same path."""
 
+HIDES_MEMBERS = {
+    "campaign POST /activities/{activity_id}/signups": "unknown_member",
+    "training GET /members/{member_id}/courses": "not_found",
+    "training POST /completions/batch": "unknown_member",
+    "training POST /members/{member_id}/offers/withdraw": "not_found",
+    "training POST /offers": "training_not_owed",
+    "training POST /offers/batch": "training_not_owed",
+    "training POST /sessions/{session_id}/completions": "unknown_member",
+    "training POST /sessions/{session_id}/enrolments": "unknown_member",
+    "training POST /sessions/{session_id}/enrolments/{member_id}/withdraw": "not_found",
+}
+"""Routes that refuse a member of another unit with the same code as an id that does not exist."""
+
 ELSEWHERE = ("stockholms-lan", "1281", "nowhere", "se", "")
 """Unit codes that are outside the test data or do not exist."""
 
@@ -191,6 +204,9 @@ def is_out_of_reach(op: Operation, answer: Answer) -> bool:
     """Access answers about a holder in another unit as it does about a member without a role."""
     if str(op) == "access POST /invitations":
         return answer.status_code == 422 and "holds no role in your units" in answer.text
+    if str(op) in HIDES_MEMBERS:
+        items = answer.json().get("results", [answer.json()])
+        return refused(answer) or {item.get("type") for item in items} == {HIDES_MEMBERS[str(op)]}
     return refused(answer)
 
 

@@ -53,7 +53,7 @@ def test_route_locks_member_before_session(
         join(session, MEMBER)
         course_session = plan(session, tree, course(session, tree), starts_at=NOW)
         enrol(session, course_session, MEMBER)
-    caller = Mock(require_person=lambda: Mock(member_id=MEMBER))
+    caller = Mock(unit="SE", require_person=lambda: Mock(member_id=MEMBER))
     service = worker_factory(TrainingService, database=database, units=Units(), caller=caller)
     locked_tables.clear()
 

@@ -8,7 +8,7 @@ from infra.database.paging import Page
 from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, NotFound, Unavailable, invalid
+from infra.errors import Conflict, NotFound, Unavailable, based_on_copy, invalid
 from infra.http import Raw, route
 from infra.security.link_tokens import digest, new_token
 from infra.service.job import job
@@ -52,7 +52,9 @@ class InvitationEntrypoints(AccessBase):
             tree = self.units.tree(session)
             roles = held_roles(session, tree, body.member_id)
             if not any(self.caller.reaches(tree, held_role.unit) for held_role in roles):
-                raise invalid("member_id", "The member holds no role in your units. Appoint first.")
+                raise based_on_copy(
+                    invalid("member_id", "The member holds no role in your units. Appoint first.")
+                )
             for held_role in roles:
                 self.caller.must_reach(tree, held_role.unit)
             self.caller.require_confirmation()

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from infra.domain.texts.sorting import name_key
 from infra.domain.tree import KINDS, ROOT, Tree
-from infra.errors import NotFound
+from infra.errors import NotFound, based_on_copy
 from infra.validation.fields import Text, UnitCode, Word
 
 
@@ -41,7 +41,7 @@ MAX_HITS = 50
 def describe_unit(tree: Tree, code: str) -> PlacedUnit:
     unit = tree.get(code)
     if unit is None:
-        raise NotFound("There is no such unit.")
+        raise based_on_copy(NotFound("There is no such unit."))
     parent = tree.get(unit.parent or "")
     return PlacedUnit(
         code=unit.code,

@@ -23,7 +23,7 @@ from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden
+from infra.errors import Forbidden, based_on_copy, unknown_member
 from infra.events.event import Event
 from infra.http import Created, Raw, exports, route
 from infra.rpc.internal import internal
@@ -278,6 +278,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/restore",
         "campaign:activities",
         response=schemas.ActivityResponse,
+        public=True,
     )
     def restore_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
@@ -384,7 +385,8 @@ class ActivityEntrypoints(Service):
         If the activity is open to the public, callers from other units can also sign up their own
         members.
         """
-        self._authorise_signup(session, tree, activity, body.member_id)
+        if not self._reaches_signup(session, tree, activity, body.member_id):
+            raise unknown_member("member_id")
         return Created(*sign_up(session, activity, body))
 
     @route(
@@ -416,7 +418,9 @@ class ActivityEntrypoints(Service):
     ) -> Signup:
         """Cancel a sign-up. The seat goes to the first person on the waiting list."""
         signup = get_signup(session, activity, signup_id)
-        self._authorise_signup(session, tree, activity, signup.member_id)
+        if not self._reaches_signup(session, tree, activity, signup.member_id):
+            text = "The token does not reach the member's unit. Use one that does."
+            raise based_on_copy(Forbidden(text))
         return cancel_signup(session, activity, signup_id)
 
     @route("GET", "/me/activities", "me")
@@ -522,16 +526,18 @@ class ActivityEntrypoints(Service):
     def _guest_cipher(self) -> Cipher:
         return Cipher(self.settings.secrets.data_keys)
 
-    def _authorise_signup(
+    def _reaches_signup(
         self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None
-    ) -> None:
-        """Limit a caller from another unit to the sign-ups of their own members."""
-        if member_id is None:
+    ) -> bool:
+        """Return whether the caller's token covers the activity's unit or the member's.
+
+        Without a member, raises Forbidden unless the token covers the activity's unit.
+        """
+        if member_id is None or self.caller.reaches(tree, activity.unit):
             self.caller.must_reach(tree, activity.unit)
-        elif not self.caller.reaches(tree, activity.unit):
-            unit = units_of_members(session, [member_id]).get(member_id)
-            if unit is None or not self.caller.reaches(tree, unit):
-                raise Forbidden("The token does not reach the member's unit. Use one that does.")
+            return True
+        unit = units_of_members(session, [member_id]).get(member_id)
+        return unit is not None and self.caller.reaches(tree, unit)
 
 
 def _listed(tree: Tree, activity: Activity, counts: SignupCounts) -> schemas.ListedActivity:

@@ -13,7 +13,7 @@ from infra import clock
 from infra.database import Base, upsert_all
 from infra.domain.privacy.leaders import Leader, LeadersRequest, Offer
 from infra.domain.tree import Tree
-from infra.errors import Forbidden, invalid
+from infra.errors import Forbidden, based_on_copy, invalid
 from infra.validation.fields import Text, check_distinct
 from infra.validation.schema import from_attributes
 from services.campaign.activities.announcements import announce
@@ -71,7 +71,9 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
         return
     stored = get_offer(session, member_id)
     if not stored.can_offer:
-        raise Forbidden("You hold no public office here. Ask your chair to register it.")
+        raise based_on_copy(
+            Forbidden("You hold no public office here. Ask your chair to register it.")
+        )
     check_topics(session, request.topics, stored.topics)
     upsert_all(session, LeaderOffer, [{"member_id": member_id, "topics": request.topics}], "topics")
 
@@ -98,10 +100,8 @@ def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
     unit = _confirmed_unit(session, member_id)
     offer = get_offer(session, member_id)
     if not unit or not (tree.within(unit, activity.unit) or (offer.is_offered and offer.can_offer)):
-        raise invalid(
-            "leader_id",
-            "Choose a confirmed member of the unit, or a representative who has offered to lead.",
-        )
+        text = "Choose a confirmed member of the unit, or a representative who has offered to lead."
+        raise based_on_copy(invalid("leader_id", text))
 
 
 def _confirmed_unit(session: Session, member_id: UUID) -> str | None:

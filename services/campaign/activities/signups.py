@@ -14,7 +14,7 @@ from infra import clock
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import matches
-from infra.errors import Conflict, Invalid, NotFound, invalid
+from infra.errors import Conflict, Invalid, NotFound, based_on_copy, invalid
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, Word
 from infra.validation.query_strings import Paging
@@ -240,9 +240,11 @@ def _check_signup(session: Session, activity: Activity, signup: Signup) -> None:
     if signup.prospect_id is not None and not activity.open:
         raise invalid("prospect_id", "The activity is for members only.")
     if signup.member_id is not None and has_left(session, signup.member_id):
-        raise invalid("member_id", "The member has left. Only members can sign up.")
+        raise based_on_copy(invalid("member_id", "The member has left. Only members can sign up."))
     if signup.member_id is not None and is_hidden_from_member(session, activity, signup.member_id):
-        raise invalid("member_id", "The meeting is for the board. Choose one of its members.")
+        raise based_on_copy(
+            invalid("member_id", "The meeting is for the board. Choose one of its members.")
+        )
     is_same_person = Signup.member_id == signup.member_id
     if signup.member_id is None:
         is_same_person = Signup.prospect_id == signup.prospect_id

@@ -214,9 +214,7 @@ def _check_areas(session: Session, tree: Tree, activity: Activity) -> None:
     # The lock keeps the areas from being deleted before the activity is stored.
     query = query.order_by(Area.id).with_for_update(read=True, key_share=True)
     if len(session.scalars(query).all()) < len(activity.areas):
-        raise invalid(
-            "areas", "The unit, with those below it, has no such area. `GET /areas` lists them."
-        )
+        raise invalid("areas", "The unit, with those below it, has no such area. Check the ids.")
 
 
 def cancel_activity(session: Session, activity: Activity, reason: str) -> None:

@@ -8,7 +8,7 @@ from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
 from infra.domain.correspondence.occasions import OwnActivities, OwnActivitiesRequest
 from infra.domain.tree import ROOT, Tree
-from infra.errors import invalid
+from infra.errors import based_on_copy, invalid
 from infra.formats.ical import CONTENT_TYPE, render
 from infra.http import Created, Raw, route
 from infra.rpc.internal import internal
@@ -421,8 +421,10 @@ class AnnualPlanEntrypoints(Service):
         if unit is None and not self.caller.reaches(tree, plan.unit):
             unit = self.caller.unit
         if unit is not None and not tree.within(unit, plan.unit):
-            raise invalid(
-                "unit",
-                "The annual plan does not include the unit. Use its own unit, or one below it.",
+            raise based_on_copy(
+                invalid(
+                    "unit",
+                    "The annual plan does not include the unit. Use its own unit, or one below it.",
+                )
             )
         return unit

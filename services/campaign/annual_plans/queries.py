@@ -67,8 +67,7 @@ def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) 
     entry = session.get(AnnualPlanEntry, entry_id)
     if entry is None or not entry.reaches(tree, unit):
         raise invalid(
-            "entry_id",
-            "The unit's annual plans have no such entry. `GET /annual-plans` lists their entries.",
+            "entry_id", "The unit's annual plans have no such entry. Check the id, or leave it out."
         )
 
 

@@ -18,7 +18,7 @@ from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import agrees, is_related, is_within, matches
 from infra.domain.date_checks import check_not_future
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, NotFound, invalid
+from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid
 from infra.ids import new_id
 from infra.validation.fields import (
     Count,
@@ -72,7 +72,9 @@ class Template(Replayable):
 
     def must_be_visible_to(self, tree: Tree, unit: str) -> None:
         if unit != ROOT and not self.is_visible_to(tree, unit):
-            raise Forbidden("The template is not shared with the unit. Ask its owner to share it.")
+            raise based_on_copy(
+                Forbidden("The template is not shared with the unit. Ask its owner to share it.")
+            )
 
     def check_version(self, version: int | None) -> int:
         """Return the requested version number, which defaults to the latest.
@@ -304,7 +306,9 @@ def check_template(session: Session, tree: Tree, template_id: UUID | None, unit:
         return
     template = session.get(Template, template_id)
     if template is None or not template.is_visible_to(tree, unit):
-        raise invalid("template_id", "The unit has no such template. `GET /templates` lists them.")
+        raise invalid(
+            "template_id", "The unit has no such template. Check the id, or leave it out."
+        )
 
 
 def list_versions(session: Session, template_id: UUID) -> list[Any]:

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.idempotent_create import create_one
 from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import from_attributes
@@ -104,7 +104,7 @@ def _prepare(
     """
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):
-        raise invalid("assignee", "The member has left. Choose another volunteer.")
+        raise based_on_copy(invalid("assignee", "The member has left. Choose another volunteer."))
     open_assignment = select(AreaAssignment).where(
         AreaAssignment.area_id == assignment.area_id, AreaAssignment.ended_at.is_(None)
     )

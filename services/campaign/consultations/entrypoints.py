@@ -7,7 +7,7 @@ from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import Question, QuestionRequest
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden
+from infra.errors import Forbidden, based_on_copy
 from infra.http import Created, Raw, exports, route
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
@@ -31,7 +31,9 @@ from services.campaign.known_members import signed_in_member
 
 def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> None:
     if not consultation.concerns(tree, caller.unit):
-        raise Forbidden("The consultation does not include the token's unit or any below it.")
+        raise based_on_copy(
+            Forbidden("The consultation does not include the token's unit or any below it.")
+        )
 
 
 class ConsultationEntrypoints(Service):

@@ -10,7 +10,7 @@ from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.queries import get_row
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, invalid
+from infra.errors import Conflict, Forbidden, based_on_copy, invalid
 from infra.events import outbox
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import add_ballot, add_respondent, delete_ballots
@@ -132,13 +132,18 @@ def answer_consultation(
             f"The consultation is {consultation.status}, and accepts no answers.",
         )
     if not consultation.admits(confirmation_time(session, current_id)):
-        raise Forbidden(
-            "The consultation asks only those who were confirmed when it opened.", code="not_asked"
+        raise based_on_copy(
+            Forbidden(
+                "The consultation asks only those who were confirmed when it opened.",
+                code="not_asked",
+            )
         )
     unit = units_of_members(session, [current_id]).get(current_id, ROOT)
     tree.check_active_on(unit, clock.today())
     if not consultation.asks(tree, unit):
-        raise Forbidden("The consultation does not ask the members of your unit.", code="not_asked")
+        raise based_on_copy(
+            Forbidden("The consultation does not ask the members of your unit.", code="not_asked")
+        )
     if option >= len(consultation.options):
         raise invalid("option", "There is no such option.")
     add_respondent(session, consultation.id, current_id)
@@ -149,5 +154,5 @@ def resolve_respondent(session: Session, member_id: UUID) -> UUID:
     """Return the member's id after merges. Raises Forbidden for a former member."""
     current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
     if current_id is None or has_left(session, current_id):
-        raise Forbidden(FORMER_MEMBER, code="membership_ended")
+        raise based_on_copy(Forbidden(FORMER_MEMBER, code="membership_ended"))
     return current_id

@@ -225,7 +225,7 @@ class ConversationEntrypoints(Service):
         """Add a workplace to the party's list."""
         return Created(*workplaces.add_workplace(session, tree, body))
 
-    @route("GET", "/workplaces", "campaign:read", response=WorkplaceRequest)
+    @route("GET", "/workplaces", "campaign:read", response=WorkplaceRequest, public=True)
     def list_workplaces(
         self, session: Session, tree: Tree, query: UnitPageQuery
     ) -> Page[Workplace]:
@@ -288,7 +288,7 @@ class ConversationEntrypoints(Service):
                 dropped.update(schemas.dropped_by_id(part.good, outcomes))
             return outcomes
 
-        response = batch.store_items(schemas.ConversationRequest, items, store)
+        response = batch.store_items(schemas.ConversationRequest, items, store, self.event_wait)
         return schemas.name_dropped(response, dropped)
 
 

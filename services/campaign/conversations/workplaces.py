@@ -42,6 +42,7 @@ class WorkplaceRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     name: Annotated[str, ImpersonalText()]
+    """The unique name, which a report of conversations sends as `workplace`."""
 
 
 @dataclass(frozen=True, kw_only=True)

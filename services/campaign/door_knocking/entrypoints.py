@@ -124,7 +124,8 @@ class DoorKnockingEntrypoints(Service):
                 dropped.update(find_dropped_topics(session, stored))
             return outcomes
 
-        return name_dropped(batch.store_items(schemas.VisitRequest, body.items, store), dropped)
+        response = batch.store_items(schemas.VisitRequest, body.items, store, self.event_wait)
+        return name_dropped(response, dropped)
 
     @route("POST", "/areas/<uuid:area_id>/tallies", "campaign:report", checks_itself=("area_id",))
     def log_tally(

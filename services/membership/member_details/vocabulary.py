@@ -15,7 +15,7 @@ from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_items
 from infra.domain.programme.current import PROGRAMME
-from infra.errors import Conflict, Invalid, invalid
+from infra.errors import Conflict, Invalid, unknown_reference
 from infra.validation.fields import QueryFlag, Text, Word
 from infra.validation.query_strings import Paging
 from services.membership.member_details.formats import current_word
@@ -180,7 +180,7 @@ def check_known_words(known: Words, request: object) -> None:
     wrong = [field for field in KIND_OF_FIELD if not _words(request, field) <= known]
     if wrong:
         message = "Holds a word that is not in the vocabulary. GET /vocabulary lists the words."
-        raise Invalid("Unknown words.", {field: [message] for field in wrong})
+        raise _unknown_words(message, wrong, has_interests="interests" in wrong)
 
 
 def _words(request: object, field: str) -> Words:
@@ -206,7 +206,13 @@ def check_word(session: Session, kind: str, word: str | None) -> None:
         return
     if session.get(VocabularyWord, (kind, word)) is None:
         message = "This word is not in the vocabulary. GET /vocabulary lists the words."
-        raise invalid(kind, message)
+        raise _unknown_words(message, [kind], has_interests=kind == "interest")
+
+
+def _unknown_words(message: str, fields: list[str], *, has_interests: bool) -> Invalid:
+    # Campaign's topics become interests. Competences are only added here.
+    owner = "campaign" if has_interests else "membership"
+    return unknown_reference("unknown_word", message, *fields, owner=owner)
 
 
 def has_word(

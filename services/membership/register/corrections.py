@@ -94,17 +94,21 @@ class RestoredMemberResponse(MemberResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class CorrectionRequest(Revised):
-    """Corrected values for the latest membership. Omitted fields stay unchanged.
-
-    `unit` is the unit that the member joined. A null `joined_on` makes the day unknown. A year or a
-    month does not replace a stored day that lies within it.
-    """
+    """Corrected values for the latest membership. Omitted fields stay unchanged."""
 
     unit: UnitCode = UNSET
+    """The code of the unit that the member joined."""
     joined_on: PartialDate | None = UNSET
+    """The first day of the membership, or only its month or year. Null makes it unknown.
+
+    A year or a month does not replace a stored day that lies within it.
+    """
     source: Annotated[str, Word(*SOURCES)] = UNSET
+    """How the member was recruited."""
     left_on: date = UNSET
+    """The day on which a former member left."""
     reason: Annotated[str, Word(*DEPARTURE_REASONS)] = UNSET
+    """Why a former member left."""
 
     def __post_init__(self) -> None:
         check_any_field(self)
@@ -319,7 +323,7 @@ def _correct_unit(
         if not all(tree.within(unit, each.unit) for each in held_roles):
             raise Conflict(
                 "member_has_roles_in_unit",
-                "The member has roles in the wrong unit. End or void them first.",
+                "The member has roles in the wrong unit. Ask a chair to end or void them.",
             )
     elif transfers[0].to_unit != unit:
         transfers[0].from_unit = unit

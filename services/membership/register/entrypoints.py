@@ -141,7 +141,7 @@ class RegisterEntrypoints(EntrypointsBase):
             )
             return outcomes
 
-        return store_items(MemberRequest, body.items, store)
+        return store_items(MemberRequest, body.items, store, self.event_wait)
 
     @route("POST", "/members/<uuid:member_id>/confirm", "membership:welcome")
     def confirm_member(
@@ -174,7 +174,7 @@ class RegisterEntrypoints(EntrypointsBase):
         ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
         return describe_member(RestoredMemberResponse, member, not_restored=ended)
 
-    @route("POST", "/members/<uuid:member_id>/correct", "membership:write")
+    @route("POST", "/members/<uuid:member_id>/correct", "membership:write", public=True)
     def correct_membership(
         self, session: Session, tree: Tree, member: Member, body: CorrectionRequest
     ) -> MemberResponse:

@@ -9,7 +9,7 @@ from infra.database.paging import Page
 from infra.domain.correspondence.weeks import WEEKLY_COUNTERS, GoalPace, GoalPaces, WeekRequest
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, invalid
+from infra.errors import Forbidden, based_on_copy, invalid
 from infra.http import Raw, exports, route
 from infra.rpc.internal import internal
 from infra.service import Provider
@@ -354,8 +354,10 @@ class GoalEntrypoints(WithLag):
 
     def _check_above(self, tree: Tree, unit: str) -> None:
         if not self.caller.reaches(tree, tree.check_known(unit).parent or ROOT):
-            raise Forbidden(
-                "Only the unit above can set this. Send `local` to set the unit's own target."
+            raise based_on_copy(
+                Forbidden(
+                    "Only the unit above can set this. Send `local` to set the unit's own target."
+                )
             )
 
     def _publish_statuses(self, units: list[str]) -> None:

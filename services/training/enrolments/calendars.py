@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.occasions import OwnOccasions, OwnOccasionsRequest
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, NotFound
+from infra.errors import NO_SUCH_MEMBER, NotFound, based_on_copy
 from services.training.courses.models import CourseSession
 from services.training.enrolments.invitations import details_of
 from services.training.enrolments.models import Enrolment
@@ -18,13 +18,11 @@ from services.training.obligations.queries import units_of_members
 def check_member_within(session: Session, tree: Tree, member_id: UUID, unit: str) -> None:
     """Check that the member belongs to `unit` or one of its descendants.
 
-    Raises NotFound for an unknown member, and Forbidden for a member of another unit.
+    Raises the same NotFound for an unknown member as for a member of another unit.
     """
     member_unit = _unit_of_member(session, member_id)
-    if member_unit is None:
-        raise NotFound("There is no such member.")
-    if unit != ROOT and not tree.within(member_unit, unit):
-        raise Forbidden("The token does not reach the member's unit. Use one that does.")
+    if member_unit is None or (unit != ROOT and not tree.within(member_unit, unit)):
+        raise based_on_copy(NotFound(NO_SUCH_MEMBER))
 
 
 def _unit_of_member(session: Session, member_id: UUID) -> str | None:

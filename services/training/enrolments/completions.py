@@ -17,7 +17,7 @@ from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, is_of_caller
 from infra.database.queries import get_row
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.errors import Conflict, Forbidden, Problem, invalid
+from infra.errors import Conflict, Forbidden, Problem, based_on_copy, invalid, unknown_member
 from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.fields import UnitCode
@@ -100,6 +100,8 @@ def complete_course(
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
     is_own = _is_within_reach(session, reaches, member_id)
+    if course_session.always_open and not (is_own or reaches(course_session.unit)):
+        raise unknown_member("member_id")
     _check_reach(reaches, course_session, is_own)
     check_not_future("completed_on", request.completed_on)
     if not is_own:
@@ -247,7 +249,9 @@ def _check_reach(reaches: Reaches, course_session: CourseSession, is_own: bool) 
     For a self-paced (always-open) course, a token that covers the member's unit is enough.
     """
     if not (reaches(course_session.unit) or (course_session.always_open and is_own)):
-        raise Forbidden("The token does not reach the session's unit. Use one that does.")
+        raise based_on_copy(
+            Forbidden("The token does not reach the session's unit. Use one that does.")
+        )
 
 
 def _check_participant(
@@ -272,6 +276,9 @@ def _check_participant(
     enrolment = enrolment_of(session, course_session, member_id)
     if is_own and (enrolment is None or course_session.always_open):
         for problem in find_obstacles(session, course_session, [member_id]).values():
-            raise invalid("member_id", problem.detail)
+            raise based_on_copy(invalid("member_id", problem.detail))
     elif enrolment is None or enrolment.state != "enrolled":
-        raise invalid("member_id", "The member has no place in the session. Enrol them first.")
+        if not is_own:
+            raise unknown_member("member_id")
+        text = "The member has withdrawn or is waiting. Enrol them again, or free a seat, first."
+        raise invalid("member_id", text)

@@ -21,7 +21,7 @@ from infra.domain.correspondence.occasions import (
 )
 from infra.domain.correspondence.weeks import NearestSeats, WeekRequest
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden
+from infra.errors import unknown_member
 from infra.http import Created, batch, route
 from infra.http.batch import Batch, BatchItems, LoadedItems
 from infra.rpc.internal import internal
@@ -77,6 +77,7 @@ class EnrolmentEntrypoints(Service):
         "/sessions/<uuid:session_id>/enrolments",
         "training:write",
         checks_itself=("session_id",),
+        public=True,
     )
     def enrol(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.EnrolRequest
@@ -90,13 +91,17 @@ class EnrolmentEntrypoints(Service):
         current_ids = lock_known_members(session, body.member_ids)
         course_session = get_row(session, CourseSession, session_id, lock=True)
         members = [current_ids[member_id] for member_id in body.member_ids]
-        self._check_enroller(session, tree, course_session, members)
+        self._check_enroller(tree, course_session)
+        units = units_of_members(session, members)
+        for index, member_id in enumerate(members):
+            if member_id not in units or not self.caller.reaches(tree, units[member_id]):
+                raise unknown_member(f"member_ids.{index}")
         enrolments = use_cases.enrol_members(session, course_session, members)
         return schemas.EnrolledResponse(
             items=[from_attributes(schemas.EnrolmentResponse, each) for each in enrolments]
         )
 
-    @route("GET", "/sessions/<uuid:session_id>/enrolments", "training:read")
+    @route("GET", "/sessions/<uuid:session_id>/enrolments", "training:read", public=True)
     def list_enrolments(
         self, session: Session, course_session: CourseSession, query: schemas.EnrolmentsQuery
     ) -> Page[schemas.ListedEnrolment]:
@@ -123,6 +128,7 @@ class EnrolmentEntrypoints(Service):
         "training:write",
         response=schemas.EnrolmentResponse,
         checks_itself=("session_id", "member_id"),
+        public=True,
     )
     def withdraw_enrolment(
         self,
@@ -136,9 +142,10 @@ class EnrolmentEntrypoints(Service):
 
         The seat goes to the first member on the waiting list.
         """
-        current_ids = lock_known_members(session, [member_id])
+        lock_known_members(session, [member_id])
         course_session = get_row(session, CourseSession, session_id, lock=True)
-        self._check_enroller(session, tree, course_session, [current_ids[member_id]])
+        self._check_enroller(tree, course_session)
+        check_member_within(session, tree, member_id, self.caller.unit)
         enrolment = use_cases.withdraw_enrolment(session, course_session, member_id)
         if body.mistake and enrolment.offer_id is not None:
             reaches = partial(self.caller.reaches, tree)
@@ -158,7 +165,8 @@ class EnrolmentEntrypoints(Service):
     ) -> Created[Completion]:
         """Record that a member completed a course in this course session.
 
-        A member can complete a course at most once per year.
+        A member of the token's units need not be enrolled, but a guest from another unit needs a
+        seat. A member can complete a course at most once per year.
         """
         lock_known_members(session, [body.member_id])
         course_session = get_row(session, CourseSession, session_id, lock=True)
@@ -168,7 +176,9 @@ class EnrolmentEntrypoints(Service):
     @route("POST", "/completions/batch", "training:write", public=True)
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
-        return batch.store_items(completions.SessionCompletionRequest, body.items, self._complete)
+        return batch.store_items(
+            completions.SessionCompletionRequest, body.items, self._complete, self.event_wait
+        )
 
     @route(
         "POST",
@@ -329,25 +339,10 @@ class EnrolmentEntrypoints(Service):
             create_first_courses(session)
         return False
 
-    def _check_enroller(
-        self, session: Session, tree: Tree, course_session: CourseSession, members: list[UUID]
-    ) -> None:
-        """Raise Forbidden unless the caller's token covers the unit of every member.
-
-        The token must also cover the course session's unit, unless that session is open to other
-        units.
-        """
+    def _check_enroller(self, tree: Tree, course_session: CourseSession) -> None:
+        """Raise Forbidden unless the session is open, or the caller's token covers its unit."""
         if not course_session.open:
             self.caller.must_reach(tree, course_session.unit)
-        if self.caller.unit != ROOT:
-            units = units_of_members(session, members)
-            if any(
-                member_id not in units or not self.caller.reaches(tree, units[member_id])
-                for member_id in members
-            ):
-                raise Forbidden(
-                    "Some members are in units that the token does not reach. Leave them out."
-                )
 
     def _complete(
         self, part: LoadedItems[completions.SessionCompletionRequest]

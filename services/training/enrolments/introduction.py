@@ -15,7 +15,7 @@ from infra.domain.programme.content_checks import MAX_TEXT_LENGTH
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.texts import Texts, check_languages
 from infra.domain.tree import ROOT
-from infra.errors import Conflict, Forbidden, NotFound
+from infra.errors import Forbidden, NotFound, based_on_copy, unknown_member
 from infra.validation.fields import Text
 from services.training.courses.models import INTRODUCTION_ID, Course, CourseSession
 from services.training.courses.sessions import open_always
@@ -117,9 +117,11 @@ def replace_texts(session: Session, request: IntroductionRequest) -> None:
 def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
     """Return the introduction and the member's progress. Raises Forbidden for a former member."""
     if former_members(session, [member_id]):
-        raise Forbidden(
-            "You are no longer a member. Contact your branch to join again.",
-            code="membership_ended",
+        raise based_on_copy(
+            Forbidden(
+                "You are no longer a member. Contact your branch to join again.",
+                code="membership_ended",
+            )
         )
     course = session.get(Course, INTRODUCTION_ID)
     return OwnIntroduction(
@@ -142,10 +144,7 @@ def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnI
             void_completion(session, _reaches_all, completion_id)
     elif own.completed_on is None:
         if not units_of_members(session, [member_id]):
-            raise Conflict(
-                "membership_pending",
-                "Your membership is still being registered. Try again in a minute.",
-            )
+            raise unknown_member()
         request = CompletionRequest(member_id=member_id, completed_on=clock.today())
         course_session = session.get_one(CourseSession, INTRODUCTION_ID, with_for_update=True)
         complete_course(session, _reaches_all, course_session, request)

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, NotFound
+from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, unknown_member
 from infra.validation.fields import Count, Word
 from infra.validation.schema import from_attributes
 from services.training.courses.catalogue import Description, required_courses
@@ -169,8 +169,10 @@ def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
 def unit_of_member(session: Session, member_id: UUID) -> str | None:
     """Return a member's unit, or None until `member_joined` arrives. Refuses a former member."""
     if former_members(session, [member_id]):
-        raise Forbidden(
-            "The membership has ended. Join again to take courses.", code="membership_ended"
+        raise based_on_copy(
+            Forbidden(
+                "The membership has ended. Join again to take courses.", code="membership_ended"
+            )
         )
     return units_of_members(session, [member_id]).get(member_id)
 
@@ -180,9 +182,7 @@ def enrol_self(session: Session, tree: Tree, member_id: UUID, session_id: UUID) 
     member_id, course_session = _lock(session, member_id, session_id)
     unit = unit_of_member(session, member_id)
     if unit is None:
-        raise Conflict(
-            "membership_pending", "The membership is still being registered. Try again in a moment."
-        )
+        raise unknown_member()
     if not (course_session.open or tree.within(unit, course_session.unit)):
         raise NotFound("There is no such session.")
     _check_not_over(course_session)

@@ -16,33 +16,35 @@ MAX_MEMBERS = 1000
 @dataclass(frozen=True, kw_only=True)
 class EnrolRequest:
     member_ids: Annotated[list[UUID], Length(1, MAX_MEMBERS), check_distinct]
+    """The ids of the members. Seats are given in this order."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentResponse:
-    """An enrolment in a course session.
-
-    `number` is its position in the order of enrolment. `member_id` is null for an erased member.
-    """
+    """An enrolment in a course session."""
 
     member_id: UUID | None
+    """The member's id, or null if the member was erased."""
     number: Annotated[int, Count(1)]
+    """The position in the order of enrolment."""
     state: Annotated[str, Word(*STATES)]
+    """Whether the member has a seat, waits for one or has withdrawn."""
     enrolled_at: datetime
+    """When the member was last enrolled."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListedEnrolment(EnrolmentResponse):
-    """`completion_id` is set if the member has completed the course in this session."""
+    """An enrolment, with the completion that followed it."""
 
     completion_id: UUID | None
+    """The completion's id, if the member has completed the course in this session."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class EnrolledResponse:
-    """The enrolments, in the same order as the members in the request."""
-
     items: list[EnrolmentResponse]
+    """The enrolments, in the same order as the members in the request."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,17 +66,15 @@ class MemberCoursesResponse:
 @dataclass(frozen=True, kw_only=True)
 class EnrolmentsQuery(Paging):
     state: Annotated[str | None, Word(*STATES)] = None
+    """Only enrolments in this state."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class WithdrawEnrolmentRequest:
-    """A request to withdraw an enrolment.
-
-    Enrolling a member in a required course can also record a training offer. By default, the offer
-    stays when the enrolment is withdrawn. If `mistake` is true, the offer is withdrawn too.
-    """
+    """A request to withdraw an enrolment."""
 
     mistake: bool = False
+    """If true, the offer of training that the enrolment recorded is withdrawn too."""
 
 
 @dataclass(frozen=True, kw_only=True)

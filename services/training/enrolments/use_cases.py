@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.errors import Conflict, NotFound, invalid
+from infra.errors import Conflict, NotFound, based_on_copy, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.schema import from_attributes
@@ -83,7 +83,7 @@ def enrol_members(
         if member_id not in enrolments or enrolments[member_id].state == "withdrawn"
     ]
     for member_id, problem in find_obstacles(session, course_session, new).items():
-        raise invalid(f"member_ids.{members.index(member_id)}", problem.detail)
+        raise based_on_copy(invalid(f"member_ids.{members.index(member_id)}", problem.detail))
     free = _free_places(session, course_session)
     numbers = select(func.max(Enrolment.number)).where(Enrolment.session_id == course_session.id)
     last_number = session.scalar(numbers) or 0
@@ -136,7 +136,11 @@ def publish_release(
 def find_obstacles(
     session: Session, course_session: CourseSession, members: Collection[UUID]
 ) -> dict[UUID, Conflict]:
-    """Map each member who cannot attend the course session to the reason."""
+    """Map each member who cannot attend the course session to the reason.
+
+    A late event can remove either reason: a former member may have rejoined, and a merge may bring
+    the missing course.
+    """
     ends = last_membership_ends(session, members)
     required = required_courses(session, [course_session.course_id])[course_session.course_id]
     completed = completed_courses(session, members)
@@ -147,10 +151,10 @@ def find_obstacles(
         missing = [course_id for course_id in required if course_id not in completed[member_id]]
         if ends.get(member_id, date.min) <= day:
             text = "The id belongs to no member on the day of the session."
-            obstacles[member_id] = Conflict("not_current_member", text)
+            obstacles[member_id] = based_on_copy(Conflict("not_current_member", text))
         elif missing:
             text = f"The member must complete the course {missing[0]} first."
-            obstacles[member_id] = Conflict("prerequisite_missing", text)
+            obstacles[member_id] = based_on_copy(Conflict("prerequisite_missing", text))
     return obstacles
 
 

@@ -99,7 +99,9 @@ class ObligationEntrypoints(Service):
     @route("POST", "/offers/batch", "training:write")
     def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
-        return batch.store_items(offers.OfferRequest, body.items, self._store_offers)
+        return batch.store_items(
+            offers.OfferRequest, body.items, self._store_offers, self.event_wait
+        )
 
     @route(
         "POST",

@@ -19,7 +19,7 @@ from infra.database import insert_ignore
 from infra.database.idempotent_create import Outcome, create_all
 from infra.database.queries import get_row, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.errors import Conflict, Forbidden, NotFound, invalid
+from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid, unknown_reference
 from infra.ids import new_id
 from infra.validation.fields import NewId, Text, Word
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
@@ -171,13 +171,10 @@ def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: s
     """Withdraw the offers for the member's latest obligation of a kind, and return it."""
     member_id = lock_known_members(session, [member_id])[member_id]
     obligations = _lock_unless_erased(session, {member_id})[member_id]
-    if obligations:
-        # Check access first, or the next error would tell another unit whether the member holds an
-        # elected office.
-        check_reach(reaches, obligations)
     owed = [each for each in obligations if each.kind == kind]
-    if not owed:
-        raise NotFound("This kind of training is not owed to the member.")
+    if not owed or not any(reaches(each.unit) for each in obligations):
+        # One error for both, so that another unit learns nothing about the member.
+        raise based_on_copy(NotFound("This kind of training is not owed in the token's units."))
     latest = owed[-1]
     check_reach(reaches, [latest])
     query = select(Offer).where(
@@ -214,7 +211,9 @@ def _check_session(request: OfferRequest, offered: OfferedSessions, reaches: Rea
         raise invalid("session_id", "There is no such session. Use one from /upcoming-sessions.")
     course_session, kind = offered[request.session_id]
     if not (course_session.open or reaches(course_session.unit)):
-        raise Forbidden("The session is only for another unit. Offer one that is open.")
+        raise based_on_copy(
+            Forbidden("The session is only for another unit. Offer one that is open.")
+        )
     if course_session.status == "cancelled":
         raise invalid("session_id", "The session was cancelled. Offer another one.")
     if not course_session.always_open and course_session.starts_on < request.offered_on:
@@ -233,16 +232,14 @@ def _choose_obligation(
 
     Only obligations in units that the caller's token covers are considered.
     """
-    if not obligations:
-        raise invalid("member_id", "No training is owed to this member. Check the id.")
-    check_reach(reaches, obligations)
     reachable = [each for each in obligations if reaches(each.unit)]
+    if not reachable:
+        text = "No training is owed to this member in the token's units. Check the id."
+        raise unknown_reference("training_not_owed", text, "member_id")
     of_kind = [each for each in reachable if each.kind == kind]
     if not of_kind:
-        raise invalid(
-            "session_id",
-            "This kind of training is not owed to the member. `GET /obligations` lists what is.",
-        )
+        text = "This kind of training is not owed to the member. `GET /obligations` lists what is."
+        raise unknown_reference("training_not_owed", text, "session_id")
     opened_on = of_kind[0].opened_on
     check_not_before("offered_on", request.offered_on, opened_on, "the training became owed")
     current = [
@@ -252,8 +249,10 @@ def _choose_obligation(
     ]
     if not current:
         if kind == LEADERS:
-            raise Conflict("no_elected_office", "The member no longer holds an elected office.")
-        raise Conflict("not_current_member", "The member has left.")
+            raise based_on_copy(
+                Conflict("no_elected_office", "The member no longer holds an elected office.")
+            )
+        raise based_on_copy(Conflict("not_current_member", "The member has left."))
     return current[-1]
 
 

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches
 from infra.domain.tree import Tree
-from infra.errors import Forbidden
+from infra.errors import Forbidden, based_on_copy
 from infra.validation.schema import from_attributes
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import (
@@ -72,7 +72,9 @@ Reaches = Callable[[str], bool]
 def check_reach(reaches: Reaches, obligations: Iterable[Obligation]) -> None:
     """Raise Forbidden unless the caller can access at least one obligation's unit."""
     if not any(reaches(obligation.unit) for obligation in obligations):
-        raise Forbidden("The token does not reach the member's unit. Use one that does.")
+        raise based_on_copy(
+            Forbidden("The token does not reach the member's unit. Use one that does.")
+        )
 
 
 def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> Page[Obligation]:

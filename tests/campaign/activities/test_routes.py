@@ -208,7 +208,7 @@ def test_open_activity_accepts_signups_from_other_units(campaign: Client) -> Non
     (listed,) = [each for each in page["items"] if path.endswith(each["id"])]
 
     assert campaign.get(path, token=token)[0] == 200
-    assert (signed_up[0], again[0], cancelled[0], of_another[0]) == (201, 409, 200, 403)
+    assert (signed_up[0], again[0], cancelled[0], of_another[0]) == (201, 409, 200, 422)
     assert (listed["description"], "link" in listed) == ("En forskare berättar.", False)
     assert campaign.post(f"{path}/attendance", {"guests": 3}, token=token)[0] == 403
 

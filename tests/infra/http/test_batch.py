@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
+from infra.api.event_wait import EventWait
 from infra.database.idempotent_create import Outcome
 from infra.errors import Conflict, Forbidden
 from infra.http.batch import PART_ITEMS, LoadedItems, store_items
@@ -15,6 +16,10 @@ from infra.validation.schema import MAX_ERRORS
 @dataclass(frozen=True, kw_only=True)
 class Item:
     number: int
+
+
+def no_wait() -> EventWait:
+    return EventWait(lambda _source: None, None, lambda: None)
 
 
 def store(items: Sequence[Any]) -> BatchResponse:
@@ -29,7 +34,7 @@ def store(items: Sequence[Any]) -> BatchResponse:
             Outcome(UUID(int=item.number), item, created=item.number % 2 == 0) for item in part.good
         ]
 
-    return store_items(Item, items, store_part)
+    return store_items(Item, items, store_part, no_wait())
 
 
 def test_results_keep_their_order_across_chunks() -> None:
@@ -61,7 +66,7 @@ def test_rejected_items_have_the_code_of_their_cause() -> None:
         part.check(check)
         return [Outcome(UUID(int=2), problem=Conflict("id_in_use", "Use a new id."))]
 
-    response = store_items(Item, [{}, {"number": 1}, {"number": 2}], refuse)
+    response = store_items(Item, [{}, {"number": 1}, {"number": 2}], refuse, no_wait())
 
     assert [result.type for result in response.results] == ["invalid", "forbidden", "id_in_use"]
 

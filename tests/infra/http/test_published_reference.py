@@ -40,6 +40,7 @@ ACTIVITY = {
     "starts_at": "2027-01-09T10:00:00Z",
     "ends_at": "2027-01-09T12:00:00Z",
 }
+WORKPLACE = {"id": "019b5a10-7c00-7000-8000-00000000e003", "unit": "1280", "name": "Kockums"}
 CHAIR = "019b5a10-7c00-7000-8000-00000000a004"
 MEMBER = {"unit": "1281", "name": "Bo Ek", "joined_on": "2020-01-01", "source": "import"}
 ROLE = {"unit": "1281", "role": "chair", "started_on": "2026-03-01"}
@@ -47,6 +48,7 @@ SETUP = (
     ("membership", "/members", MEMBER | {"id": CHAIR}),
     ("membership", "/roles", ROLE | {"member_id": CHAIR}),
     ("campaign", "/activities", ACTIVITY),
+    ("campaign", "/workplaces", WORKPLACE),
     ("training", "/courses", COURSE),
 )
 """What the examples use, and do not create themselves."""
@@ -154,7 +156,7 @@ def test_example_requests_succeed_on_a_new_installation(tmp_path: Path) -> None:
         for service, path, body in SETUP:
             response = system.call("POST", service, path, body)
             assert response.ok, response.text
+        # Like an integration, the examples do not pause for events between the services.
         for service in SERVICES:
             play(system, service, f"services.{service}")
-            system.settle_mail()
         play(system, "campaign", "infra.service")

@@ -246,7 +246,7 @@ def test_unit_cannot_be_corrected_while_member_holds_elected_office(
     holder = seed_member(database, vault)
     create_role(database, elected_office_request(holder))
 
-    with pytest.raises(Conflict, match="End or void them first"):
+    with pytest.raises(Conflict, match="Ask a chair to end or void them"):
         correct(database, holder, unit="1281")
 
 

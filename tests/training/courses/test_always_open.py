@@ -11,7 +11,7 @@ from infra import clock
 from infra.database.queries import get_row
 from infra.domain.correspondence.occasions import OwnOccasionsRequest
 from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden, Invalid
+from infra.errors import Conflict, Invalid
 from services.training.courses.catalogue import CourseChange, change_course
 from services.training.courses.coverage import CoverageQuery, find_coverage
 from services.training.courses.models import Course, CourseSession
@@ -87,7 +87,7 @@ def test_unit_can_record_completions_only_for_own_members(
 
     complete(MEMBER)
     assert obligation_statuses(session)[INTRODUCTION] == "met"
-    with pytest.raises(Forbidden):
+    with pytest.raises(Invalid, match="no such member"):
         complete(OTHER)
 
 

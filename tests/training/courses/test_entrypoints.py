@@ -202,21 +202,39 @@ def test_open_session_accepts_enrolments_from_other_units(client: Client) -> Non
 
     assert client.call("GET", path, unit="1280")[0] == 200
     assert client.call("POST", f"{path}/enrolments", enrolment_body(ANNA), unit="1280")[0] == 200
-    assert client.call("POST", f"{path}/enrolments", enrolment_body(BO), unit="1281")[0] == 403
-    assert client.call("POST", f"{path}/enrolments/{ANNA}/withdraw", {}, unit="1281")[0] == 403
+    assert client.call("POST", f"{path}/enrolments", enrolment_body(BO), unit="1281")[0] == 422
+    assert client.call("POST", f"{path}/enrolments/{ANNA}/withdraw", {}, unit="1281")[0] == 404
     assert client.call("POST", f"{path}/enrolments/{ANNA}/withdraw", {}, unit="1280")[0] == 200
     assert client.call("PATCH", path, {"open": False})[1]["open"] is False
     assert client.call("GET", path, unit="1280")[0] == 403
 
 
-def test_enrolling_member_of_another_unit_is_forbidden(client: Client) -> None:
-    course_session = post_session(client, unit="1281")
-    assert (
-        client.call(
-            "POST", f"/sessions/{course_session}/enrolments", enrolment_body(ANNA), unit="1281"
-        )[0]
-        == 403
-    )
+def test_member_of_another_unit_is_refused_like_an_unknown_id(client: Client) -> None:
+    held, coming = post_session(client, unit="1281", **all_day_fields()), post_session(client)
+    path, today = f"/sessions/{held}", str(clock.today())
+
+    def answers(member_id: object) -> list[tuple[int, Any]]:
+        member = {"member_id": str(member_id)}
+        requests: list[tuple[str, str, Any]] = [
+            ("POST", f"{path}/enrolments", {"member_ids": [str(member_id)]}),
+            ("POST", f"{path}/enrolments/{member_id}/withdraw", {}),
+            ("POST", f"{path}/completions", member | {"completed_on": today}),
+            ("POST", "/offers", member | {"session_id": coming, "offered_on": today}),
+            ("POST", f"/members/{member_id}/offers/withdraw", {"kind": "member_education"}),
+            ("GET", f"/members/{member_id}/courses", None),
+        ]
+        return [client.call(*request, unit="1281") for request in requests]
+
+    refusals = answers(ANNA)
+    assert refusals == answers(uuid4())
+    assert [problem["type"] for _, problem in refusals] == [
+        "unknown_member",
+        "not_found",
+        "unknown_member",
+        "training_not_owed",
+        "not_found",
+        "not_found",
+    ]
 
 
 def test_other_units_cannot_access_restricted_session(client: Client) -> None:
@@ -262,7 +280,7 @@ def test_always_open_course_works_end_to_end(client: Client) -> None:
 
     assert client.call("POST", f"{path}/enrolments", enrolment_body(CIA), unit="1280")[0] == 200
     assert status() == "met_late"
-    assert client.call("POST", f"{path}/completions", completion_body, unit="0180")[0] == 403
+    assert client.call("POST", f"{path}/completions", completion_body, unit="0180")[0] == 422
     created, completion = client.call("POST", f"{path}/completions", completion_body, unit="1280")
     items = [
         {**completion_body, "session_id": introduction},

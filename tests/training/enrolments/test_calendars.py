@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.occasions import OwnOccasionsRequest
 from infra.domain.tree import Tree
-from infra.errors import Forbidden, NotFound
+from infra.errors import NotFound
 from services.training.enrolments.calendars import (
     check_member_within,
     list_own_occasions,
@@ -26,7 +26,7 @@ def test_only_new_unit_reaches_member_who_rejoins_elsewhere(session: Session, tr
 
     check_member_within(session, tree, MEMBER, "0180")
     for unit in ("1280", "skane"):
-        with pytest.raises(Forbidden):
+        with pytest.raises(NotFound):
             check_member_within(session, tree, MEMBER, unit)
 
 

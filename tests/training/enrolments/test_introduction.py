@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
-from infra.errors import Conflict, Forbidden
+from infra.errors import Conflict, Forbidden, Invalid
 from services.training.courses.catalogue import (
     CourseChange,
     change_course,
@@ -75,7 +75,7 @@ def test_withdrawn_enrolment_does_not_block_completion(session: Session) -> None
 
 
 def test_only_known_current_member_completes(session: Session) -> None:
-    with pytest.raises(Conflict, match="Try again"):
+    with pytest.raises(Invalid, match="no such member"):
         set_completed(session, MEMBER, True)
     deliver(session, [joined(TODAY), left(TODAY)])
     with pytest.raises(Forbidden):

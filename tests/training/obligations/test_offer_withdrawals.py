@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.domain.tree import Tree
-from infra.errors import Forbidden
+from infra.errors import NotFound
 from services.training.obligations.deadlines import LEADERS
 from services.training.obligations.offers import withdraw_offer, withdraw_offers
 from services.training.obligations.overdue import mark_overdue
@@ -59,7 +59,7 @@ def test_withdrawal_by_kind_takes_back_every_offer(session: Session) -> None:
 def test_other_unit_cannot_learn_what_is_owed(session: Session, kind: str) -> None:
     deliver(session, [joined(JOINED)])
 
-    with pytest.raises(Forbidden):
+    with pytest.raises(NotFound, match="in the token's units"):
         withdraw_offers(session, lambda unit: False, MEMBER, kind)
 
 

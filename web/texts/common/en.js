@@ -318,7 +318,6 @@ export default {
   "refusal.member_pseudonymised": "The member has a code name. Everything about the person is kept outside Samtal.",
   "refusal.member_was_officer": "The person has held a role in the last year. Ask the {role.leadership} above them.",
   "refusal.membership_ended": "You are no longer a member. Contact your {branch.one} if you want to join again.",
-  "refusal.membership_pending": "Your membership is still being registered. Try again in a minute.",
   "refusal.membership_unconfirmed": "Your membership is not confirmed yet. Ask your {branch.one} to confirm it.",
   "refusal.mentee_has_mentor": "The member already has a mentor. End that mentorship first.",
   "refusal.merge_changes_officer_number":
@@ -382,6 +381,8 @@ export default {
   "refusal.too_many_passkeys": "You cannot have more passkeys. Remove one first.",
   "refusal.too_many_requests": "There have been too many attempts. Wait a while and try again.",
   "refusal.too_many_template_versions": "The template has too many versions. Create a new template.",
+  "refusal.training_not_owed":
+    "The member is not owed this training, or belongs to a unit that you do not have access to.",
   "refusal.unauthorized": "You are no longer signed in. Reload the page and sign in.",
   "refusal.unavailable": "Samtal is not available right now. Try again in a moment.",
   "refusal.undecided_match":
@@ -393,6 +394,9 @@ export default {
     "The member left, rejoined and moved on the same day, so the unit cannot be corrected.",
   "refusal.unit_not_empty": "Only an empty unit can be closed down. Move its members, and the units below it, first.",
   "refusal.unit_not_mergeable": "A unit of this kind cannot be merged.",
+  "refusal.unknown_member": "The person is not in the register, or belongs to a unit that you do not have access to.",
+  "refusal.unknown_unit": "The unit does not exist. Reload the page and choose another.",
+  "refusal.unknown_word": "That interest or competence is not on the list. Reload the page and choose another.",
   "refusal.unsupported_media_type": "Samtal could not read the request. Reload the page and try again.",
   "refusal.wave_over": "The wave is over. Plan a new one.",
   "refusal.webhook_exists": "The system already has a webhook. Change that one instead.",

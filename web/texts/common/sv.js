@@ -325,7 +325,6 @@ export default {
   "refusal.member_was_officer":
     "Personen har haft ett uppdrag det senaste året. Be den som är {role.leadership} närmast över personen.",
   "refusal.membership_ended": "Du är inte längre medlem. Kontakta {branch.the} om du vill gå med igen.",
-  "refusal.membership_pending": "Ditt medlemskap håller på att registreras. Försök igen om en minut.",
   "refusal.membership_unconfirmed": "Ditt medlemskap är inte bekräftat än. Be {branch.the} att bekräfta det.",
   "refusal.mentee_has_mentor": "Medlemmen har redan en mentor. Avsluta det mentorskapet först.",
   "refusal.merge_changes_officer_number":
@@ -388,6 +387,8 @@ export default {
   "refusal.too_many_passkeys": "Du kan inte ha fler nycklar. Ta bort en först.",
   "refusal.too_many_requests": "Det har gjorts för många försök. Vänta en stund och försök igen.",
   "refusal.too_many_template_versions": "Mallen har för många versioner. Skapa en ny mall.",
+  "refusal.training_not_owed":
+    "Medlemmen ska inte erbjudas den här utbildningen, eller hör till en enhet som du inte har tillgång till.",
   "refusal.unauthorized": "Du är inte längre inloggad. Ladda om sidan och logga in.",
   "refusal.unavailable": "Samtal går inte att nå just nu. Försök igen om en stund.",
   "refusal.undecided_match":
@@ -399,6 +400,9 @@ export default {
     "Medlemmen gick ur, gick med igen och flyttade samma dag, så enheten går inte att rätta.",
   "refusal.unit_not_empty": "Bara en tom enhet kan läggas ner. Flytta först medlemmarna och enheterna under den.",
   "refusal.unit_not_mergeable": "En enhet av det här slaget kan inte slås ihop med en annan.",
+  "refusal.unknown_member": "Personen finns inte i registret, eller hör till en enhet som du inte har tillgång till.",
+  "refusal.unknown_unit": "Enheten finns inte. Ladda om sidan och välj en annan.",
+  "refusal.unknown_word": "Det intresset eller den kompetensen finns inte i listan. Ladda om sidan och välj igen.",
   "refusal.unsupported_media_type": "Samtal kunde inte läsa det som skickades. Ladda om sidan och försök igen.",
   "refusal.wave_over": "Omgången är avslutad. Planera en ny.",
   "refusal.webhook_exists": "Systemet har redan en webhook. Ändra den i stället.",

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from infra.domain.organisation.apportion import apportion
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
 from infra.validation.fields import UnitCode
 from infra.validation.schema import UNSET
@@ -114,7 +114,9 @@ def break_target_down(
     parts = _check_parts(goal, current, request.fixed, "fixed")
     rest = _check_sum(current, parts, "fixed")
     if not any(child.open for child in current.children):
-        raise Conflict("no_units_below", "The unit has no open units one level down.")
+        raise based_on_copy(
+            Conflict("no_units_below", "The unit has no open units one level down.")
+        )
     others = [child for child in current.children if child.open and child.unit not in parts]
     if others:
         parts |= apportion(rest, _weights(others, request.by))
@@ -146,7 +148,9 @@ def _check_parts(
     values: dict[str, float] = {}
     for index, part in enumerate(parts):
         if part.unit not in children:
-            raise invalid(f"{field}.{index}.unit", "Use an open unit one level below this unit.")
+            raise based_on_copy(
+                invalid(f"{field}.{index}.unit", "Use an open unit one level below this unit.")
+            )
         if part.unit in values:
             raise invalid(f"{field}.{index}.unit", "The unit occurs twice. Give it one target.")
         use_cases.check_value(goal, part.target, f"{field}.{index}.target")

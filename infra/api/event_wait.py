@@ -1,0 +1,86 @@
+"""Keeps a late event from looking like a caller's mistake.
+
+Services copy each other's data from events, so a request can name something that is still on its
+way. Such a request is refused only after the service has caught up with the owner of the data. See
+docs/decisions/0030-refusals-wait-for-events.md.
+"""
+
+import time
+from collections.abc import Callable
+from contextlib import nullcontext
+from functools import wraps
+from inspect import signature
+from typing import Any
+
+from infra.api.admission import Pause
+from infra.errors import Problem, Unavailable
+from infra.events.feed_progress import FeedProgress
+
+WAIT_SECONDS = 2.0
+
+BEHIND = "The service has not received the latest changes from {}. Try again in a few seconds."
+
+
+class EventWait:
+    """One request's wait for events. A request waits at most once.
+
+    `progress_in` returns None for a service that the request must not wait for. `pause` releases a
+    heavy request's slot during the wait, and `invalidate_caches` runs after the wait.
+    """
+
+    def __init__(
+        self,
+        progress_in: Callable[[str], FeedProgress | None],
+        pause: Pause | None,
+        invalidate_caches: Callable[[], None],
+    ) -> None:
+        self._progress_in = progress_in
+        self._pause = pause or nullcontext
+        self._invalidate_caches = invalidate_caches
+        self._arrived_at = time.monotonic()
+        self._has_waited = False
+        self._behind: str | None = None
+
+    def catch_up(self, problem: Problem) -> bool:
+        """Wait for the events that could change a refusal, and return whether to try again.
+
+        Never call this inside a transaction.
+        """
+        progress = None if problem.owner is None else self._progress_in(problem.owner)
+        if self._has_waited or progress is None:
+            return False
+        self._has_waited = True
+        with self._pause():
+            if not progress.wait(self._arrived_at, WAIT_SECONDS):
+                self._behind = problem.owner
+        self._invalidate_caches()
+        return True
+
+    def check_final(self, problem: Problem) -> None:
+        """Raise Unavailable if the wait ended without the events that could change a refusal."""
+        if self._behind is not None and problem.owner == self._behind:
+            raise Unavailable(BEHIND.format(self._behind))
+
+
+def with_event_wait(method: Callable[..., Any]) -> Callable[..., Any]:
+    """Make a service method wait and run again if it raises a refusal that is `based_on_copy`.
+
+    The method must raise such a refusal before it commits or sends anything.
+    """
+
+    @wraps(method)
+    def call(self: Any, *args: Any, **kwargs: Any) -> Any:
+        try:
+            return method(self, *args, **kwargs)
+        except Problem as problem:
+            if problem.owner is None or not self.event_wait.catch_up(problem):
+                raise
+        try:
+            return method(self, *args, **kwargs)
+        except Problem as problem:
+            self.event_wait.check_final(problem)
+            raise
+
+    # nameko redacts a worker's arguments by the signature, and does not follow `wraps`.
+    call.__signature__ = signature(method)  # type: ignore[attr-defined]
+    return call

@@ -1,0 +1,102 @@
+"""Tests when a subscription counts as having handled what a source has committed."""
+
+import time
+from threading import Event as Signal
+from unittest.mock import Mock
+
+import pytest
+
+from infra.database import Database
+from infra.events import feed_progress
+from infra.events.feed import Feed, LocalFeed
+from infra.events.feed_progress import FeedProgress
+from infra.events.feed_reader import FeedReader
+from infra.events.lag_report import LagReport
+from tests.infra.events.feeds import append, sequence
+from tests.infra.takes import Takes, bodies, process
+from tests.support.process import TIMEOUT_SECONDS
+
+SHORT_SECONDS = 0.1
+
+
+def progress_of(takes: Takes, feed: Feed) -> FeedProgress:
+    return FeedProgress(LagReport(takes.subscription, {"sample": feed}), "sample")
+
+
+@pytest.fixture
+def progress(takes: Takes, database: Database) -> FeedProgress:
+    """The progress of a subscription that has finished its first catch-up."""
+    feed = LocalFeed(database)
+    FeedReader(takes.subscription, {"sample": feed}).run("sample", lambda: True)
+    return progress_of(takes, feed)
+
+
+def test_subscription_is_behind_until_every_earlier_event_is_handled(
+    progress: FeedProgress, takes: Takes, database: Database
+) -> None:
+    first, second = bodies(database, 1, 2)
+    arrival = time.monotonic()
+    process(takes.subscription, [second])
+    assert not progress.wait(arrival, SHORT_SECONDS)
+
+    process(takes.subscription, [first])
+    assert progress.wait(arrival, TIMEOUT_SECONDS)
+
+
+def test_event_without_a_position_counts_as_behind(
+    progress: FeedProgress, takes: Takes, database: Database
+) -> None:
+    append(database, 1)
+    arrival = time.monotonic()
+    assert not progress.wait(arrival, SHORT_SECONDS)
+
+    sequence(database)
+    process(takes.subscription, bodies(database))
+    assert progress.wait(arrival, TIMEOUT_SECONDS)
+
+
+def test_events_after_the_arrival_are_not_awaited(
+    progress: FeedProgress, takes: Takes, database: Database
+) -> None:
+    earlier = bodies(database, 1)
+    arrival = time.monotonic()
+    assert not progress.wait(arrival, SHORT_SECONDS)
+    assert progress._measured.wait(TIMEOUT_SECONDS)
+
+    bodies(database, 2)
+    process(takes.subscription, earlier)
+
+    assert progress.wait(arrival, TIMEOUT_SECONDS)
+    assert not progress.wait(time.monotonic(), SHORT_SECONDS)
+
+
+def test_dead_letter_does_not_count_as_behind(
+    progress: FeedProgress, takes: Takes, database: Database
+) -> None:
+    takes.poison.add(1)
+    process(takes.subscription, bodies(database, 1))
+
+    assert progress.wait(time.monotonic(), TIMEOUT_SECONDS)
+
+
+def test_silent_feed_counts_as_behind_and_does_not_extend_the_wait(takes: Takes) -> None:
+    released = Signal()
+
+    def hang(*_: object) -> None:
+        released.wait(TIMEOUT_SECONDS)
+        raise OSError
+
+    feed = Mock(read=Mock(side_effect=hang))
+    progress, arrival = progress_of(takes, feed), time.monotonic()
+
+    assert [progress.wait(arrival, SHORT_SECONDS) for _ in range(2)] == [False, False]
+    assert feed.read.call_count == 1
+    released.set()
+
+
+def test_request_beyond_the_limit_does_not_wait(
+    progress: FeedProgress, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(feed_progress, "MAX_WAITING", 0)
+
+    assert not progress.wait(time.monotonic(), TIMEOUT_SECONDS)

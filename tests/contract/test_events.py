@@ -888,7 +888,8 @@ def test_published_event_types_match_contract_exactly(
     wait_until_idle(api, stored)
     missing = set(EVENTS) - published() - WITHIN_SECONDS - ONCE_A_MINUTE - IN_THEIR_TIME
     assert not missing, (
-        f"Nothing published {sorted(missing)}. Trigger each in `drive`. "
+        f"Nothing published {sorted(missing)}. "
+        "Trigger each in `drive`, and check that the service appends it to the outbox. "
         "If a job publishes it, also add it to WITHIN_SECONDS or ONCE_A_MINUTE."
     )
     eventually(lambda: awaited <= published(), f"jobs publish {sorted(awaited)}")

@@ -28,7 +28,8 @@ def test_every_figure_has_name_and_definition(language: str) -> None:
 def test_every_counter_is_in_the_documented_table() -> None:
     page = (PROJECT / "docs/goals.md").read_text(encoding="utf-8")
     first_cells = " ".join(re.findall(r"^\| ([^|]+)", page, re.MULTILINE))
-    assert set(COUNTERS) - set(re.findall(r"`(\w+)", first_cells)) == set()
+    missing = set(COUNTERS) - set(re.findall(r"`(\w+)", first_cells))
+    assert missing == set(), "Add these counters to the table in docs/goals.md."
 
 
 def test_every_definition_on_board_appears_in_documentation() -> None:
@@ -36,4 +37,4 @@ def test_every_definition_on_board_appears_in_documentation() -> None:
     meanings = [goal.meaning["en"] for goal in GOALS.values() if goal.meaning]
     assert [
         text for text in (*meanings, *texts("en", "meaning").values()) if text not in page
-    ] == []
+    ] == [], "Add these meanings to docs/goals.md, word for word."

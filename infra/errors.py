@@ -20,6 +20,8 @@ class Problem(Exception):
     status = 500
     title = "Internal error"
     code: ErrorCode = "internal_error"
+    missing_scope: str | None = None
+    """The scope that the caller's token lacks, for the log."""
 
     def __init__(self, detail: str = "", errors: dict[str, list[str]] | None = None) -> None:
         super().__init__(detail or self.title)
@@ -48,9 +50,15 @@ class Forbidden(Problem):
 
     status, title = 403, "Not allowed"
 
-    def __init__(self, detail: str = "", *, code: ForbiddenCode = "forbidden") -> None:
+    def __init__(
+        self,
+        detail: str = "",
+        *,
+        code: ForbiddenCode = "forbidden",
+        missing_scope: str | None = None,
+    ) -> None:
         super().__init__(detail)
-        self.code = code
+        self.code, self.missing_scope = code, missing_scope
 
 
 class NotFound(Problem):
@@ -131,6 +139,10 @@ REMEDIES = {
     "exchange": "stop its subscribers, delete it and their queues, and start again. "
     "docs/operating/runbook.md",
 }
+
+
+class PublishRejected(OSError):
+    """The broker is running, but does not accept an event. The message says how it refused."""
 
 
 class DecodeError(Exception):

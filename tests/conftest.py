@@ -153,6 +153,7 @@ def _no_earlier_outages(monkeypatch: pytest.MonkeyPatch) -> None:
     for dependencies in (
         outages.database,
         outages.broker,
+        outages.publishing,
         outages.feed,
         outages.bounce_mailbox,
         outages.calls,

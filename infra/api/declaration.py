@@ -8,8 +8,9 @@ from typing import Any
 from marshmallow import ValidationError
 
 from infra import context
-from infra.errors import Forbidden, Invalid, TooLarge
+from infra.errors import Forbidden, Invalid, Problem, TooLarge
 from infra.formats import json
+from infra.observability.refusals import describe_refusal
 from infra.security.caller import Caller
 from infra.security.scopes import PUBLIC_ONLY
 from infra.validation.fields import Within
@@ -97,6 +98,11 @@ class Route:
         if self.body is not None:
             loaded["body"] = load(self.body, body)
         return loaded
+
+    def describe_refusal(self, problem: Problem) -> dict[str, Any]:
+        """Return the log fields that say why a request to this route was refused."""
+        path_names = [match["name"] for match in PATH_VARIABLE.finditer(self.url)]
+        return describe_refusal(problem, (self.query, self.headers, self.body), path_names)
 
 
 def _load_headers(cls: type[Any], headers: Mapping[str, str]) -> Any:

@@ -85,10 +85,17 @@ class Raw:
 
 
 def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
-    cursor = None
+    cursor, about = None, context.current()
     while True:
         with _STREAMS.acquire():
-            piece, cursor = read(cursor)
+            try:
+                piece, cursor = read(cursor)
+            except Exception as error:
+                # After the first piece, the request has already been logged with status 200.
+                if cursor is not None:
+                    with context.working_on(about):
+                        log.warning("download_interrupted", exc_info=error)
+                raise
             # Let other requests run.
             sleep(0)
         yield piece

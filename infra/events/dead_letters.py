@@ -84,8 +84,8 @@ class Selection:
 
 def store(
     session: Session, subscription: str, body: bytes, error: Exception, event_type: str | None
-) -> None:
-    """Store a failed message as a dead letter. Storing it twice has no effect.
+) -> bool:
+    """Store a failed message as a dead letter, and return False if it was already stored.
 
     An undecodable message is not retried.
     """
@@ -101,7 +101,7 @@ def store(
         failed_at=now,
         retry_at=None if isinstance(error, DecodeError) else now + RETRY_DELAYS[0],
     )
-    insert_ignore(session, DeadLetter, [letter])
+    return bool(insert_ignore(session, DeadLetter, [letter]))
 
 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:

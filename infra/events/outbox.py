@@ -23,7 +23,7 @@ from infra.events.event import Event, Fact
 from infra.events.feed_table import FEED, HEAD
 from infra.formats import json
 from infra.ids import new_id
-from infra.observability.correlation_ids import split_ids
+from infra.observability.correlation_ids import split_into_lines
 
 log = structlog.get_logger(__name__)
 
@@ -89,7 +89,7 @@ def _drop_rolled_back(session: Session, rolled_back: SessionTransaction) -> None
 
 
 @event.listens_for(Session, "after_commit")
-def _log_published(session: Session) -> None:
+def _log_committed(session: Session) -> None:
     if APPENDED not in session.info or session.in_nested_transaction():
         return
     by_class: dict[type[Fact], list[str | None]] = defaultdict(list)
@@ -98,8 +98,8 @@ def _log_published(session: Session) -> None:
             if not fact.event_anonymous:
                 by_class[type(fact)].append(origin.correlation_id)
     for cls, all_ids in by_class.items():
-        for ids in split_ids(all_ids):
-            log.info("events_published", type=cls.type(), count=len(all_ids), correlation_ids=ids)
+        for count, ids in split_into_lines(all_ids, len(all_ids)):
+            log.info("events_committed", type=cls.type(), count=count, correlation_ids=ids)
 
 
 def sequence(session: Session, limit: int = 1000) -> int:

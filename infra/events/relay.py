@@ -10,12 +10,16 @@ import time
 from collections.abc import Callable
 from threading import Event as Signal
 
+import structlog
+from amqp import AMQPError
 from sqlalchemy.exc import SQLAlchemyError
 
 from infra.database import BACKGROUND, Database
-from infra.errors import DeclarationConflict
+from infra.errors import DeclarationConflict, PublishRejected
 from infra.events import outbox
 from infra.observability import outages, telemetry
+
+log = structlog.get_logger(__name__)
 
 POLL_INTERVAL_SECONDS = 2.0
 """The longest wait between rounds. A commit wakes the relay earlier."""
@@ -71,11 +75,13 @@ class Relay:
             except DeclarationConflict:
                 raise
             except Exception as error:
+                self._report(error)
                 # Time spent waiting for an unresponsive broker counts towards the backoff.
-                wait = max(0.0, self._back_off(error) - (time.monotonic() - started))
+                wait = max(0.0, self._back_off() - (time.monotonic() - started))
             else:
                 outages.database(self._database.service).succeeded(self)
                 outages.broker(self._database.service).succeeded(self)
+                outages.publishing(self._database.service).succeeded(self)
                 self._failures = 0
                 if moved and self._database.is_demo:
                     time.sleep(DEMO_PAUSE_SECONDS)
@@ -105,12 +111,24 @@ class Relay:
         telemetry.SEQUENCED.labels(self._database.service).inc(count)
         return count
 
-    def _back_off(self, error: Exception) -> float:
+    def _report(self, error: Exception) -> None:
+        """Log a failed round as an outage of the part that caused it."""
         service = self._database.service
-        down, other = outages.broker(service), outages.database(service)
+        database, broker = outages.database(service), outages.broker(service)
         if isinstance(error, SQLAlchemyError):
-            down, other = other, down
-        other.succeeded(self)
+            down = database
+        elif isinstance(error, PublishRejected):
+            down = outages.publishing(service)
+        elif isinstance(error, OSError | AMQPError):
+            down = broker
+        else:
+            log.error("relay_failed", exc_info=error)
+            return
+        for other in (database, broker):
+            if other is not down:
+                other.succeeded(self)
         down.failed(error, self)
+
+    def _back_off(self) -> float:
         self._failures += 1
         return BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1]

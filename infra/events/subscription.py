@@ -27,7 +27,7 @@ from infra.events.event import Event, decode, routing_key, type_of
 from infra.events.fast_validation import loader_of
 from infra.events.feed_table import Entry
 from infra.observability import telemetry, tracing
-from infra.observability.correlation_ids import split_ids
+from infra.observability.correlation_ids import split_into_lines
 
 log = structlog.get_logger(__name__)
 
@@ -160,7 +160,7 @@ class Subscription:
             self._handle_or_split(events[:half])
             self._handle_or_split(events[half:])
         else:
-            self._log_handled(new, len(events), time.perf_counter() - started)
+            self._record_handled(new, len(events), time.perf_counter() - started)
 
     def _handle_new(self, session: Session, events: list[Event[Any]]) -> ByType:
         """Handle the events that are not duplicates, and return them."""
@@ -174,30 +174,38 @@ class Subscription:
             by_handle.setdefault(self.handlers[event_type].handle, []).extend(events_of_type)
         for handle, group in by_handle.items():
             handle(session, group)
-        telemetry.HANDLED.labels(self.name, "fresh").inc(len(new))
-        telemetry.HANDLED.labels(self.name, "duplicate").inc(len(events) - len(new))
         return by_type
 
-    def _log_handled(self, new: ByType, batch_size: int, seconds: float) -> None:
-        """Log each type with the correlation ids of its events, so that a request can be traced."""
+    def _record_handled(self, new: ByType, batch_size: int, seconds: float) -> None:
+        """Count and log a batch that has been committed.
+
+        Each type is logged with the correlation ids of its events, so that a request can be traced.
+        """
+        duplicates = batch_size - sum(map(len, new.values()))
+        telemetry.HANDLED.labels(self.name, "fresh").inc(batch_size - duplicates)
+        telemetry.HANDLED.labels(self.name, "duplicate").inc(duplicates)
         if not log.is_enabled_for(INFO):
             return
         since = clock.rfc3339(clock.now() - MAX_LOGGED_AGE)
         batch = {"subscription": self.name, "ms": round(seconds * 1000, 2)}
-        if duplicates := batch_size - sum(map(len, new.values())):
+        if duplicates:
             log.info("duplicates_skipped", count=duplicates, **batch)
         for event_type, events in new.items():
             # An anonymous event has no correlation id, and the log must not say when it came.
-            name = event_type if events[0].correlation_id else None
-            for ids in split_ids([each.correlation_id for each in events if each.time >= since]):
+            if not any(each.correlation_id for each in events):
+                continue
+            recent_ids = [each.correlation_id for each in events if each.time >= since]
+            for count, ids in split_into_lines(recent_ids, len(events)):
                 log.info(
-                    "events_handled", type=name, count=len(events), **batch, correlation_ids=ids
+                    "events_handled", type=event_type, count=count, **batch, correlation_ids=ids
                 )
 
     def _store_letter(self, body: bytes, error: Exception, event_type: str | None) -> None:
         valid_type = dead_letters.valid_type(event_type)
         with self.database.transaction() as session:
-            dead_letters.store(session, self.name, body, error, valid_type)
+            is_new = dead_letters.store(session, self.name, body, error, valid_type)
+        if not is_new:
+            return
         telemetry.DEAD_LETTERED.labels(self.name).inc()
         log.warning(
             "event_dead_lettered",
@@ -208,14 +216,16 @@ class Subscription:
         )
 
     def _retry_one(self, letter_id: UUID) -> None:
+        started = time.perf_counter()
         with self.database.transaction() as session:
             letter = dead_letters.lock_due(session, letter_id)
             if letter is None:
                 return
-            error = self._try(session, letter)
-            if error is not None:
-                dead_letters.record_failure(letter, error)
-        if error is None:
+            result = self._try(session, letter)
+            if isinstance(result, Exception):
+                dead_letters.record_failure(letter, result)
+        if not isinstance(result, Exception):
+            self._record_handled(result, 1, time.perf_counter() - started)
             log.info("event_recovered", subscription=self.name, type=letter.type)
         else:
             log.warning(
@@ -226,17 +236,17 @@ class Subscription:
                 set_aside=letter.set_aside,
             )
 
-    def _try(self, session: Session, letter: DeadLetter) -> Exception | None:
+    def _try(self, session: Session, letter: DeadLetter) -> ByType | Exception:
         # The savepoint keeps the letter locked while its failure is recorded.
         try:
             with session.begin_nested():
                 message = self.read(letter.body, letter.type or "")
                 if isinstance(message, UndecodableMessage):
                     raise message.error
-                self._handle_new(session, [message])
+                new = self._handle_new(session, [message])
                 session.delete(letter)
         except DATABASE_ERRORS:
             raise
         except Exception as error:
             return error
-        return None
+        return new

@@ -19,6 +19,7 @@ from infra.errors import Malformed, NotAllowed, NotFound, Problem
 from infra.http import not_found
 from infra.http.responses import problem_response, response_to
 from infra.observability import telemetry, tracing
+from infra.observability.refusals import describe_refusal
 
 log = structlog.get_logger("infra.http")
 
@@ -29,6 +30,7 @@ class UnmatchedRoute:
     """Answers requests that no route matches."""
 
     url = "unknown"
+    route = None
     anonymous = polled = False
 
     def __init__(self, error: Exception) -> None:
@@ -42,6 +44,7 @@ class WebPage:
     """Answers a request for the URL of a web page."""
 
     url = "page"
+    route = None
     anonymous = polled = False
 
     def __init__(self, page: Raw) -> None:
@@ -54,8 +57,8 @@ class WebPage:
 class Application:
     """Dispatches requests to the endpoints in `url_map`.
 
-    Each endpoint must have `handle_request`, `url`, `anonymous` and `polled`. `find_page` returns
-    the web page for a path that no endpoint has.
+    Each endpoint must have `handle_request`, `url`, `route`, `anonymous` and `polled`. `find_page`
+    returns the web page for a path that no endpoint has.
     """
 
     def __init__(
@@ -82,15 +85,16 @@ class Application:
         if not endpoint.anonymous:
             ids = environ.get("HTTP_X_REQUEST_ID"), environ.get("HTTP_TRACEPARENT")
             about = context.of_request(self._service, *ids)
+        refusal: dict[str, Any] = {}
         with working_on(about):
             try:
                 response = endpoint.handle_request(request)
             except Exception as error:
-                response = self._refuse(request, as_problem(error))
+                response, refusal = self._refuse(request, endpoint, as_problem(error))
                 # A refused request waits for no worker, so a stream of them could starve others.
                 sleep(0)
             seconds = time.perf_counter() - started
-            self._record(environ["REQUEST_METHOD"], endpoint, response.status_code, seconds)
+            self._record(request.method, endpoint, response.status_code, seconds, refusal)
         if endpoint.polled and response.status_code >= 400:
             span = self._start_span(environ, endpoint, seconds)
         tracing.finish(span, {"http.response.status_code": response.status_code})
@@ -102,13 +106,20 @@ class Application:
             response.headers["X-Request-Id"] = about.correlation_id
         return response(environ, start_response)
 
-    def _refuse(self, request: Request, problem: Problem) -> Response:
-        """Return the problem document, or an HTML error page if a browser followed a link."""
+    def _refuse(
+        self, request: Request, endpoint: Any, problem: Problem
+    ) -> tuple[Response, dict[str, Any]]:
+        """Return the response to a refused request, and the log fields that say why.
+
+        The response is the problem document, or an HTML error page if a browser followed a link.
+        """
+        route = endpoint.route
+        refusal = route.describe_refusal(problem) if route else describe_refusal(problem)
         is_browser = request.method == "GET" and "text/html" in request.headers.get("Accept", "")
         if not is_browser or problem.status >= 500:
-            return problem_response(problem)
+            return problem_response(problem), refusal
         page = replace(self._find_page(request.path), status=problem.status, tag=None)
-        return response_to(request, page, None)
+        return response_to(request, page, None), refusal
 
     def _start_span(
         self, environ: WSGIEnvironment, endpoint: Any, seconds_ago: float = 0.0
@@ -155,11 +166,13 @@ class Application:
             pass
         raise NotFound(NO_ROUTE)
 
-    def _record(self, method: str, endpoint: Any, status: int, seconds: float) -> None:
+    def _record(
+        self, method: str, endpoint: Any, status: int, seconds: float, refusal: dict[str, Any]
+    ) -> None:
         telemetry.REQUESTS.labels(self._service, endpoint.url, str(status)).observe(seconds)
         if endpoint.anonymous:
             return
-        fields = {"method": method, "route": endpoint.url, "status": status}
+        fields = {"method": method, "route": endpoint.url, "status": status, **refusal}
         if endpoint.polled and status < 400:
             log.debug("request_answered", **fields, ms=round(seconds * 1000, 2))
         elif status < 500:

@@ -6,23 +6,23 @@ from dataclasses import dataclass
 from typing import Annotated, Any, Generic, TypeVar
 from uuid import UUID
 
+import structlog
 from marshmallow import ValidationError, fields
 from marshmallow.validate import Length
 
-from infra.chunks import in_chunks
 from infra.database.idempotent_create import Outcome
 from infra.errors import Invalid, Problem
+from infra.observability.refusals import describe_refusal
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import HEX_ID
 from infra.validation.schema import MAX_ERRORS, first_errors, schema_of
+
+log = structlog.get_logger(__name__)
 
 MAX_ITEMS = 1000
 
 PART_ITEMS = 200
 """The number of items stored per transaction."""
-
-VALIDATION_CHUNK_ITEMS = 50
-"""Items validated before yielding to other requests. One item can take 3 ms."""
 
 
 Item = TypeVar("Item")
@@ -106,10 +106,13 @@ def store_items(
     Once the response holds MAX_ERRORS errors, each further rejected item gets only one error.
     """
     results: list[Result] = []
+    problems: list[Problem] = []
     for start in range(0, len(items), PART_ITEMS):
         named = sum(len(result.errors) for result in results if result.errors)
         part = load_items(cls, items[start : start + PART_ITEMS], MAX_ERRORS - named)
         results += part.results(store(part), start)
+        problems += part.problems.values()
+    _log_rejected(cls, problems)
     statuses = Counter(result.status for result in results)
     return BatchResponse(
         results=results,
@@ -123,15 +126,23 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
     """Validate each item. After `max_errors` errors, report only one error per item."""
     loaded: LoadedItems[Item] = LoadedItems(items, {}, {})
     schema = schema_of(cls)
-    for chunk in in_chunks(enumerate(items), VALIDATION_CHUNK_ITEMS):
-        for index, item in chunk:
-            try:
-                loaded.valid[index] = schema.load(item)
-            except ValidationError as error:
-                errors = first_errors(error.messages, max(1, max_errors))
-                loaded.problems[index] = Invalid(errors=errors)
-                max_errors -= len(errors)
+    for index, item in enumerate(items):
+        try:
+            loaded.valid[index] = schema.load(item)
+        except ValidationError as error:
+            errors = first_errors(error.messages, max(1, max_errors))
+            loaded.problems[index] = Invalid(errors=errors)
+            max_errors -= len(errors)
     return loaded
+
+
+def _log_rejected(cls: type[Any], problems: Sequence[Problem]) -> None:
+    """Log one line for each code, since the batch itself is logged with status 200."""
+    for code, count in Counter(problem.code for problem in problems).items():
+        alike = [problem for problem in problems if problem.code == code]
+        merged = Problem(errors={name: [] for problem in alike for name in problem.errors})
+        merged.code, merged.missing_scope = code, alike[0].missing_scope
+        log.info("items_rejected", count=count, **describe_refusal(merged, [cls]))
 
 
 def _id_of(item: object) -> UUID | None:

@@ -1,13 +1,23 @@
 """Splits the correlation ids of a batch of events over log lines of a limited length."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
 
 IDS_PER_LINE = 100
 
 
-def split_ids(correlation_ids: Iterable[object]) -> Iterator[list[str]]:
-    """Yield the distinct ids for each line. There is always at least one line."""
+def split_into_lines(
+    correlation_ids: Iterable[object], total: int
+) -> Iterator[tuple[int, list[str]]]:
+    """Yield the number of events and their distinct correlation ids, for each log line.
+
+    The numbers add up to `total`, because the first line also counts the events without an id.
+    """
     # Another system may have published a correlation id that is not a string.
-    ids = list(dict.fromkeys([each for each in correlation_ids if type(each) is str]))
+    events_by_id = Counter([each for each in correlation_ids if type(each) is str])
+    ids, counts = list(events_by_id), list(events_by_id.values())
+    unlisted = total - sum(counts)
     for start in range(0, len(ids) or 1, IDS_PER_LINE):
-        yield ids[start : start + IDS_PER_LINE]
+        end = start + IDS_PER_LINE
+        yield unlisted + sum(counts[start:end]), ids[start:end]
+        unlisted = 0

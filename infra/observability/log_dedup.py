@@ -23,14 +23,19 @@ KEY_FIELDS = (
     "message",
     "webhook",
     "set_aside",
+    "code",
+    "job",
+    "kind",
+    "problem",
+    "reason",
 )
 """Log lines that differ in any of these fields are counted separately."""
 
 MAX_CORRELATIONS = 100
 """The maximum number of correlation ids listed with a repeat count."""
 
-OUTAGE_EVENTS = frozenset({"outage_started", "outage_continued"})
-"""`outages` limits these warnings itself, and a second outage must not count as a repeat."""
+STATE_EVENTS = frozenset({"outage_started", "outage_continued", "status_changed"})
+"""These warnings are already limited, and a second change of state must not count as a repeat."""
 
 
 @dataclass
@@ -52,7 +57,7 @@ class LogDeduplicator:
 
     def __call__(self, _logger: Any, method: str, line: MutableMapping[str, Any]) -> Any:
         """Pass the line through, or raise DropEvent if it is a repeat."""
-        if method in ("info", "debug") or line["event"] in OUTAGE_EVENTS:
+        if method in ("info", "debug") or line["event"] in STATE_EVENTS:
             return line
         if "times" in line:
             return line

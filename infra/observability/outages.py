@@ -108,6 +108,16 @@ def broker(service: str) -> Dependency:
 
 
 @cache
+def publishing(service: str) -> Dependency:
+    """Return the dependency that is down while the broker runs but rejects the service's events."""
+    remedy = (
+        "RabbitMQ is running, but rejects events. Run `samtal doctor`, which finds a full queue "
+        "or a memory or disk alarm."
+    )
+    return Dependency(service, "publishing", remedy)
+
+
+@cache
 def feed(service: str, source: str) -> Dependency:
     return Dependency(service, f"{source} feed", _remedy(source, source), [database(service)])
 

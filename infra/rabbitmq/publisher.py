@@ -1,16 +1,19 @@
 """Publishes a producer's feed to its exchange, in order and with publisher confirms."""
 
 import time
+from collections import Counter
 from collections.abc import Sequence
 from typing import cast
 
 import amqp
 import structlog
 from sqlalchemy import BigInteger, Table, select, update
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import BACKGROUND, Base, Database
+from infra.errors import PublishRejected
 from infra.events import feed_table, unroutable
+from infra.events.event import type_of
 from infra.events.feed_table import Entry
 from infra.observability import telemetry, tracing
 from infra.rabbitmq.connections import Nodes, time_limit
@@ -65,6 +68,8 @@ class Publisher:
             self._channel = None
 
     def _publish_batch(self, channel: "ConfirmChannel", limit: int) -> int:
+        returned: list[str] = []
+        newly_unroutable: list[str] = []
         with self._database.transaction() as session:
             session.info[BACKGROUND] = True
             position, has_unroutable = session.execute(LOCK_POSITION).one()
@@ -74,27 +79,34 @@ class Publisher:
                 if has_unroutable:
                     unroutable.clear(session, {entry.name for entry in page.entries} - {*returned})
                 if returned:
-                    self._record_unroutable(session, page.entries, returned)
+                    newly_unroutable = unroutable.record(session, page.entries, returned)
                 session.execute(update(PUBLISHED).values(position=page.entries[-1].position))
-        telemetry.PUBLISHED.labels(self._service).inc(len(page.entries))
+        # If the commit fails, the batch is published again, so it is counted only afterwards.
+        self._record_published(page.entries, returned)
+        if newly_unroutable:
+            log.info("events_unroutable", names=sorted(newly_unroutable))
         return len(page.entries)
 
     def _publish(self, channel: "ConfirmChannel", entries: Sequence[Entry]) -> list[str]:
         try:
             with tracing.publishing(self._service, entries):
                 returned = channel.publish(entries, self._nodes.answer_timeout)
-        except BaseException:
+        except BaseException as error:
             self.close()
+            if isinstance(error, amqp.ChannelError):
+                raise PublishRejected(str(error)) from error
             raise
         self._nodes.answered()
         return returned
 
-    def _record_unroutable(
-        self, session: Session, entries: Sequence[Entry], returned: Sequence[str]
-    ) -> None:
-        telemetry.RETURNED.labels(self._service).inc(len(returned))
-        if new_names := unroutable.record(session, entries, returned):
-            log.info("events_unroutable", names=sorted(new_names))
+    def _record_published(self, entries: Sequence[Entry], returned: Sequence[str]) -> None:
+        telemetry.PUBLISHED.labels(self._service).inc(len(entries))
+        if returned:
+            telemetry.RETURNED.labels(self._service).inc(len(returned))
+        # An anonymous event has no correlation id, and the log must not say when it came.
+        names = [entry.name for entry in entries if b'"correlationid"' in entry.body]
+        for name, count in Counter(names).items():
+            log.info("events_published", type=type_of(self._service, name), count=count)
 
 
 class ConfirmChannel:
@@ -114,6 +126,8 @@ class ConfirmChannel:
         self._channel.events["basic_ack"].add(self._on_ack)
         self._channel.events["basic_nack"].add(self._on_nack)
         self._channel.events["basic_return"].add(self._on_return)
+        connection.on_blocked, connection.on_unblocked = self._on_blocked, self._on_unblocked
+        self._is_blocked = False
         self._published = self._confirmed = 0
         self._unconfirmed: set[int] = set()
         self._returned: list[str] = []
@@ -122,7 +136,7 @@ class ConfirmChannel:
         """Publish the entries and wait for the broker's confirms.
 
         Returns the routing keys of unroutable events. Raises OSError if no confirm arrives for
-        `timeout` seconds.
+        `timeout` seconds, and PublishRejected if the broker refuses an event.
         """
         self._returned = []
         for start in range(0, len(entries), MESSAGES_PER_YIELD):
@@ -132,7 +146,12 @@ class ConfirmChannel:
             time.sleep(0)
         received = 0
         while self._unconfirmed:
-            self._connection.drain_events(timeout=timeout)
+            try:
+                self._connection.drain_events(timeout=timeout)
+            except TimeoutError:
+                if self._is_blocked:
+                    raise PublishRejected("The broker has a memory or disk alarm.") from None
+                raise
             received += 1
             if received % MESSAGES_PER_YIELD == 0:
                 # Reading from a buffer never yields.
@@ -162,8 +181,14 @@ class ConfirmChannel:
         else:
             self._unconfirmed.discard(tag)
 
-    def _on_nack(self, tag: int, multiple: bool) -> None:
-        raise OSError(f"The broker refused message {tag} (multiple: {multiple}).")
+    def _on_nack(self, _tag: int, _multiple: bool) -> None:
+        raise PublishRejected("A queue on the broker rejected an event.")
+
+    def _on_blocked(self, _reason: str) -> None:
+        self._is_blocked = True
+
+    def _on_unblocked(self) -> None:
+        self._is_blocked = False
 
     def _on_return(self, _error: Exception, _exchange: str, key: str, _message: object) -> None:
         self._returned.append(key)

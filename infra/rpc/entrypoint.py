@@ -15,7 +15,7 @@ from infra import context
 from infra.api.admission import Admission
 from infra.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
 from infra.api.results import Raw, as_json, as_problem
-from infra.errors import Malformed, Unauthorized, invalid
+from infra.errors import Malformed, Problem, Unauthorized, invalid
 from infra.formats import json
 from infra.observability import telemetry, tracing
 from infra.rpc.server import RpcServer
@@ -60,6 +60,7 @@ class RpcEntrypoint(Entrypoint):
             span = None if self.route.polled else tracing.start(service, name, "SERVER", parent)
             request_id = headers.get("nameko.correlation_id")
             about = context.of_request(service, request_id, tracing.header(span) or parent)
+        refusal: dict[str, Any] = {}
         started = time.perf_counter()
         with context.working_on(about):
             try:
@@ -68,15 +69,19 @@ class RpcEntrypoint(Entrypoint):
                 is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
                 reported = raised if is_nameko else as_problem(raised)
                 error, status = type(reported).__name__, getattr(reported, "status", 400)
+                problem = reported if isinstance(reported, Problem) else Malformed()
+                refusal = self.route.describe_refusal(problem)
                 raise reported from None
             finally:
                 seconds = time.perf_counter() - started
                 if self.route.polled and error:
                     span = tracing.start(service, name, "SERVER", parent, seconds)
                 tracing.finish(span)
-                self._record(status, error, seconds)
+                self._record(status, error, seconds, refusal)
 
-    def _record(self, status: int, error: str | None, seconds: float) -> None:
+    def _record(
+        self, status: int, error: str | None, seconds: float, refusal: dict[str, Any]
+    ) -> None:
         labels = (self.container.service_name, self.route.url, str(status))
         telemetry.REQUESTS.labels(*labels).observe(seconds)
         if self.route.anonymous:
@@ -85,7 +90,7 @@ class RpcEntrypoint(Entrypoint):
         if self.route.polled and not error:
             log.debug("call_answered", method=self.method_name, ms=ms)
         else:
-            log.info("call_answered", method=self.method_name, ms=ms, error=error)
+            log.info("call_answered", method=self.method_name, ms=ms, error=error, **refusal)
 
     def _run(self, payload: bytes, headers: Mapping[str, Any]) -> bytes:
         route, token = self.route, headers.get("nameko.auth_token")

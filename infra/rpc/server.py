@@ -77,7 +77,7 @@ class RpcServer(SharedExtension):
         context.begin(context.Context(service=self.container.service_name))
         try:
             if method not in self.methods:
-                log.info("call_answered", error="MethodNotFound")
+                log.info("call_answered", error="MethodNotFound", code="not_found")
                 raise MethodNotFound("The service has no such method. See its /docs.")
             result = self.methods[method].handle_call(payload, headers)
         except Exception as error:

@@ -114,7 +114,8 @@ class Caller:
     def require(self, scope: str) -> None:
         """Raise Forbidden unless the token has the scope. `ops` needs a party-wide token."""
         if scope not in self.scopes:
-            raise Forbidden(f"The token lacks the scope {scope}. Use a token that has it.")
+            text = f"The token lacks the scope {scope}. Use a token that has it."
+            raise Forbidden(text, missing_scope=scope)
         if scope == "ops" and self.unit != ROOT:
             raise Forbidden("The scope ops needs a token whose unit is the whole organisation.")
 

@@ -122,7 +122,7 @@ class DeadLetters:
         """Retry dead letters now. Safe to repeat, because handled letters are deleted."""
         with self.database.transaction() as session:
             due = dead_letters.make_due(session, self.name, _selection(body))
-        log.info("dead_letters_retried", count=len(due), subscription=self.name)
+        log.info("dead_letters_scheduled", count=len(due), subscription=self.name)
         self.subscription.retry(due[:IMMEDIATE_RETRIES])
         return {"retried": len(due)}
 

@@ -89,7 +89,7 @@ class Chore:
             self._work()
             self.failures, self._retry_seconds = [], 0
         except Exception as error:
-            self.failures = [Finding(False, self._name, _describe(error), self._part)]
+            self.failures = [Finding(False, self._name, _describe(self._name, error), self._part)]
             self._retry_seconds = min(2 * self._retry_seconds + 1, MAX_RETRY_SECONDS)
             log.warning("chore_failed", job=self._name, error=self.failures[0].text)
         self._due_at = time.monotonic() + max(self._seconds, self._retry_seconds)
@@ -113,7 +113,7 @@ class Watcher:
         try:
             findings = self._examine()
         except Exception as error:
-            findings = [Finding(False, "watcher", _describe(error))]
+            findings = [Finding(False, "watcher", _describe("watcher", error))]
         causes = list_causes(findings)
         if time.monotonic() >= self._quiet_until:
             # Old images are worth a mail, although they must not make /health fail.
@@ -211,10 +211,10 @@ class Notifier:
         return message.as_bytes()
 
 
-def _describe(error: Exception) -> str:
+def _describe(job: str, error: Exception) -> str:
     if isinstance(error, click.ClickException):
         return error.message
-    log.error("job_failed", exc_info=error)
+    log.error("job_failed", job=job, exc_info=error)
     return f"An error in Samtal ended it ({type(error).__name__}). Report it with the log"
 
 

@@ -36,13 +36,15 @@ def grant_token(
     if form.get("grant_type") != "client_credentials":
         error = "unsupported_grant_type" if "grant_type" in form else "invalid_request"
         return _refuse(error, "Send a URL-encoded form with grant_type=client_credentials.")
-    connection = _use_connection(session, *_read_credentials(header, form))
+    name, secret = _read_credentials(header, form)
+    connection = _use_connection(session, name, secret)
     if connection is None:
         text = "The client id or secret is wrong, or the connection was revoked."
-        return _refuse("invalid_client", text, 401)
+        return _refuse("invalid_client", text, 401, name if NAME.fullmatch(name) else None)
     scopes = " ".join(form.get("scope", "").split()) or connection.scopes
     if not set(scopes.split()) <= set(connection.scopes.split()):
-        return _refuse("invalid_scope", f"Leave out scope, or choose from: {connection.scopes}")
+        text = f"Leave out scope, or choose from: {connection.scopes}"
+        return _refuse("invalid_scope", text, client_id=connection.name)
     seconds = CONNECTION_TOKEN_SECONDS
     token = tokens.sign(connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds)
     return TokenReply(
@@ -62,12 +64,12 @@ def _use_connection(session: Session, name: str, secret: str) -> Connection | No
     if not NAME.fullmatch(name):
         return None
     statement = update(Connection).filter_by(name=name, secret_digest=digest(secret))
-    connection = session.scalar(statement.values(last_used_at=clock.now()).returning(Connection))
-    if connection is None:
-        log.info("client_refused", client_id=name)
-    return connection
+    return session.scalar(statement.values(last_used_at=clock.now()).returning(Connection))
 
 
-def _refuse(error: str, description: str, status: int = 400) -> TokenReply:
+def _refuse(
+    error: str, description: str, status: int = 400, client_id: str | None = None
+) -> TokenReply:
+    log.info("client_refused", code=error, client_id=client_id)
     headers = {"WWW-Authenticate": 'Basic realm="samtal"'} if status == 401 else {}
     return TokenReply({"error": error, "error_description": description}, status, headers)

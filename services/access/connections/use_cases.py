@@ -96,7 +96,8 @@ def check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) ->
 
 def _check_may_grant(caller: Caller, scopes: Iterable[str]) -> None:
     if not is_operator(caller) and (reserved := sorted(set(scopes) & set(OPERATOR_SCOPES))):
-        raise Forbidden(f"Only the operator manages a connection with {reserved[0]}. Ask them.")
+        text = f"Only the operator manages a connection with {reserved[0]}. Ask them."
+        raise Forbidden(text, missing_scope="ops")
 
 
 def _join(scopes: Iterable[str]) -> str:

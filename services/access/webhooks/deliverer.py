@@ -125,16 +125,29 @@ class Deliverer:
             # The webhook can change in the middle of a page.
             webhook = session.get_one(Webhook, feed.webhook)
         values: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
+        failure = None
         try:
             if webhook.subscribes_to(type_of(feed.source, entry.name)):
                 send(webhook.url, self._secrets(webhook), entry, self.allowed)
                 values["delivered_at"] = clock.now()
         except SendFailed as error:
-            values = _record_failure(feed, failures + 1, error)
+            failure, values = str(error), _schedule_retry(failures + 1, error)
         leased = row.filter_by(leased_until=lease)
+        recording = leased.filter_by(position=feed.position).values(**values)
         with self._database.transaction() as session:
-            session.execute(leased.filter_by(position=feed.position).values(**values))
+            is_recorded = session.scalar(recording.returning(FeedPosition.source)) is not None
             session.execute(leased.values(leased_until=None))
+        if failure is not None:
+            log.warning(
+                "webhook_failed",
+                webhook=feed.webhook,
+                source=feed.source,
+                position=feed.position,
+                failures=values["failures"],
+                # A replay may have moved the position meanwhile, and then delivery goes on.
+                set_aside=is_recorded and values["retry_at"] is None,
+                error=failure,
+            )
         return not values["failures"]
 
     def _secrets(self, webhook: Webhook) -> list[str]:
@@ -153,20 +166,11 @@ def _is_due() -> ColumnElement[bool]:
     )
 
 
-def _record_failure(feed: FeedPosition, failures: int, error: SendFailed) -> dict[str, Any]:
-    """Log the failure, and return the values that schedule the retry."""
+def _schedule_retry(failures: int, error: SendFailed) -> dict[str, Any]:
+    """Return the values that record the failure and schedule the retry, if one is left."""
     is_stopped = error.gone or failures > len(RETRY_DELAYS_SECONDS)
     retry_at = None
     if not is_stopped:
         retry_at = clock.now() + timedelta(seconds=RETRY_DELAYS_SECONDS[failures - 1])
-    log.warning(
-        "webhook_failed",
-        webhook=feed.webhook,
-        source=feed.source,
-        position=feed.position,
-        failures=failures,
-        set_aside=is_stopped,
-        error=str(error),
-    )
     # Truncate the error to fit the column, because it can contain a long host name.
     return {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}

@@ -25,7 +25,8 @@ from services.access.webhooks.models import NO_FAILURE, OPERATOR_EVENTS, FeedPos
 def check_may_follow(caller: Caller, events: Iterable[str]) -> None:
     if _has_operator_events(events) and not is_operator(caller):
         raise Forbidden(
-            "Only the operator manages a webhook for events on leaving or harassment. Ask them."
+            "Only the operator manages a webhook for events on leaving or harassment. Ask them.",
+            missing_scope="ops",
         )
 
 

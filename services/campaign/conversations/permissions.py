@@ -41,7 +41,8 @@ def check_reference(caller: Caller, field: str, reference: str | None) -> None:
 def check_own(caller: Caller, reference: str | None) -> None:
     """Raise Forbidden if a volunteer tries to change another person's area or report."""
     if is_volunteer(caller) and reference != caller.subject:
-        raise Forbidden("The token is for your own areas and reports only.")
+        text = "The token is for your own areas and reports only."
+        raise Forbidden(text, missing_scope="campaign:write")
 
 
 def is_volunteer(caller: Caller) -> bool:

@@ -213,11 +213,13 @@ def settle(session: Session, delivery: Delivery, state: str, reason: str | None)
 
 def settle_waiting(
     session: Session, where: ColumnElement[bool], state: str, reason: str | None
-) -> None:
-    """Give the waiting deliveries that match `where` a final state, without sending them."""
+) -> int:
+    """Give the waiting deliveries that match `where` a final state, without sending them, and return how many there were."""
     statement = update(Delivery).where(Delivery.state == "waiting", where)
     ended = statement.values(state=state, reason=reason, secret=None).returning(Delivery.priority)
-    SETTLED.labels(state).inc(sum(each != CODE for each in session.connection().scalars(ended)))
+    priorities = session.connection().scalars(ended).all()
+    SETTLED.labels(state).inc(sum(each != CODE for each in priorities))
+    return len(priorities)
 
 
 def expired_ids(session: Session) -> list[UUID]:

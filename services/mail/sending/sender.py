@@ -283,7 +283,7 @@ class Sender:
                 self._batch.has_run = True
             else:
                 deliveries.settle(session, delivery, *outcome)
-            self._batch.outcomes[Outcome(delivery.state, delivery.reason)] += 1
+        self._batch.outcomes[Outcome(delivery.state, delivery.reason)] += 1
 
     def _release(self, ids: Collection[UUID]) -> None:
         if ids:
@@ -293,8 +293,9 @@ class Sender:
     def _drop(self, ids: Sequence[UUID], outcome: Outcome) -> None:
         if ids:
             with self.database.transaction() as session:
-                deliveries.settle_waiting(session, Delivery.id.in_(ids), *outcome)
-            self._batch.outcomes[outcome] += len(ids)
+                count = deliveries.settle_waiting(session, Delivery.id.in_(ids), *outcome)
+            if count:
+                self._batch.outcomes[outcome] += count
 
 
 def _log_outcomes(message: Message, outcomes: Counter[Outcome]) -> None:
@@ -305,6 +306,10 @@ def _log_outcomes(message: Message, outcomes: Counter[Outcome]) -> None:
     for (state, reason), count in outcomes.items():
         if state == "sent":
             log.info("mail_sent", **about, count=count, reason=reason)
+        elif state == "waiting":
+            log.info("mail_deferred", **about, count=count, reason=reason)
+        elif state == "unknown":
+            log.info("mail_unconfirmed", **about, count=count, reason=reason)
         else:
             log.info("mail_not_sent", **about, count=count, state=state, reason=reason)
 

@@ -39,5 +39,6 @@ def check_read(caller: Caller, counts: str, path: Collection[str]) -> None:
     if not may_read(caller, counts, path):
         raise Forbidden(
             "How many members left a unit is shown to callers who may read its members. "
-            "Use a token with membership:read for this unit or one above it."
+            "Use a token with membership:read for this unit or one above it.",
+            missing_scope=None if "membership:read" in caller.scopes else "membership:read",
         )

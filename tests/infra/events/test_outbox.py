@@ -41,6 +41,7 @@ def test_only_committed_traceable_events_are_logged(database: Database) -> None:
                 outbox.append(session, ThingHappened(4))
             preview.rollback()
         assert lines == []
+    assert {line["event"] for line in lines} == {"events_committed"}
     logged = [(line["type"], line["count"], line["correlation_ids"]) for line in lines]
     assert logged == [("sample.thing_happened.v1", 2, ["request"])]
 

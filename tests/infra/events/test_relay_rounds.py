@@ -9,7 +9,7 @@ from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
 from infra.database import Database
-from infra.errors import DeclarationConflict
+from infra.errors import DeclarationConflict, PublishRejected
 from infra.events import feed_table, outbox, relay
 from infra.events.relay import Relay
 from tests.infra.samples import ThingHappened
@@ -86,6 +86,24 @@ def test_database_outage_ends_with_the_next_round(quiet: Database) -> None:
         waits_after(quiet, OperationalError(None, None, ConnectionError("away")), None)
     assert [line["event"] for line in logs] == ["outage_started", "outage_ended"]
     assert logs[0]["down"] == "database"
+
+
+def test_rejecting_broker_is_not_reported_as_down(quiet: Database) -> None:
+    with capture_logs() as logs:
+        waits_after(quiet, ConnectionError("away"), PublishRejected("full"), None)
+    assert [(line["event"], line["down"]) for line in logs] == [
+        ("outage_started", "broker"),
+        ("outage_ended", "broker"),
+        ("outage_started", "publishing"),
+        ("outage_ended", "publishing"),
+    ]
+    assert logs[2]["remedy"].startswith("RabbitMQ is running")
+
+
+def test_bug_in_the_relay_is_not_blamed_on_the_broker(quiet: Database) -> None:
+    with capture_logs() as logs:
+        assert waits_after(quiet, KeyError(), None) == [1000, 9000]
+    assert [line["event"] for line in logs] == ["relay_failed"]
 
 
 def test_committing_an_event_wakes_the_relay(quiet: Database) -> None:

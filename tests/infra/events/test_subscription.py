@@ -29,7 +29,7 @@ def test_batch_is_logged_by_type_unless_anonymous(database: Database, takes: Tak
     duplicates, *handled = lines
     assert (duplicates["event"], duplicates["count"]) == ("duplicates_skipped", 1)
     logged = [(line["type"], line["count"], len(line["correlation_ids"])) for line in handled]
-    assert logged == [(None, 1, 0), (TYPE, 101, 100), (TYPE, 101, 1)]
+    assert logged == [(TYPE, 100, 100), (TYPE, 1, 1)]
 
 
 def test_poison_event_does_not_block_the_rest_of_its_batch(

@@ -16,6 +16,7 @@ class Endpoint:
     url = "/"
     anonymous = True
     polled = False
+    route = None
 
     def __init__(self) -> None:
         self.requests: list[weakref.ref[Request]] = []

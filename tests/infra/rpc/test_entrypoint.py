@@ -122,7 +122,8 @@ def test_call_without_token_is_told_where_it_goes(callee: Callee) -> None:
     with stock_proxy(callee.uri("ombud"), None, EXCHANGE) as rpc:
         error = refusal(rpc.membership.join, body=joining())
     assert (error.exc_type, "auth_token" in error.value) == ("Unauthorized", True)
-    assert callee.logged("call_answered")[-1]["error"] == "Unauthorized"
+    line = callee.logged("call_answered")[-1]
+    assert (line["error"], line["code"]) == ("Unauthorized", "unauthorized")
 
 
 def test_anonymous_method_leaves_no_log_line(callee: Callee, membership: Any) -> None:

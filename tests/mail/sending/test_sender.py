@@ -46,7 +46,7 @@ def test_outcomes_are_logged_with_kind_and_request(office: Office, smtp) -> None
         office.send()
     assert {(line["kind"], line["correlation_id"]) for line in lines} == {("mailing", "request")}
     logged = sorted((line["event"], line["count"], line["reason"]) for line in lines)
-    assert logged == [("mail_not_sent", 1, "deferred"), ("mail_sent", 2, None)]
+    assert logged == [("mail_deferred", 1, "deferred"), ("mail_sent", 2, None)]
 
 
 def test_unanswered_message_is_unknown_and_never_repeated(

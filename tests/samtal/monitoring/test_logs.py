@@ -46,14 +46,14 @@ def test_request_is_traced_through_all_services(system: System) -> None:
         lambda: {line["service"] for line in followed(system, correlation)} == set(SERVICES),
         "all four tell of it",
     )
-    first, published, *others = lines = followed(system, correlation)
+    first, committed, *others = lines = followed(system, correlation)
     assert (first["event"], first["status"], first["caller"]) == ("request_answered", 201, "test")
     assert (first["unit"], first["route"]) == ("SE", "/units")
     assert first["ms"] > 0
-    assert published["event"] == "events_published"
-    assert published["type"] == "membership.unit_registered.v1"
+    assert committed["event"] == "events_committed"
+    assert committed["type"] == "membership.unit_registered.v1"
     assert {(line["event"], line["type"]) for line in others} == {
-        ("events_handled", published["type"])
+        ("events_handled", committed["type"])
     }
     assert [line["timestamp"] for line in lines] == sorted(line["timestamp"] for line in lines)
 
@@ -83,7 +83,7 @@ def test_piped_lines_are_sorted_by_their_start() -> None:
     about = {"correlation_id": "join", "level": "info", "service": "membership"}
     lines = [
         {"timestamp": "2026-03-03T10:00:02.000000Z", "event": "mail_sent", "kind": "welcome"},
-        {"timestamp": "2026-03-03T10:00:01.000000Z", "event": "events_published"},
+        {"timestamp": "2026-03-03T10:00:01.000000Z", "event": "events_committed"},
         {"timestamp": "2026-03-03T10:00:01.200000Z", "event": "request_answered", "ms": 300},
     ]
     piped = "\n".join(f"membership-1  | {json.dumps(about | line)}" for line in lines)
@@ -91,7 +91,7 @@ def test_piped_lines_are_sorted_by_their_start() -> None:
     printed = subprocess.check_output(command, cwd=PROJECT, input=piped, text=True)
     assert [line.split() for line in printed.splitlines()] == [
         ["10:00:00.900", "membership", "request_answered", "ms=300"],
-        ["10:00:01.000", "membership", "events_published"],
+        ["10:00:01.000", "membership", "events_committed"],
         ["10:00:02.000", "membership", "mail_sent", "kind=welcome"],
     ]
 

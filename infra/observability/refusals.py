@@ -1,0 +1,46 @@
+"""Describes for the log why a request was refused, without repeating the caller's input."""
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from marshmallow import Schema, fields
+
+from infra.errors import Problem
+from infra.validation.schema import schema_of
+
+REQUEST_PARTS = ("body", "query", "headers")
+"""An error about a whole part of the request has one of these names."""
+
+
+def describe_refusal(
+    problem: Problem, classes: Iterable[type[Any] | None] = (), path_names: Collection[str] = ()
+) -> dict[str, Any]:
+    """Return the log fields `code`, `missing_scope` and `fields` for a refused request.
+
+    `classes` and `path_names` declare the request's fields. Any other name, such as an unknown
+    field or the key of a map, is the caller's input, so it is logged as `(unknown)`. A list index
+    is logged as `*`.
+    """
+    declared: dict[str, object] = dict.fromkeys([*REQUEST_PARTS, *path_names])
+    for cls in classes:
+        if cls and problem.errors:
+            declared |= _fields_by_name(schema_of(cls))
+    names = sorted({_declared_name(name, declared) for name in problem.errors})
+    return {"code": problem.code, "missing_scope": problem.missing_scope, "fields": names or None}
+
+
+def _declared_name(dotted_name: str, declared: Mapping[str, object]) -> str:
+    name, _, rest = dotted_name.partition(".")
+    if name not in declared:
+        return "(unknown)"
+    field = declared[name]
+    while rest and isinstance(field, fields.List):
+        name, field, rest = f"{name}.*", field.inner, rest.partition(".")[2]
+    if not rest:
+        return name
+    nested = _fields_by_name(field.schema) if isinstance(field, fields.Nested) else {}
+    return f"{name}.{_declared_name(rest, nested)}"
+
+
+def _fields_by_name(schema: Schema) -> dict[str, object]:
+    return {field.data_key or name: field for name, field in schema.fields.items()}

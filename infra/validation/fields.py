@@ -55,7 +55,7 @@ class Text(fields.String):
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)
-        if text and all(map(_is_invisible, text)):
+        if text and _is_invisible(text[0]) and all(map(_is_invisible, set(text))):
             raise ValidationError("Is blank. Write something or leave the field out.")
         if self._is_line and NOT_IN_A_LINE.search(text):
             raise ValidationError("Contains a line break or a control character. Remove it.")

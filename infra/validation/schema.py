@@ -33,6 +33,7 @@ from marshmallow import (
 )
 
 from infra.errors import Invalid
+from infra.turns import give_way
 from infra.validation.fields import Count, Day, Flag, Id, Moment, Text, Word, safe_field_name
 
 Loaded = TypeVar("Loaded")
@@ -107,7 +108,8 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     schema_cls = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})
     schema: Schema = schema_cls(unknown=EXCLUDE if ignore_unknown else RAISE)
     for field in schema.fields.values():
-        _check_length_first(field)
+        # Only requests take turns. A consumer must read its events without being interrupted.
+        _limit_cost(field, takes_turns=not ignore_unknown)
     return schema
 
 
@@ -159,17 +161,29 @@ def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
     return PLAIN_FIELDS[hint]()
 
 
-def _check_length_first(field: fields.Field[Any]) -> None:
-    """Make a field check its maximum length first.
+def _limit_cost(field: fields.Field[Any], *, takes_turns: bool) -> None:
+    """Keep a field, and the items of a list or a map, from stalling the process.
 
-    The other checks are slow on long input.
+    Each value's maximum length is checked first, because the other checks are slow on long input.
+    With `takes_turns`, other requests can run between any two values, so a request delays them by
+    no more than its costliest value.
     """
+    kind: type[Any] = str
+    inner_fields: list[fields.Field[Any] | None] = []
     if isinstance(field, fields.List):
-        _check_length_first(field.inner)
-    kind = list if isinstance(field, fields.List) else str
+        kind, inner_fields = list, [field.inner]
+    elif isinstance(field, fields.Dict):
+        kind, inner_fields = dict, [field.key_field, field.value_field]
+    for inner in filter(None, inner_fields):
+        _limit_cost(inner, takes_turns=takes_turns)
     lengths = [each for each in field.validators if isinstance(each, validate.Length)]
     checks = [_length_check(kind, each) for each in lengths]
-    field.pre_load = [*checks, *field.pre_load]
+    field.pre_load = [*checks, *([_take_turn] if takes_turns else []), *field.pre_load]
+
+
+def _take_turn(value: Any) -> Any:
+    give_way()
+    return value
 
 
 def _length_check(kind: type[Any], length: validate.Length) -> Callable[[Any], Any]:

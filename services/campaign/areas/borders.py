@@ -11,6 +11,7 @@ from shapely import Polygon
 
 from infra.domain.programme.current import PROGRAMME
 from infra.errors import invalid
+from infra.turns import give_way
 from infra.validation.fields import Word
 from services.campaign.areas.polygons import BOUNDS, MAX_POINTS, square_metres
 from services.campaign.areas.schemas import GeoPolygon
@@ -91,6 +92,7 @@ def _list_of(value: Any, min_length: int) -> list[Any]:
 
 def _read_point(value: Any) -> list[float]:
     """Validate a point and return it without its altitude. The range check also rejects NaN."""
+    give_way()
     point = _list_of(value, 2)[:2]
     if not all(type(number) in (int, float) and abs(number) < 1e9 for number in point):
         raise invalid(FIELD, MALFORMED)
@@ -129,6 +131,7 @@ def _simplify(part: Polygon) -> Any:
 
 
 def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
+    give_way()
     points = shapely.get_coordinates(ring)
     starts = range(0, len(points) - 1, STRETCH_POINTS)
     lines = [shapely.LineString(points[start : start + STRETCH_POINTS + 1]) for start in starts]
@@ -139,6 +142,7 @@ def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
 
 def _repair(part: Polygon) -> list[Polygon]:
     """Return the valid, rounded pieces of a part, without slivers."""
+    give_way()
     if not part.is_valid and _count_crossings(part) > MAX_CROSSINGS:
         raise invalid(FIELD, "A border crosses itself many times. Draw the area by hand.")
     valid = shapely.make_valid(part, method="structure", keep_collapsed=False)

@@ -10,6 +10,7 @@ from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile
 
 from infra.errors import Invalid, invalid
+from infra.turns import give_way
 from services.mail.mailings.schemas import FileRequest
 from services.mail.sending.composing import File
 
@@ -46,15 +47,32 @@ REMEDIES = {
 }
 
 PDF_SCRIPT = re.compile(rb"/S\s*/(JavaScript|Launch)\b")
-TEXT_SCRIPT = re.compile(r"(?i)\A\W*?#!|<(!doctype|html|svg|script)\b|=\w+\|'")
+TEXT_SCRIPTS = (
+    re.compile(r"\A\W*#!"),
+    re.compile(r"<(?i:!doctype|html|svg|script)\b"),
+    re.compile(r"=\w++\|'"),
+)
+"""Separate patterns are searched several times faster than one pattern with alternatives."""
 MACRO_PART = re.compile(r"(?im)vbaProject|macrosheet|activeX|oleObject|^(Basic|Scripts)/.*[^/\n]$")
 MAX_MANIFEST_BYTES = 1_000_000
+MAX_DIRECTORY_BYTES = 250_000
+"""The largest list of parts in an office document, which is enough for about 3,000 parts."""
+
+
+class _PackageFile(BytesIO):
+    """Refuses a long directory, which `ZipFile` reads in one piece and parses without a pause."""
+
+    def read(self, size: int | None = -1, /) -> bytes:
+        if size and size > MAX_DIRECTORY_BYTES:
+            raise BadZipFile
+        return super().read(size)
 
 
 def read_files(requests: Sequence[FileRequest]) -> list[File]:
     """Decode the files, or raise Invalid. The problem's `file` has the `index` and the `cause`."""
     files: list[File] = []
     for index, request in enumerate(requests):
+        give_way()
         try:
             content = b64decode(request.content, validate=True)
         except ValueError:
@@ -91,7 +109,7 @@ def _find_fault(media_type: str, content: bytes) -> str | None:
     elif media_type.startswith("text/"):
         text = content.decode("utf-16" if content.startswith(BOM_UTF16_LE) else "utf-8", "replace")
         is_genuine = bool(text) and "\0" not in text and not text.startswith("%PDF-")
-        is_program = bool(TEXT_SCRIPT.search(text))
+        is_program = any(_contains(text, pattern) for pattern in TEXT_SCRIPTS)
     else:
         names, manifest = _read_package(content)
         is_genuine = manifest == media_type or f"{media_type}.main+xml" in manifest
@@ -101,10 +119,15 @@ def _find_fault(media_type: str, content: bytes) -> str | None:
     return None if is_genuine else "content"
 
 
+def _contains(text: str, pattern: re.Pattern[str]) -> bool:
+    give_way()
+    return bool(pattern.search(text))
+
+
 def _read_package(content: bytes) -> tuple[str, str]:
     """Return an office document's part names, one per line, and the text of its type manifest."""
     try:
-        with ZipFile(BytesIO(content)) as package:
+        with ZipFile(_PackageFile(content)) as package:
             names = package.namelist()
             info = package.getinfo("mimetype" if "mimetype" in names else "[Content_Types].xml")
             if info.compress_type not in (ZIP_STORED, ZIP_DEFLATED):

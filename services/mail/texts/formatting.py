@@ -11,6 +11,8 @@ from markdown_it.common.utils import escapeHtml
 from markdown_it.token import Token
 from markdown_it.tree import SyntaxTreeNode
 
+from infra.turns import give_way
+
 BARE_URL = re.compile(
     r"""
     (?<!\]\() (?<![<\[])  # not a link already
@@ -25,6 +27,9 @@ DIVIDER = re.compile(r"^ *(?=(?:[-*+] +){2,}[-*+] *$)", re.MULTILINE)
 
 MAX_LEVEL = 18
 """The maximum nesting depth. Deeper lists lose text, and deeper emphasis can overflow the stack."""
+
+MAX_LINKED_WORD_LENGTH = 300
+"""`urlize` takes quadratic time on a word full of punctuation, so longer words stay text."""
 
 
 class Formatted(NamedTuple):
@@ -44,13 +49,27 @@ class _Markdown(MarkdownIt):
 def _render_text(_: object, tokens: list[Token], index: int, *__: object) -> str:
     """Make links of `www.` and e-mail addresses, unless the text may be inside a link."""
     token = tokens[index]
-    return escapeHtml(token.content) if token.level else urlize(token.content)
+    return escapeHtml(token.content) if token.level else re.sub(r"\S+", _link_word, token.content)
+
+
+def _link_word(match: re.Match[str]) -> str:
+    give_way()
+    return urlize(match[0]) if len(match[0]) <= MAX_LINKED_WORD_LENGTH else escapeHtml(match[0])
+
+
+def _take_turn(*_: object) -> bool:
+    """Let other requests run while the parser works. As a parser rule, this matches nothing."""
+    give_way()
+    return False
 
 
 MARKDOWN = _Markdown("zero", {"breaks": True})
 MARKDOWN.enable(["heading", "list", "emphasis", "link", "autolink", "newline", "escape"])
 MARKDOWN.add_render_rule("text", _render_text)
 FLAT_MARKDOWN = _Markdown("zero").enable(["link", "autolink", "newline", "escape"])
+for parser in (MARKDOWN, FLAT_MARKDOWN):
+    parser.block.ruler.before("table", "take_turn", _take_turn)
+    parser.inline.ruler.before("text", "take_turn", _take_turn)
 
 
 def _parse(text: str) -> list[Token]:
@@ -76,6 +95,7 @@ def format_text(text: str) -> Formatted:
 
 
 def _as_plain(node: SyntaxTreeNode) -> str:
+    give_way()
     if node.type in ("softbreak", "hardbreak"):
         return "\n"
     is_block = node.type in ("bullet_list", "ordered_list", "list_item")

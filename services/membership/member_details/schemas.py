@@ -8,6 +8,7 @@ from uuid import UUID
 
 import orjson
 from marshmallow import ValidationError
+from marshmallow.validate import Length
 
 from infra import clock, context
 from infra.domain.correspondence.languages import LANGUAGES
@@ -40,6 +41,10 @@ from services.membership.member_details.member import (
 )
 from services.membership.member_details.permissions import CARING_SCOPES
 from services.membership.member_details.vault import PersonalData, UnionData
+
+Affiliations = Annotated[
+    list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], Length(max=100), check_distinct
+]
 
 
 def changed_fields(changes: object) -> dict[str, Any]:
@@ -111,9 +116,7 @@ class MemberRequest:
     """Interests from `GET /vocabulary`."""
     competences: VocabularyWords = field(default_factory=list)
     """Competences from `GET /vocabulary`."""
-    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = (
-        field(default_factory=list)
-    )
+    affiliations: Affiliations = field(default_factory=list)
     """The side organisations that the member belongs to."""
     paid_until: PartialDate | None = None
     """The last day, month or year that the membership fee covers."""
@@ -192,7 +195,7 @@ class MemberPatch:
     """The gender that the member chose to state."""
     union: UnionRequest | None = UNSET
     """The person's trade union, which needs their consent."""
-    affiliations: Annotated[list[Annotated[str, Word(*SIDE_ORGANISATIONS)]], check_distinct] = UNSET
+    affiliations: Affiliations = UNSET
     """The side organisations that the member belongs to."""
     interests: VocabularyWords = UNSET
     """Interests from `GET /vocabulary`."""

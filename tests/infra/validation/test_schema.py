@@ -2,13 +2,14 @@
 
 from dataclasses import dataclass, field
 from typing import Annotated, Any
+from unittest.mock import Mock
 
 import pytest
 from marshmallow.validate import Length
 
 from infra.errors import Invalid
 from infra.validation.fields import Text
-from infra.validation.schema import MAX_ERRORS, load
+from infra.validation.schema import MAX_ERRORS, load, schema_of
 
 validated: list[str] = []
 
@@ -31,6 +32,12 @@ class Sample:
     text: Annotated[str | None, SlowText()] = None
     texts: Annotated[list[Annotated[str, SlowText()]], Length(max=3)] = field(default_factory=list)
     parts: list[Part] = field(default_factory=list)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Collections:
+    samples: list[Sample]
+    by_key: Annotated[dict[str, Annotated[str, SlowText()]], Length(max=2)]
 
 
 def refusal(values: dict[str, Any]) -> Invalid:
@@ -79,3 +86,24 @@ def test_object_with_too_many_fields_gets_one_error() -> None:
         "body": ["Has 5000 fields. Send only the 3 that are documented."]
     }
     assert list(refusal({"parts": [values]}).errors) == ["parts.0"]
+
+
+@pytest.mark.parametrize("by_key", [{"a": "x" * 6}, dict.fromkeys("abc", "x")])
+def test_overlong_map_or_map_value_is_rejected_before_other_validators_run(by_key: Any) -> None:
+    validated.clear()
+    with pytest.raises(Invalid):
+        load(Collections, {"samples": [], "by_key": by_key})
+    assert validated == []
+
+
+@pytest.mark.parametrize(("is_event", "expected"), [(False, {0, 1, 2, 3, 4}), (True, set())])
+def test_others_can_run_before_each_value_of_a_request_but_not_of_an_event(
+    monkeypatch: pytest.MonkeyPatch, is_event: bool, expected: set[int]
+) -> None:
+    pauses: set[int] = set()
+    give_way = Mock(side_effect=lambda: pauses.add(len(validated)))
+    monkeypatch.setattr("infra.validation.schema.give_way", give_way)
+    validated.clear()
+    values = {"samples": [{"text": "a", "texts": ["b", "c"]}], "by_key": {"x": "d", "y": "e"}}
+    schema_of(Collections, ignore_unknown=is_event).load(values)
+    assert (validated, pauses) == ([*"abcde"], expected)

@@ -85,6 +85,7 @@ REFUSED = {
     "document.png": (PDF, "content"),
     "word.xlsx": (package(WORD), "content"),
     "archive.docx": (package({"a.exe": "MZ"}), "content"),
+    "endless.docx": (package(WORD | {f"{n:0200}": "" for n in range(1100)}), "content"),
     "cut.docx": (package(WORD)[:-30], "content"),
     "macro.docx": (package(WORD | {"word/vbaProject.bin": ""}), "program"),
     "macro.odt": (package(WRITER | {"Basic/Standard/Module1.xml": ""}), "program"),

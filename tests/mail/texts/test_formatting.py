@@ -1,6 +1,8 @@
+from unittest.mock import patch
+
 import pytest
 
-from services.mail.texts.formatting import format_text
+from services.mail.texts.formatting import MARKDOWN, MAX_LINKED_WORD_LENGTH, format_text
 
 
 def test_formatting_is_readable_in_both_parts() -> None:
@@ -55,3 +57,16 @@ def test_divider_keeps_the_text_around_it(sign: str) -> None:
 @pytest.mark.parametrize("text", ["*" * 2000 + "a" + "*" * 2000, "- " * 30 + "a\n\nb"])
 def test_deep_nesting_stays_text(text: str) -> None:
     assert format_text(text).plain == text
+
+
+@pytest.mark.parametrize(("extra", "is_linked"), [(0, True), (1, False)])
+def test_overlong_word_is_escaped_and_not_searched_for_links(extra: int, is_linked: bool) -> None:
+    html = format_text("www.example.org/<".ljust(MAX_LINKED_WORD_LENGTH + extra, "a")).html
+    assert ("<a " in html, "/<a" in html) == (is_linked, False)
+
+
+@pytest.mark.parametrize("step", ["[", "#\n"])
+def test_other_requests_can_run_at_each_step_of_parsing(step: str) -> None:
+    with patch("services.mail.texts.formatting.give_way") as give_way:
+        MARKDOWN.parse(step * 50)
+    assert give_way.call_count >= 50

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from webauthn.helpers import bytes_to_base64url, encode_cbor
 
-PRESENT, VERIFIED, HAS_KEY = 0x01, 0x04, 0x40
+PRESENT, VERIFIED, HAS_KEY, HAS_EXTENSIONS = 0x01, 0x04, 0x40, 0x80
 
 
 class Authenticator:
@@ -18,24 +18,28 @@ class Authenticator:
         self.origin = origin
         self.flags = PRESENT | VERIFIED
         self.count = 0
+        self.extensions = b""
+        self.statement: dict[str, object] = {}
         self.id = os.urandom(16)
         self._key = Ed25519PrivateKey.generate()
 
     def create(self, options: str) -> str:
         key = encode_cbor({1: 1, 3: -8, -1: 6, -2: self._key.public_key().public_bytes_raw()})
         data = self._data(HAS_KEY) + bytes(16) + len(self.id).to_bytes(2) + self.id + key
-        attestation = encode_cbor({"fmt": "none", "attStmt": {}, "authData": data})
+        data += self.extensions
+        attestation = encode_cbor({"fmt": "none", "attStmt": self.statement, "authData": data})
         client = self._client("webauthn.create", options)
         return self._credential(clientDataJSON=client, attestationObject=attestation)
 
     def get(self, options: str) -> str:
         self.count += 1
-        data, client = self._data(), self._client("webauthn.get", options)
+        data, client = self._data() + self.extensions, self._client("webauthn.get", options)
         signature = self._key.sign(data + sha256(client).digest())
         return self._credential(clientDataJSON=client, authenticatorData=data, signature=signature)
 
     def _data(self, flags: int = 0) -> bytes:
         host = sha256(str(urlsplit(self.origin).hostname).encode()).digest()
+        flags |= HAS_EXTENSIONS if self.extensions else 0
         return host + bytes([self.flags | flags]) + self.count.to_bytes(4)
 
     def _client(self, kind: str, options: str) -> bytes:

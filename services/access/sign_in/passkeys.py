@@ -3,14 +3,16 @@
 `site` is the origin at which people open the pages. Passkeys are bound to its host name.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Annotated
+from typing import Annotated, Any, NoReturn
 from urllib.parse import urlsplit
 from uuid import UUID, uuid4
 
+import cbor2
 import webauthn
 from sqlalchemy import BigInteger, ColumnElement, LargeBinary, String, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -196,6 +198,7 @@ def verify_registration(session: Session, site: str, credential: str) -> Verifie
     """Verify a new passkey. Raises Invalid unless the credential answers an unused challenge."""
     with _as_invalid_credential():
         parsed = helpers.parse_registration_credential_json(credential)
+        _check_authenticator_data(_load_untagged(parsed.response.attestation_object)["authData"])
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
         verified = webauthn.verify_registration_response(
             credential=parsed,
@@ -229,6 +232,7 @@ def verify_authentication(session: Session, site: str, credential: str, passkey:
     """Verify a sign-in and return the passkey's new signature count, or raise Invalid."""
     with _as_invalid_credential():
         parsed = helpers.parse_authentication_credential_json(credential)
+        _check_authenticator_data(parsed.response.authenticator_data)
         challenge = helpers.parse_client_data_json(parsed.response.client_data_json).challenge
         verified = webauthn.verify_authentication_response(
             credential=parsed,
@@ -241,6 +245,30 @@ def verify_authentication(session: Session, site: str, credential: str, passkey:
         )
     _use_challenge(session, challenge)
     return verified.new_sign_count
+
+
+def _refuse_tag(*_: object) -> NoReturn:
+    raise ValueError("WebAuthn allows no CBOR tags.")
+
+
+def _load_untagged(data: bytes) -> Any:
+    """Decode CBOR, and refuse its tags, which the WebAuthn library would interpret.
+
+    One tag compiles a regular expression, which can block the process for a minute.
+    """
+    return cbor2.loads(data, semantic_decoders=defaultdict(lambda: _refuse_tag))
+
+
+def _check_authenticator_data(data: bytes) -> None:
+    """Raise an error unless the public key and the extensions are plain CBOR, without tags."""
+    # https://www.w3.org/TR/webauthn-3/#sctn-authenticator-data
+    has_credential = data[32] & 0x40
+    rest = data[55 + int.from_bytes(data[53:55]) :] if has_credential else data[37:]
+    # The added bytes make the items one array. The library finds the extensions by encoding the key
+    # again, so any other encoding would make it read from a place that was not checked.
+    items = _load_untagged(b"\x9f" + rest + b"\xff")
+    if b"".join(map(helpers.encode_cbor, items)) != rest:
+        raise ValueError("The CBOR is not in its shortest form.")
 
 
 def _host(site: str) -> str:

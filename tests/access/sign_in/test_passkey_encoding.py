@@ -1,0 +1,59 @@
+"""Tests that a credential cannot make the CBOR decoder compile a regular expression."""
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+from webauthn.helpers import encode_cbor
+
+from infra.errors import Invalid
+from services.access.sign_in import passkeys
+from tests.access.authenticator import Authenticator
+from tests.support.databases import new_database
+
+SITE = "https://party.example"
+PLAIN = encode_cbor({"credProtect": 2})
+TAGGED = encode_cbor({"credProtect": re.compile("a")})
+
+
+@pytest.fixture
+def session(tmp_path: Path) -> Iterator[Session]:
+    database = new_database(f"sqlite:///{tmp_path}/access.db", "access")
+    with database.transaction() as opened:
+        yield opened
+    database.close()
+
+
+def register(session: Session, device: Authenticator) -> passkeys.Passkey:
+    credential = device.create(passkeys.registration_options(session, SITE, uuid4(), "Kim"))
+    verified = passkeys.verify_registration(session, SITE, credential)
+    return passkeys.Passkey(public_key=verified.credential_public_key, sign_count=0)
+
+
+def sign_in(session: Session, device: Authenticator, passkey: passkeys.Passkey) -> int:
+    credential = device.get(passkeys.authentication_options(session, SITE))
+    return passkeys.verify_authentication(session, SITE, credential, passkey)
+
+
+def test_extensions_are_accepted_only_without_tags(session: Session) -> None:
+    device = Authenticator(SITE)
+    device.extensions = PLAIN
+    passkey = register(session, device)
+    assert sign_in(session, device, passkey) == 1
+    device.extensions = TAGGED
+    with pytest.raises(Invalid):
+        register(session, device)
+    with pytest.raises(Invalid):
+        sign_in(session, device, passkey)
+
+
+def test_attestation_with_a_tag_is_refused(session: Session) -> None:
+    device = Authenticator(SITE)
+    device.statement = {"unused": "a"}
+    register(session, device)
+    device.statement = {"unused": re.compile("a")}
+    with pytest.raises(Invalid):
+        register(session, device)

@@ -214,7 +214,10 @@ def settle(session: Session, delivery: Delivery, state: str, reason: str | None)
 def settle_waiting(
     session: Session, where: ColumnElement[bool], state: str, reason: str | None
 ) -> int:
-    """Give the waiting deliveries that match `where` a final state, without sending them, and return how many there were."""
+    """Give the waiting deliveries that match `where` a final state, without sending them.
+
+    Returns their number.
+    """
     statement = update(Delivery).where(Delivery.state == "waiting", where)
     ended = statement.values(state=state, reason=reason, secret=None).returning(Delivery.priority)
     priorities = session.connection().scalars(ended).all()

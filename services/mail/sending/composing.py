@@ -18,6 +18,7 @@ from infra.config import Config
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.texts import ADDRESSES, CATALOGUES
 from infra.formats import ical
+from infra.turns import give_way
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content
@@ -52,10 +53,12 @@ def encode_files(files: Iterable[File]) -> bytes:
     """Encode the files once, as the parts that end each e-mail of a message."""
     parts = []
     for name, media_type, content in files:
+        give_way()
         part = MIMEPart(POLICY)
         part.set_content(content, *media_type.split("/"), filename=name)
         if media_type.startswith("text/") and content.decode(errors="replace").encode() == content:
             part.set_param("charset", "utf-8")
+        give_way()
         parts += [f"--{BOUNDARY}\r\n".encode(), part.as_bytes(), b"\r\n"]
     return b"".join(parts)
 

@@ -103,10 +103,11 @@ class Publisher:
         telemetry.PUBLISHED.labels(self._service).inc(len(entries))
         if returned:
             telemetry.RETURNED.labels(self._service).inc(len(returned))
-        # An anonymous event has no correlation id, and the log must not say when it came.
-        names = [entry.name for entry in entries if b'"correlationid"' in entry.body]
-        for name, count in Counter(names).items():
-            log.info("events_published", type=type_of(self._service, name), count=count)
+        last_bodies = {entry.name: entry.body for entry in entries}
+        for name, count in Counter([entry.name for entry in entries]).items():
+            # An anonymous type has no correlation ids, and the log must not say when it came.
+            if b'"correlationid"' in last_bodies[name]:
+                log.info("events_published", type=type_of(self._service, name), count=count)
 
 
 class ConfirmChannel:

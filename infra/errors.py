@@ -24,7 +24,7 @@ class Problem(Exception):
     title = "Internal error"
     code: ErrorCode = "internal_error"
     owner: str | None = None
-    """The service whose events could change this refusal. See `based_on_copy`."""
+    """The service whose delayed events may have caused this error. See `based_on_copy`."""
 
     def __init__(self, detail: str = "", errors: dict[str, list[str]] | None = None) -> None:
         super().__init__(detail or self.title)
@@ -44,10 +44,10 @@ Refusal = TypeVar("Refusal", bound=Problem)
 
 
 def based_on_copy(problem: Refusal, owner: str = "membership") -> Refusal:
-    """Mark a refusal as based on a copy of the data of the service `owner`, and return it.
+    """Mark an error as based on this service's copy of data from the service `owner`; return it.
 
-    The copy may be out of date, so a request with a token first waits for the owner's events and
-    runs again. In the owner itself, the mark has no effect.
+    The copy may be out of date, so an authenticated request waits for the events of `owner` and
+    runs again before it fails. The mark has no effect in the service `owner` itself.
     """
     problem.owner = owner
     return problem
@@ -114,7 +114,7 @@ def invalid(field: str, message: str) -> Invalid:
 def unknown_reference(
     code: InvalidCode, message: str, *fields: str, owner: str = "membership"
 ) -> Invalid:
-    """Build the error for fields that name something which is missing in the copy from `owner`."""
+    """Build the error for fields that name a record not found in the data copied from `owner`."""
     problem = Invalid(message, {field: [message] for field in fields})
     problem.code = code
     return based_on_copy(problem, owner)

@@ -44,7 +44,7 @@ class MailServer:
 class MailSettings:
     """The settings for sending mail. Without `smtp`, messages go to a local Maildir.
 
-    `rate` is in messages a second for each process, or 0. `quota` is for all replicas together.
+    `rate` is messages per second per process, and 0 pauses sending. All replicas share `quota`.
     """
 
     smtp: MailServer | None
@@ -58,7 +58,7 @@ class MailSettings:
 
     @property
     def party(self) -> str:
-        """The name with which messages are signed, unless the party's settings have one."""
+        """The party name that signs outgoing mail until a name is saved in the party's settings."""
         return self.sender.display_name or DEFAULT_NAME
 
 

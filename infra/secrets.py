@@ -31,9 +31,9 @@ FILE = "secrets.json"
 class Secrets:
     """The keys for signing and verifying tokens, and for encrypting personal data.
 
-    Only access and the operator have `signing_key`. The other services sign their own tokens with
-    `service_key`. Only processes that read personal data or ballots have `data_keys`. Access has
-    `webhook_keys` instead, which `derive_webhook_keys` makes from them.
+    Only the access service and the operator have `signing_key`, and other services sign their own
+    tokens with `service_key`. Only processes that read personal data or ballots have `data_keys`.
+    The access service has `webhook_keys` instead, which are derived from the data keys.
     """
 
     token_key: str | None = None
@@ -121,7 +121,7 @@ def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) 
 
 
 def new_data_key(home: Path) -> str:
-    """Generate a data key. Raises ConfigError if `home` has a register, which needs its old key."""
+    """Generate a data key. Raises ConfigError if `home` has member data that needs the old key."""
     if (home / "membership.db").exists():
         raise ConfigError(
             f"{home} has a register, but not the data key that decrypts it. Set "
@@ -136,7 +136,7 @@ def stored_data_keys(home: Path) -> tuple[str, ...]:
 
 
 def remove_data_keys(home: Path) -> None:
-    """Remove the data keys from the secrets file, which keeps its owner and its token key."""
+    """Remove the data encryption keys from the secrets file, and leave the rest unchanged."""
     _overwrite(home / FILE, replace(_load(home / FILE), data_keys=()))
 
 

@@ -19,10 +19,10 @@ from infra.security.auth import Tokens
 SETTINGS_KEY = "SAMTAL_SETTINGS"
 
 MAX_WORKERS = 2000
-"""The size of a container's worker pool.
+"""The maximum number of nameko workers in one service.
 
-`Admission` lets in 500 requests and 500 probes. A request can start one more worker, for a dead
-letter. That leaves 500 workers for batches of events and for jobs.
+It allows for 500 requests, 500 health checks or pages, and 500 dead letters that requests retry.
+That leaves 500 workers for batches of events and for jobs.
 """
 
 

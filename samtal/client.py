@@ -18,7 +18,7 @@ from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 
 RETRY_DELAYS_SECONDS = (0.1, 0.2, 0.5, 1.0, 2.0, 4.0)
-"""The delays between retries without progress. The total is longer than a service restart takes."""
+"""The delays between retries of a request. Their total is longer than a service restart takes."""
 
 FIRST_CONTACT_RETRIES = 2
 """The retry limit for a service that has not yet served this client.

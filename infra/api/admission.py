@@ -12,7 +12,7 @@ from infra.database.fair_semaphore import FairSemaphore
 from infra.errors import Unavailable
 
 MAX_REQUESTS = 500
-"""At 1,000 requests per second, this many concurrent requests wait for half a second."""
+"""The limit on concurrent requests. At 1,000 requests a second, each waits half a second."""
 
 MAX_BODY_MEMORY = 100_000_000
 """The limit in bytes for all large request bodies in memory at the same time."""
@@ -21,15 +21,15 @@ HEAVY_BODY = 4000
 """A batch or a long list is a heavy request if its body has more bytes than this."""
 
 MAX_HEAVY = 2
-"""With two heavy requests at a time, one can compute while the other waits for the database."""
+"""How many large requests run at once. One computes while the other waits for the database."""
 
 HEAVY_WAIT_SECONDS = 10.0
-"""How long a heavy request waits for its turn. Clients usually time out after 30 seconds."""
+"""How long a large request waits for its turn. Clients usually time out after 30 seconds."""
 
 AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
 
 Pause = Callable[[], AbstractContextManager[None]]
-"""Releases a heavy request's slot during a `with` block, and then queues for a slot again."""
+"""A context manager in which a large request gives up its turn. It queues again afterwards."""
 
 
 class Budget:

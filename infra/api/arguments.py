@@ -31,12 +31,12 @@ def check_related(caller: Caller, tree: Tree, row: Any) -> None:
 
 
 UNLOCKED = object()
-"""Annotates a row that a writing route must not lock, as the method reads or locks it itself."""
+"""Marks a route method's row parameter, so that the row is loaded without a database lock."""
 
 
 @dataclass(frozen=True)
 class PathRow:
-    """A row that a path variable names. `check` raises Forbidden if the caller may not have it."""
+    """A database row whose id is in a route's URL. `check` raises Forbidden to deny access."""
 
     variable: str
     model: type[Base]
@@ -79,7 +79,7 @@ class Arguments:
                 )
 
     def wrap(self) -> Callable[..., Any]:
-        """Return the method as nameko calls it, with the path values and the request's parts."""
+        """Return a wrapper for nameko to call, which authorises the request and runs the method."""
         names = ("self", *self.request_names)
         outer = Signature([Parameter(name, Parameter.POSITIONAL_OR_KEYWORD) for name in names])
 
@@ -123,7 +123,7 @@ class Arguments:
         return {name: values[name] for name in self.names}
 
     def _units(self, request: Mapping[str, Any]) -> list[str]:
-        """Return the path's `unit` or `code`, and the `unit` of the query and the body."""
+        """Return the unit codes that the request names in its path, query and body."""
         if not self.checks_unit:
             return []
         units = [request.get("unit"), request.get("code")]

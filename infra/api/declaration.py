@@ -54,7 +54,7 @@ class Route:
     creates: bool = False
     """Whether the route can respond with 201 Created."""
     public: bool = False
-    """Whether other systems may rely on it. Other routes serve Samtal itself, and may change."""
+    """Whether other systems may rely on the route. Other routes are for Samtal, and may change."""
     anonymous: bool = False
     """If true, requests are not logged and their correlation headers are ignored."""
     polled: bool = False
@@ -62,16 +62,16 @@ class Route:
     takes_link_token: bool = False
     """If true, a link token in the query can replace the access token. The method verifies it."""
     has_parameters: bool = False
-    """Whether the method gets `parameters` unvalidated, as OAuth 2 sends them.
+    """Whether the method gets the query or form values unvalidated, in a `parameters` argument.
 
-    They are the query of a GET, or the URL-encoded form of a POST.
+    OAuth 2 routes need this. The values are the query of a GET, or the URL-encoded form of a POST.
     """
     max_body: int = SMALL_BODY
     """The maximum size of the request body in bytes."""
     writes: bool = False
     """Whether the method's `session` commits, and the rows in its path are locked."""
     checks_itself: tuple[str, ...] = ()
-    """The path ids, or `unit`, that the method authorises itself, so `Arguments` skips them."""
+    """The path ids, or `unit`, for which the route's method checks the caller's access itself."""
 
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""

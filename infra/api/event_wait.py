@@ -1,8 +1,8 @@
-"""Keeps a late event from looking like a caller's mistake.
+"""Lets a request wait for late events before it is refused.
 
-Services copy each other's data from events, so a request can name something that is still on its
-way. Such a request is refused only after the service has caught up with the owner of the data. See
-docs/decisions/0030-refusals-wait-for-events.md.
+Services copy each other's data from events, so a request can name a member whose event has not
+arrived yet. Such a request is refused only after the service has caught up with the owner of the
+data. See docs/decisions/0030-refusals-wait-for-events.md.
 """
 
 import time
@@ -22,10 +22,10 @@ BEHIND = "The service has not received the latest changes from {}. Try again in 
 
 
 class EventWait:
-    """One request's wait for events. A request waits at most once.
+    """Lets one request wait, at most once, for another service's events to be handled.
 
-    `progress_in` returns None for a service that the request must not wait for. `pause` releases a
-    heavy request's slot during the wait, and `invalidate_caches` runs after the wait.
+    `progress_in(service)` returns the object to wait on, or None if the request must not wait.
+    `pause` lets other large requests run during the wait, and `invalidate_caches` runs afterwards.
     """
 
     def __init__(
@@ -57,15 +57,16 @@ class EventWait:
         return True
 
     def check_final(self, problem: Problem) -> None:
-        """Raise Unavailable if the wait ended without the events that could change a refusal."""
+        """Raise Unavailable if `problem` may be due to events that did not arrive in time."""
         if self._behind is not None and problem.owner == self._behind:
             raise Unavailable(BEHIND.format(self._behind))
 
 
 def with_event_wait(method: Callable[..., Any]) -> Callable[..., Any]:
-    """Make a service method wait and run again if it raises a refusal that is `based_on_copy`.
+    """Make a service method wait for events and retry if it fails on possibly outdated data.
 
-    The method must raise such a refusal before it commits or sends anything.
+    The method must mark such errors with `based_on_copy`, and raise them before it commits or
+    sends.
     """
 
     @wraps(method)

@@ -42,7 +42,7 @@ SQLITE_SLICE_SECONDS = 0.02
 """Time after which a connection to SQLite lets other green threads run."""
 
 SQLITE_MMAP_BYTES = 2**30
-"""How much of a file SQLite reads straight from the system's cache. Its own cache holds 2 MB."""
+"""How many bytes of a database file SQLite maps into memory. Its own cache holds only 2 MB."""
 
 READ_ONLY_SQLSTATE = "25006"
 """PostgreSQL's error for a write on a standby, as during a failover."""
@@ -74,7 +74,7 @@ class Database:
         self.is_sqlite = self.engine.dialect.name == "sqlite"
         file = self.engine.url.database
         self.is_demo = bool(self.is_sqlite and file and Path(file).with_name(DEMO_FILE).exists())
-        """Whether the file was in the demo's folder when it was opened."""
+        """Whether this is a SQLite database in the data folder of `samtal demo`."""
         if self.is_demo:
             event.listen(self.engine, "connect", _skip_sync)
         self.commits = 0

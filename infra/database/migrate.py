@@ -96,12 +96,12 @@ def state(connection: Connection, service: str) -> str:
 
 
 def read_revisions(connection: Connection) -> dict[str, str | None]:
-    """Return the database's revision for each of PARTS, or None if it was never migrated."""
+    """Return the database's `infra` and `service` revisions. Each is None if never migrated."""
     return {part: _read_revision(connection, part) for part in PARTS}
 
 
 def newest_revisions(service: str) -> dict[str, str | None]:
-    """Return the newest revision that this release has, for each of PARTS."""
+    """Return this release's newest migration revisions, under the keys `infra` and `service`."""
     return {part: _revisions(part, service)[0] for part in PARTS}
 
 

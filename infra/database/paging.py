@@ -51,7 +51,7 @@ def page_of_rows(
 
 
 def page_of_items(items: Iterable[Item], key: Key, paging: Paging) -> Page[Item]:
-    """Like an ascending `page`, but for a short list that is not all in the database."""
+    """Return a page of a short list in memory, sorted by `key` in ascending order."""
 
     def values(item: Item) -> list[Any]:
         return [getattr(item, str(column.key)) for column in key]

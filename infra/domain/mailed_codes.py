@@ -34,7 +34,7 @@ There is no limit on the total, because one attacker could then lock everybody o
 """
 
 KeyedHash = Callable[[str, str], bytes]
-"""Hashes a kind and a value with a secret key of the service."""
+"""A function that hashes a label and a value with one of the service's secret keys."""
 
 
 class MailedCode(Base):
@@ -51,7 +51,7 @@ class MailedCode(Base):
         return (cls.attempts < MAX_ATTEMPTS) & (cls.sent_at > clock.now() - LIFETIME)
 
     def code(self, keyed_hash: KeyedHash) -> str:
-        """Derive the code, such as `0123 4567 8901`, so that it is stored nowhere."""
+        """Compute the code, such as `0123 4567 8901`, from the row's id. It is not stored."""
         secret = keyed_hash(f"{self.__tablename__}.code", str(self.id))
         digits = f"{int.from_bytes(secret) % POSSIBLE_CODES:012}"
         return f"{digits[:4]} {digits[4:8]} {digits[8:]}"

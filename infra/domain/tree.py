@@ -81,14 +81,14 @@ class Tree:
         return codes
 
     def population(self, code: str) -> int | None:
-        """Return the unit's population, or else the sum of its open children's, if all have one."""
+        """Return the unit's population, or else its open children's sum, or None if unknown."""
         if (own := self._nodes[code].population) is not None:
             return own
         parts = [self.population(child) for child in self.children(code) if self._nodes[child].open]
         return sum(filter(None, parts)) if parts and None not in parts else None
 
     def branch_units(self, code: str) -> list[str]:
-        """Return the unit's branch and the units below it, or only the unit if it has no branch."""
+        """Return all units in the branch that contains `code`, or `[code]` if no branch does."""
         for above in self.path(code):
             if (node := self._nodes.get(above)) and node.kind == "branch":
                 return self.subtree(above)

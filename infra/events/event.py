@@ -120,7 +120,7 @@ class Event(NamedTuple, Generic[Data_co]):
 
 
 def data_class_of(handler: Callable[..., None], declared: type[Any] | None = None) -> type[Any]:
-    """Return `X` of a handler's `events: list[Event[X]]`, or `declared`, which must be an `X`."""
+    """Return the dataclass for a handler's event data: `declared`, or else from its type hint."""
     (event,) = get_args(get_type_hints(handler)["events"])
     (hinted,) = get_args(event)
     cls: type[Any] = declared or hinted

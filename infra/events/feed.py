@@ -26,9 +26,10 @@ class Feed(Protocol):
     def read(
         self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
     ) -> Page:
-        """Read a page like `feed_table.read`. Raises OSError if the service is unreachable.
+        """Return the events after position `after`. Raises OSError if the service is unreachable.
 
-        With the `epoch` of position `after`, no event is missed after a restore.
+        Pass the `epoch` that came with `after`, so that no event is missed after a database
+        restore.
         """
 
 

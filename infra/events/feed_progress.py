@@ -14,24 +14,24 @@ from infra.events.lag_report import LagReport
 POLL_INTERVAL_SECONDS = 0.05
 
 MAX_WAITING = 100
-"""More requests do not wait, so that an outage of the source leaves room for ordinary requests."""
+"""How many requests may wait for events at once, so that an outage leaves room for others."""
 
 
 class FeedProgress:
-    """Follows a subscription's progress in the feed of one source, while requests are waiting.
+    """Lets requests wait until this service has handled another service's events.
 
-    All waiting requests share one measurement at a time. It runs in a thread of its own, so a feed
-    that does not answer cannot extend the wait.
+    One background thread at a time checks the progress for all waiting requests, so a feed that
+    does not answer cannot extend the wait.
     """
 
     def __init__(self, lag_report: LagReport, source: str) -> None:
         self._lag_report = lag_report
         self._source = source
         self._heads: deque[tuple[float, Page]] = deque(maxlen=100)
-        """The latest ends of the feed, each with the time at which it was requested."""
+        """Recent readings of the feed's last position, each with the time it was requested."""
         self._handled = 0
         self._current_at = float("-inf")
-        """Every event that the source had committed at this time has been handled."""
+        """The time up to which all of the source service's events are known to be handled."""
         self._waiting = 0
         self._measured = Signal()
         self._measured.set()

@@ -79,7 +79,7 @@ class FeedReader:
         return [source for source in self._subscription.sources if self._cursor(source).behind]
 
     def fall_behind(self) -> None:
-        """Schedule a catch-up on every feed, starting from the saved cursors."""
+        """Mark every feed as behind, so that it is read again from its saved position."""
         with self._lock:
             for source in self._subscription.sources:
                 cursor = self._cursor(source)

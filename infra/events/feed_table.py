@@ -38,11 +38,11 @@ class FeedRow(Base):
 
 
 class FeedHead(Base):
-    """A single row that holds the feed's last position and its current epoch.
+    """A single row that holds the event feed's last position and its current epoch.
 
-    The `room` column is the highest position that the existing partitions can store. It is None if
-    the feed table is not partitioned. `samtal backup` sets `backed_up_at` in membership's database.
-    `created_at` and `restored_at` say when this database was created and last restored.
+    `room` is the highest position that the feed's partitions can store, or None without partitions.
+    The timestamps say when this database was created, last restored and (in the membership service
+    only) last backed up.
     """
 
     __tablename__ = "feed_head"

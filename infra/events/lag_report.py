@@ -23,7 +23,7 @@ Gaps occur because replicas work in parallel and can handle events out of order.
 """
 
 MAX_GAP = 2 * subscription.BATCH_SIZE
-"""The same limit for `handled_until`, which must notice whole batches of other replicas."""
+"""How far back `handled_until` looks for unhandled events: two batches of other replicas."""
 
 BATCH_SIZE = 1000
 MAX_MISSING = 10_000
@@ -132,7 +132,7 @@ class LagReport:
         return {feed: last for feed, last in positions.items() if feed[0] == source}
 
     def _unread(self, session: Session, source: str, head: Page, until: int) -> range:
-        """Return the range of feed positions that the catch-up has yet to read.
+        """Return the feed positions that a subscription which is catching up has yet to read.
 
         The broker may already have delivered some of those events.
         """

@@ -27,10 +27,10 @@ Under load, the pause produces larger batches and leaves time for requests.
 """
 
 MAX_PAUSE_SECONDS = 0.12
-"""Every round also wakes each subscriber, so a longer pause saves their work too."""
+"""The relay's longest pause after moving events. Pausing also wakes subscribers less often."""
 
 DEMO_PAUSE_SECONDS = 0.5
-"""The pause in the demo. It is longer, because each round takes time from loading the data."""
+"""The relay's pause between batches in the demo. It is long, so that the demo loads faster."""
 
 SEQUENCE_LIMIT_SECONDS = 0.5
 """The longest time that a round spends assigning feed positions before it publishes."""

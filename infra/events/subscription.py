@@ -35,7 +35,7 @@ BATCH_SIZE = 12_000
 """Messages in one transaction. A large batch is faster: it writes each counter only once."""
 
 MAX_LOGGED_AGE = timedelta(days=1)
-"""Older events mostly arrive during a catch-up, so their correlation ids are not logged."""
+"""The correlation ids of events older than this are not logged, as they are mostly backlog."""
 
 FOREIGN = "the event did not come from the service that publishes its type"
 

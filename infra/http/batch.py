@@ -30,7 +30,7 @@ Item = TypeVar("Item")
 
 
 class BatchItems(fields.List[Any]):
-    """The items of a batch. OpenAPI describes them as `classes`; `store_items` validates them."""
+    """The list field of a batch request. `classes` are the item types that OpenAPI shows."""
 
     def __init__(self, *classes: type[Any]) -> None:
         super().__init__(fields.Raw(allow_none=True), validate=Length(max=MAX_ITEMS))
@@ -98,10 +98,8 @@ def store_items(
     Each item is loaded as an instance of `cls`. The `store` callback must commit a chunk's valid
     items and return their outcomes in order.
 
-    Once the response holds MAX_ERRORS errors, each further rejected item gets only one error.
-
-    Raises Unavailable if an item needs events that have not arrived in time. If a retry would
-    duplicate an item that has no id, the late items are rejected as `unavailable` instead.
+    Raises Unavailable if an item depends on events that have not arrived in time. If resending the
+    batch would duplicate an item without an id, only the waiting items are rejected instead.
     """
     results: list[Result] = []
     for start in range(0, len(items), PART_ITEMS):
@@ -123,7 +121,7 @@ def store_items(
 def _store_with_wait(
     part: LoadedItems[Item], store: Store[Item], wait: EventWait
 ) -> dict[int, Outcome[Any]]:
-    """Store a chunk. After the batch's one wait, repeat the items that a late event can explain."""
+    """Store a chunk of items, and retry those that may have failed because an event was late."""
     loaded, problems = dict(part.valid), part.problems
     stored = _store(part, store)
     late = {key: item for key, item in loaded.items() if key in problems and problems[key].owner}

@@ -18,7 +18,7 @@ PAGE_ROWS = 500
 WORKBOOK_CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 MAX_WORKBOOK_ROWS = 30_000
 MAX_WORKBOOK_CHARACTERS = 10_000_000
-"""A workbook is built in memory, because temporary files could leave personal data on the disk."""
+"""The size limit of an Excel export, which is built in memory to keep personal data off disk."""
 
 _WORKBOOKS = FairSemaphore(1, timeout=20)
 """One workbook is built at a time, which limits the memory."""

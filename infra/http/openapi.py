@@ -57,7 +57,7 @@ FILE_CONTENT = {
     ".jsonl": {"application/x-ndjson": TEXT, "application/octet-stream": BINARY},
     ".xlsx": {WORKBOOK_CONTENT_TYPE: BINARY, "application/octet-stream": BINARY},
 }
-"""The content of a route that returns a file, by the suffix of its URL."""
+"""The OpenAPI media types of a route that returns a file, by the suffix of its URL."""
 
 ERROR_CODE = {
     "type": "string",
@@ -99,7 +99,7 @@ _building = Semaphore()
 def document(service_cls: type, *, public: bool = False) -> dict[str, Any]:
     """Return a service's OpenAPI 3.1 document. It is built once and then cached.
 
-    With `public`, it is the published reference: public operations, described and with examples.
+    With `public`, it has only the public operations, and adds field descriptions and examples.
     """
     with _building:
         return _build_document(service_cls, public)

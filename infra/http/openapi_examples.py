@@ -1,7 +1,7 @@
-"""Adds an example to each operation of the published reference.
+"""Adds an example request and response to each public operation in the OpenAPI document.
 
-Each service has an `examples.json`, and so has `infra/service`. A test sends their requests in
-order, and can record the responses.
+The examples come from the `examples.json` of each service and of `infra/service`. A test sends
+their requests in order, and can record the responses.
 """
 
 from collections.abc import Callable

@@ -20,10 +20,10 @@ JsonSchema = dict[str, Any]
 
 
 class Schemas(OpenAPIConverter):
-    """Adds the schemas of classes to a document, and returns references to them."""
+    """Adds the schemas of dataclasses to an OpenAPI document, and returns `$ref`s to them."""
 
     in_responses = False
-    """Whether the classes that are still to be added occur only in responses."""
+    """Set once all request bodies are in the OpenAPI document, so later schemas are responses."""
     describes = False
     """Whether to add the fields' descriptions, which requires parsing the source code."""
 
@@ -38,7 +38,7 @@ class Schemas(OpenAPIConverter):
         return reference
 
     def page(self, cls: type[Any]) -> JsonSchema:
-        """Return a reference to a page of `cls`."""
+        """Return a `$ref` to the schema of a paginated list of `cls`."""
         name = cls.__name__.removesuffix("Response") + "Page"
         if name not in self.spec.components.schemas:
             properties: JsonSchema = {

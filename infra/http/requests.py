@@ -61,10 +61,10 @@ def decoded_headers(request: Request) -> dict[str, str]:
 
 
 def client_address(request: Request) -> str:
-    """Return the client's IPv4 address, or its IPv6 /56 network, since one home can have all of it.
+    """Return the client's IPv4 address, or its IPv6 /56 network, which one household may own.
 
-    A peer with a private IP address is taken for a proxy, and its last X-Forwarded-For entry is
-    used.
+    If the request comes from a private IP address, that is assumed to be a proxy, and the last
+    X-Forwarded-For entry is used.
     """
     try:
         address = ip_address(request.remote_addr or "")

@@ -35,7 +35,7 @@ MAX_CHUNK_LINE_BYTES = 1000
 
 
 class BoundedLines(io.BufferedReader):
-    """A reader that limits the lines between chunks, which eventlet would buffer without limit."""
+    """Limits line lengths in a chunked request body, which eventlet would buffer endlessly."""
 
     def readline(self, size: int | None = None, /) -> bytes:
         line = super().readline(MAX_CHUNK_LINE_BYTES if size is None else size)

@@ -4,7 +4,7 @@ import traceback
 
 
 def summary(error: BaseException) -> str:
-    """Return one line: the type, where it was raised, and the last service code before that."""
+    """Describe an exception in one line: its type, location and the calling service code."""
     places = [
         f"{frame.f_globals.get('__name__')}.{frame.f_code.co_name}:{line}"
         for frame, line in traceback.walk_tb(error.__traceback__)

@@ -30,7 +30,7 @@ MAX_CORRELATIONS = 100
 """The maximum number of correlation ids listed with a repeat count."""
 
 OUTAGE_EVENTS = frozenset({"outage_started", "outage_continued"})
-"""`outages` limits these warnings itself, and a second outage must not count as a repeat."""
+"""Outage warnings are never deduplicated, because a second outage is not a repeat."""
 
 
 @dataclass

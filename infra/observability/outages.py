@@ -16,7 +16,7 @@ log = structlog.get_logger(__name__)
 REMINDER_INTERVAL_SECONDS = 60.0
 
 SETTLE_SECONDS = 2.0
-"""How long a failure without a reporter keeps the outage open.
+"""How long an outage lasts after a failure, unless a retry loop reported that failure.
 
 Under overload, failures and successes alternate. They must count as one outage.
 """
@@ -25,10 +25,10 @@ UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which shows why that service does n
 
 
 class Dependency:
-    """Tracks the outages of something that a service needs, such as its database.
+    """Tracks and logs the outages of something that a service needs, such as its database.
 
-    A dependency on another service has `causes`, such as the broker. Its failures are not logged
-    while a cause is down, and `remedy` is logged only if the other service is stopped.
+    `causes` are the things that it needs in turn, such as the broker. While one of them is down,
+    this dependency's failures are not logged. `remedy` tells the operator what to do.
     """
 
     def __init__(
@@ -48,9 +48,9 @@ class Dependency:
         return self in _down
 
     def failed(self, error: Exception, reporter: Hashable = None) -> None:
-        """Start an outage, or continue it.
+        """Record a failure, and log the start of an outage if none is in progress.
 
-        A loop that retries passes itself as `reporter`. The outage then lasts until it succeeds.
+        A retry loop passes itself as `reporter`. The outage then lasts until that loop succeeds.
         """
         if self._is_explained():
             return

@@ -6,7 +6,7 @@ import re
 from infra.config import SERVICES
 
 SERVERS = {"postgres": "PostgreSQL", "rabbitmq": "RabbitMQ"}
-"""The program in each of Compose's server containers."""
+"""Maps the Docker Compose containers of the database and the broker to their product names."""
 
 STOPPED = re.compile(
     "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|No route"

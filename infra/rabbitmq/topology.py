@@ -84,5 +84,5 @@ def queues(subscription: str) -> tuple[Queue, Queue]:
 
 
 def subscriber_queue(name: str) -> Queue:
-    """Define the queue that the operator prepares for an external system. A policy limits it."""
+    """Define the queue from which an external system reads events. A broker policy limits it."""
     return Queue(name, {"x-delivery-limit": DELIVERY_LIMIT})

@@ -33,7 +33,7 @@ CALLING_SERVICES = {
     "membership": f"{INTERNAL_PREFIX}(export_person|get_history|find_seats|get_paper_copy"
     "|list_leaders|list_leader_offers|get_leader_sheet)",
 }
-"""The services that may call others, each with the pattern of the methods. The rest work alone."""
+"""Maps each service that may make RPC calls to a regex of the methods that it may call."""
 
 SALT_BYTES = 4
 
@@ -107,11 +107,11 @@ def subscriber(name: str) -> User:
 
 
 def owned_by(name: str) -> str:
-    """Return the pattern of an external system's queues and exchanges.
+    """Return a regex for the names of the queues and exchanges that an external system owns.
 
-    They have its name, optionally followed by `.`, `-` or `:` and a suffix. They may have a prefix
-    that nameko or Spring Cloud Stream adds. User names contain none of these separators, and
-    nameko's prefix ends at the first `--`, so no name belongs to two users.
+    A name is the system's name, optionally followed by `.`, `-` or `:` and a suffix. It may have a
+    prefix that nameko or Spring Cloud Stream adds. System names contain none of these separators,
+    and nameko's prefix ends at the first `--`, so no queue belongs to two systems.
     """
     nameko = r"evt-((?!--).)+--|rpc-|rpc\.reply-"
     spring = rf"({_any_of(map(exchange_of, SERVICES))})\."

@@ -33,7 +33,7 @@ embedded_servers: dict[str, "RpcServer"] = {}
 """The RPC servers of this process in embedded mode, by service name."""
 
 MAX_CALLS = 500
-"""The number of calls that a service takes from the broker before it has answered them."""
+"""The maximum number of unanswered RPC calls that a service takes from the broker."""
 
 CONTENT_TYPE = "application/json"
 HEARTBEAT_SECONDS = 10

@@ -88,7 +88,7 @@ class Tokens:
         return jwt.encode(claims, key, algorithm)
 
     def for_service(self, service: str) -> str:
-        """Return a token that lets `service` read the others' feeds, and make its own calls."""
+        """Return the token with which `service` reads other services' events and calls them."""
         key = self._secrets.service_key
         claims = _service_claims(SERVICE_PREFIX + service, int(time.time()) + SERVICE_TOKEN_SECONDS)
         if key is None or self._secrets.can_sign:

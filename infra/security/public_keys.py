@@ -26,7 +26,7 @@ RETRY_SECONDS = 30.0
 TIMEOUT_SECONDS = 5
 
 SERVICE_PREFIX = "service:"
-"""Followed by a service's name, this is the subject of its tokens and the id of its key."""
+"""The prefix of a service's token subject and key id, as in `service:mail`."""
 
 
 def key_set(signing_key: str, service_keys: Mapping[str, str]) -> str:

@@ -69,7 +69,7 @@ CALLING_SCOPES = {
     "mail": "membership:mail campaign:mail training:mail metrics:mail access:mail",
     "membership": "person:export",
 }
-"""The scopes that a service's own token has for its calls, beside `events:read`."""
+"""The scopes that each service's token needs for calling other services, besides `events:read`."""
 
 CONNECTION_SCOPES = {
     "membership:read": "read units, roles and the register, without personal details",
@@ -91,11 +91,11 @@ CONNECTION_SCOPES = {
 """The scopes that another system can get, and what each lets it do."""
 
 OPERATOR_SCOPES = ("membership:appoint", "membership:erase", "events:read")
-"""The scopes that only the operator, and not a chair, can grant to a connection.
+"""The scopes that only the operator, and not a chair, can grant to an external system.
 
-A connection has no passkey check, yet could use them to take over an officer's account or to erase
-people. The feeds show who has harassment reports to read, and why members left.
+Such a system passes no passkey check, yet could use them to take over an officer's account or to
+erase people. Events show who has harassment reports to read, and why members left.
 """
 
 PUBLIC_ONLY = "connection"
-"""The scope that identifies a connection's token, which may call only public operations."""
+"""The scope that marks an external system's token, which may call only public operations."""

@@ -20,4 +20,4 @@ RESERVED_NAMES = {
     "anonymous",
     STANDALONE,
 }
-"""Names whose patterns would match the queues or exchanges of others."""
+"""Names that no external system may have, since it would get others' queues or exchanges."""

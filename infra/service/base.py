@@ -56,7 +56,7 @@ class FeedQuery:
     after: Annotated[int, QueryCount(0)] = 0
     """The last position that you have read."""
     epoch: UUID | None = None
-    """That position's epoch. With it, you miss nothing after a restore from backup."""
+    """The `epoch` that came with position `after`. Send it to miss no events after a restore."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -68,7 +68,7 @@ class DatabaseProvider(Provider):
             spawn_thread(self.container, self._prepare_when_ready)
 
     def _prepare(self) -> bool:
-        """Return False if the database is unavailable or not migrated."""
+        """Apply the programme to the database. Returns False if the database is not ready."""
         database = self.resources.database
         with suppress(Unavailable, *DATABASE_ERRORS):
             with database.read_only() as session:
@@ -132,7 +132,7 @@ class UnitsProvider(DependencyProvider):
 
 
 class EventWaitProvider(DependencyProvider):
-    """Provides `self.event_wait`. A request without a token never waits."""
+    """Provides `self.event_wait`, with which an authenticated request waits for late events."""
 
     runner = SubscriptionRunner()
     cache = UnitsCache()

@@ -62,7 +62,7 @@ class SubscriptionRunner(SharedExtension):
         return LagReport(self.subscription, self.feeds())
 
     def progress_in(self, source: str) -> FeedProgress | None:
-        """Return the progress in a service's feed, or None if no events can come from there."""
+        """Return the tracker of handled events from `source`, or None if no events come from it."""
         is_absent = self.resources.settings.embedded and source not in local_bus.BUS.feeds
         if is_absent or source not in self.subscription.sources:
             return None

@@ -1,4 +1,4 @@
-"""Applies a revocation by the access service to a person's access tokens and link tokens."""
+"""Revokes a person's access tokens and link tokens when the access service says so."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ from infra.service.subscribe import subscribe
 from infra.validation.fields import UnitCode
 
 LAST_TOKEN_PERIOD = timedelta(minutes=2)
-"""Longer than the lifetime of a person's access token plus the duration of one request."""
+"""How long a revoked access token could still be in use: its lifetime plus one request."""
 
 
 class TokenRevocation(Base):
@@ -40,9 +40,10 @@ class RevokedTokens:
 
     @property
     def made_before(self) -> datetime:
-        """The time up to which link tokens are revoked.
+        """Link tokens that were created before this time are revoked.
 
-        It is after `revoked_at`, because an old access token works until the event arrives.
+        It is later than `revoked_at`, because a revoked access token can create links until this
+        service receives the revocation.
         """
         return self.revoked_at + LAST_TOKEN_PERIOD
 

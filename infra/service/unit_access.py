@@ -1,4 +1,4 @@
-"""Checks of the caller's unit, for what `@route` cannot check: ids in a body, and exports."""
+"""Checks a caller's access to units where `@route` cannot: for ids in a body, and in exports."""
 
 from collections.abc import Callable
 from typing import Any, Protocol, TypeVar

@@ -55,7 +55,7 @@ def _is_utf8(path: File) -> bool:
 
 
 def _choose_old_encoding(path: File) -> str:
-    """Return the legacy encoding in which the file has the usual letters.
+    """Return the legacy encoding that decodes the file to the letters of the programme's language.
 
     Raises TableError unless exactly one encoding fits. The error shows sample words in each
     encoding.

@@ -26,7 +26,7 @@ TOTAL = re.compile(
     re.IGNORECASE,
 )
 AMOUNT = re.compile(r"[\W\d_]*(?:(?<=[0-9] )[^\W\d]{2,3}\.?)?")
-"""A number, perhaps with a short unit."""
+"""Matches a number in a row of totals, with an optional short unit, such as `120 kr`."""
 
 IS_TOTAL = "The row is a total. Remove it."
 IS_HEADER = "The row repeats the header. Remove it."

@@ -13,7 +13,7 @@ from marshmallow import ValidationError, fields
 from infra.validation.fields import Day
 
 LONG_AGO = date(1900, 1, 1)
-"""The first day on which an unknown date may lie. It is for comparing, and is never shown."""
+"""The earliest day that an unknown date can mean. It is used in comparisons, and never shown."""
 
 PATTERN = r"^[0-9]{4}(-[0-9]{2}){0,2}$"
 EXAMPLES = ["2026-05-01", "2026-05", "2026"]
@@ -74,10 +74,10 @@ def includes(period: PartialDate | None, value: PartialDate | None) -> bool:
 
 
 def agree(one: PartialDate | None, other: PartialDate | None) -> bool:
-    """Return whether both can describe the same day."""
+    """Return whether two partial dates can mean the same day, such as `1998` and `1998-05`."""
     return includes(one, other) or includes(other, one)
 
 
 def updated(stored: PartialDate | None, new: PartialDate | None) -> PartialDate | None:
-    """Return `new`, unless it is the year or month in which `stored` lies. None removes a date."""
+    """Return the date to store: `new`, unless it is only a less precise form of `stored`."""
     return stored if new and includes(new, stored) else new

@@ -28,21 +28,19 @@ DRAFT_PREFIX = ".unfinished-"
 MAX_DRAFT_AGE_SECONDS = 20 * 3600
 
 Revisions = dict[str, dict[str, str | None]]
-"""The id of the newest migration, by service and by part of its schema (`migrate.PARTS`)."""
+"""The id of the newest database migration, by service and by schema part (`migrate.PARTS`)."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Manifest:
-    """What a backup contains.
+    """The table of contents of a backup.
 
-    `version`, `commit` and `known_revisions` describe the code that took the backup, and
-    `revisions` describes the databases. The two differ after a rollback, when the databases have
-    migrations that the code does not know.
+    `version`, `commit` and `known_revisions` describe the code that took the backup. `revisions`
+    names the databases' newest migrations, which that code may not know after a rollback.
 
-    `engine` is "sqlite" or "postgresql". `files` maps each database to its file in the archive.
-    `key_samples` are values that only the right data keys decrypt. `encrypted_token_key` is
-    the key that embedded mode generated in the data folder, encrypted with the data key.
-    `why_no_subscribers` is the error that kept the broker's users out of the backup, if any.
+    `files` maps each database to its file in the archive. `key_samples` are encrypted values with
+    which a restore tests the data key. `encrypted_token_key` is the key with which embedded mode
+    signs tokens. `why_no_subscribers` is the error, if the broker's users could not be saved.
     """
 
     version: str
@@ -96,7 +94,7 @@ def draft_in(folder: Path) -> Iterator[Path]:
 
 
 def _remove_old_drafts(folder: Path) -> None:
-    """Delete the drafts of killed backups, which would otherwise keep erased members forever."""
+    """Delete the unfinished files of killed backups, so they cannot keep erased members' data."""
     for draft in folder.glob(f"{DRAFT_PREFIX}*"):
         with suppress(OSError):
             if draft.stat().st_mtime < time.time() - MAX_DRAFT_AGE_SECONDS:

@@ -36,9 +36,9 @@ def _free_addresses() -> dict[str, str]:
 
 
 def _wait_until_current(settings: Config, client: Client) -> None:
-    """Wait for two rounds without lag, because handling an event can publish another.
+    """Wait until no service has unhandled events, in two consecutive polls.
 
-    A service that does not yet consume its queue counts as lag.
+    One poll is not enough, because handling an event can publish another.
     """
     previous, changed_at = None, time.monotonic()
     while True:

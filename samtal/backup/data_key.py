@@ -17,7 +17,7 @@ from services.membership.member_details.vault import BlindKey, PersonalData
 
 
 def read_samples(settings: Config, membership: Connection) -> list[str]:
-    """Return one encrypted value for each key that the register needs."""
+    """Return encrypted values with which a restore can test that it has the right data keys."""
     samples = list(membership.scalars(select(BlindKey.sealed)))
     if not samples:
         # There are no members yet, but webhooks use the same key.
@@ -44,7 +44,7 @@ def check(settings: Config, header: Header, samples: list[str]) -> None:
 
 
 def check_exists(header: Header) -> None:
-    """Raise ClickException if there is no data key, before loading the settings generates one."""
+    """Raise ClickException if there is no data key. Call this before `config.load` creates one."""
     home = Path(os.environ.get("SAMTAL_HOME", DEFAULT_HOME))
     if not is_configured() and not os.path.exists(home / secrets.FILE):  # noqa: PTH110
         raise click.ClickException(f"A restore needs the data key: {_remedy(header)}.")

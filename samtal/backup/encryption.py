@@ -1,4 +1,4 @@
-"""Encrypts a backup as a stream, with a key of its own that the data key encrypts.
+"""Encrypts and decrypts backups. Each backup has its own key, which the data key encrypts.
 
 The file has a line of JSON, a line with its checksum, and a Cobblestone-128 message
 (https://c2sp.org/chunked-encryption). The checksum tells a damaged header from a wrong key.
@@ -33,7 +33,7 @@ class Damaged(click.ClickException):
 
 @dataclass(frozen=True, kw_only=True)
 class Header:
-    """The readable start of a backup, which helps the operator to find its data key."""
+    """The unencrypted first line of a backup, which tells the operator where the data key was."""
 
     taken_on: str
     key_location: str

@@ -1,4 +1,4 @@
-"""Records when the last backup was taken, and tells the doctor if that is too long ago."""
+"""Records when the last backup was taken, so that `samtal doctor` can report an overdue one."""
 
 from datetime import datetime, timedelta
 

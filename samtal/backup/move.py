@@ -124,5 +124,5 @@ def _copy_table(source: sqlite3.Connection, target: Connection, name: str) -> No
 
 
 def _literal(value: object) -> object:
-    """Return text, which PostgreSQL parses as the column's type: UUID, JSON, boolean and so on."""
+    """Convert a SQLite value to text for PostgreSQL to parse. None and bytes are unchanged."""
     return value if value is None or isinstance(value, bytes) else str(value)

@@ -31,9 +31,9 @@ WHERE datname = current_database() AND application_name ~ '^samtal-' AND pid <> 
 
 
 def dump(settings: Config, snapshot: Connection, name: str, archive: ZipFile) -> str:
-    """Add the snapshot to the archive, and return its file name there."""
+    """Dump a database, as `snapshot` sees it, into the archive. Returns the dump's file name."""
     snapshot_id = snapshot.scalar(text("SELECT pg_export_snapshot()"))
-    # The archive compresses.
+    # The ZIP archive compresses the dump, so pg_dump need not.
     options = ["--format=custom", "--compress=0", f"--snapshot={snapshot_id}"]
     options.append(f"--exclude-schema={shadow_database.PREFIX}*")
     with (

@@ -43,12 +43,12 @@ FILE = "removals"
 
 
 class Removals(TypedDict):
-    """The erasures and revocations in the replaced data. `created_at` identifies its installation.
+    """The erasures and revocations that a restore must repeat, read from the data it replaces.
 
-    `members` has the day and reason of each erased member's departure. A pseudonymised member has
-    no reason. Deletions leave no row, so `valid_keys` lists the passkeys and canvass links that
-    were still valid, and `signatures` the signatures that remained. `indexes` has the blind indexes
-    of erased people, including those who are not in the backup.
+    `members` has the day and reason of each erased member's departure. `indexes` has the blind
+    indexes (keyed hashes) that recognise erased people. Deleted rows leave no trace, so
+    `valid_keys` and `signatures` instead list the passkeys, canvass links and petition signatures
+    that remained. `created_at` identifies the installation.
     """
 
     created_at: str
@@ -179,7 +179,7 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
 
 
 def _keep_out(session: Session, removals: Removals) -> None:
-    """Stop an import or application from bringing back erased people whom the backup lacks."""
+    """Stop imports and pending applications from bringing back people erased since the backup."""
     indexes = [
         ErasedIndex(
             id=UUID(index_id),
@@ -224,7 +224,7 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
 
 
 def _update_connections(session: Session, removals: Removals, known_until: datetime) -> None:
-    """Delete the connections that were revoked since the backup, and update the others."""
+    """Repeat the changes and revocations of other systems' access made since the backup."""
     for each in session.scalars(select(Connection).where(Connection.created_at <= known_until)):
         if newer := removals["connections"].get(each.name):
             each.scopes, each.unit, each.secret_digest = *newer[:2], bytes.fromhex(newer[2])

@@ -1,4 +1,4 @@
-"""`samtal restore`."""
+"""`samtal restore`: loads a backup into a stopped installation."""
 
 import json
 import signal
@@ -128,7 +128,7 @@ def describe_age(age: timedelta) -> str:
 
 
 def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> str:
-    """Restore everything, or leave the installation empty. Returns the report on erasures."""
+    """Restore a backup, or leave the installation empty. Returns a report of repeated erasures."""
     engine = sqlite if settings.embedded else postgres
     is_move = manifest.engine == "sqlite" and not settings.embedded
     load = move.load if is_move else engine.load

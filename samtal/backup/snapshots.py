@@ -14,7 +14,7 @@ from infra.database import Database, migrate
 TIMEOUT_SECONDS = 60.0
 
 SQLITE_LOCK_TIMEOUT_MS = 100
-"""Short, because a service that waits for one of our locks keeps holding its own locks."""
+"""How long a backup waits for a lock. It is short, as the backup's other locks block services."""
 
 
 @contextmanager

@@ -15,7 +15,7 @@ from samtal.backup.archive import draft_in, move
 
 
 def dump(settings: Config, snapshot: Connection, name: str, archive: ZipFile) -> str:
-    """Add the snapshot to the archive, and return its file name there."""
+    """Copy a database, as `snapshot` sees it, into the archive. Returns the copy's file name."""
     source = cast("sqlite3.Connection", snapshot.connection.driver_connection)
     # The copy is not encrypted, so it is made in the data folder, not beside the backups.
     with draft_in(settings.home) as copy:

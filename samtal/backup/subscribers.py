@@ -14,9 +14,9 @@ IN_VHOST = ("permissions", "topic_permissions", "exchanges", "queues", "bindings
 
 
 def export(management: ManagementApi) -> Definitions:
-    """Return the subscribers' definitions. Passwords are salted hashes.
+    """Return the broker users, queues and bindings of other systems, with hashed passwords.
 
-    The services' users come from the installation, and the services declare their own queues.
+    Those of Samtal's own services are left out, because the installation recreates them.
     """
     everything = management.get("definitions")
     own = {

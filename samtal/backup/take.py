@@ -1,4 +1,4 @@
-"""`samtal backup`."""
+"""`samtal backup`: saves a running installation in one encrypted file."""
 
 import errno
 import json

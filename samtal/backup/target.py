@@ -12,7 +12,7 @@ from samtal.client import Client
 from samtal.installation.migrate import open_database
 
 DATA_TABLES = {"feed", "outbox", "unit"}
-"""The tables that show whether a database is in use. Other data needs a unit or an event."""
+"""The tables that show whether a database has data. If they are empty, so is the database."""
 
 
 def check(settings: Config, *, replace: bool) -> bool:

@@ -1,4 +1,4 @@
-"""Carries over the token key that embedded mode generates, so that tokens and links stay valid."""
+"""Backs up and restores embedded mode's token signing key, so that tokens and links stay valid."""
 
 import click
 from cryptography.fernet import InvalidToken

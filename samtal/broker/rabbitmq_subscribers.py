@@ -26,7 +26,7 @@ STANDALONE_POLICY = {
     "priority": 0,
     "definition": {"max-length": 10_000, "overflow": "drop-head", "expires": 300_000},
 }
-"""Makes standalone RPC clients' reply queues expire, because their owners cannot be identified."""
+"""A RabbitMQ policy that expires the unused reply queues of nameko's standalone RPC clients."""
 
 
 @dataclass(frozen=True)
@@ -45,7 +45,7 @@ class SubscriberQueue:
 
 
 def load_limits(management: ManagementApi) -> dict[str, int]:
-    """Return the limit of each subscriber's queues, by the subscriber's name."""
+    """Return how many events each subscriber's queues may hold, by the subscriber's name."""
     return {
         policy["name"].removeprefix(POLICY_PREFIX): policy["definition"]["max-length"]
         for policy in management.get("policies", management.vhost) or []
@@ -70,7 +70,7 @@ def save(
     events: Sequence[type[Fact]],
     max_events: int,
 ) -> None:
-    """Create or update the subscriber. With `events`, the queue with its name collects them."""
+    """Create or update a subscriber's broker user, and a queue for `events` if any are given."""
     vhost = management.vhost
     definitions = users.definitions(vhost, [users.subscriber(name)], {})
     definitions["users"] = [users.account(users.subscriber(name), password_hash)]

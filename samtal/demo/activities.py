@@ -17,7 +17,7 @@ from samtal.demo.profiles import FEATURED
 
 
 class Subject(NamedTuple):
-    """What an activity is about, with the numbers of members and guests in the demo branch."""
+    """A kind of demo activity, and how many members and guests attend it in the demo branch."""
 
     kind: str
     title: str
@@ -55,7 +55,7 @@ TO_REPORT = 2
 
 EVALUATION = {"worked": "Många nya ansikten kom till tals.", "improve": "Bjud in tidigare."}
 WISHES = ("come", "come", "join", "come")
-"""What the guests who sign up on the public page ask for."""
+"""Whether each guest who signs up on the public page wants only to come, or to join the party."""
 
 
 def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
@@ -149,7 +149,7 @@ def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -
 
 
 def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Plan six Thursdays that people can also join online. The first has a waiting list."""
+    """Plan a series of six Thursday meetings. The first meeting has a waiting list."""
     activity = Activity(plan.id("series"), plan.demo, _next(THURSDAY, plan.day(14)), CIRCLE)
     signups = _signups(plan, activity, members, plan.started_on)
     body = _body(plan, activity) | {"mode": "hybrid", "link": "https://mote.example.org/skolan"}
@@ -158,7 +158,7 @@ def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
-    """Return the demo branch's activities for guests that are upcoming at the first run."""
+    """Return the demo branch's activities that expect guests and follow the demo's first run."""
     last_day = plan.started_on + PLANNED_AHEAD
     coming = [m for m in activities if m.branch.is_demo and plan.started_on < m.day <= last_day]
     return [activity for activity in coming if activity.subject.guests > DOORS.guests]

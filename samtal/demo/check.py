@@ -61,7 +61,7 @@ class Difference(NamedTuple):
 
 
 class Expected:
-    """The expected totals by name, unit and year. A count named after a commitment fulfils it."""
+    """The totals that the goal board should show, by counter, unit and year."""
 
     def __init__(self, counts: Iterable[Count]) -> None:
         self._totals: dict[tuple[str, str], Counter[int]] = defaultdict(Counter)

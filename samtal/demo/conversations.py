@@ -52,7 +52,7 @@ AREAS = (
     ("Västra kvarteren", "Demovägen", 4, 32),
     ("Vid idrottsplatsen", "Fiktivgatan", 5, 0),
 )
-"""The name, the street, the number of entrances and the number of visited doors."""
+"""The demo's door-knocking areas, as (name, street, entrances, visited doors)."""
 
 FLOORS, DOORS_PER_FLOOR = 5, 4
 OUTCOMES = {"no_answer": 11, "declined": 5, "return_later": 3, "conversation": 9}
@@ -68,7 +68,7 @@ DISTRICTS = (
 )
 """Invented election districts: the name, the electorate, the voters and the party's votes."""
 DISTRICT_STREETS = {"Övningsgatan": 12, "Mallvägen": 9}
-"""The first district's streets, with their number of addresses. Each is an area."""
+"""The streets of the first election district, with the number of addresses on each."""
 
 
 def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:

@@ -26,7 +26,7 @@ OWN_SESSIONS = (
     (SPEAKING, 20, 12, 5),
     (SPEAKING, -1, 12, 5),
 )
-"""The kind, the days after the first run, the seats and the number of members who enrol."""
+"""The demo branch's course sessions, as (kind, days after the first run, seats, enrolments)."""
 
 
 def catalogue(plan: Plan) -> Iterator[Fact]:
@@ -79,7 +79,7 @@ def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator
 
 
 def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:
-    """Yield the kind, the deadline and the day of the offer, if one is ever made."""
+    """Yield each training that a new member is owed, as (kind, deadline, day offered or None)."""
     joined_on, is_offered = member.joined_on, member.branch.profile.welcomes
     if not member.is_recruit:
         return

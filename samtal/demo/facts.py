@@ -1,4 +1,4 @@
-"""A fact pairs the requests of something that happened with its effect on the goal board."""
+"""The demo's building blocks: what happens, as HTTP requests and their effect on the goal board."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -30,13 +30,13 @@ class Request:
 
 
 class BatchItem(Request):
-    """An item for a batch route. The player sends it together with the other items of its stage."""
+    """A request that is sent in a batch, together with the stage's other items for its route."""
 
     __slots__ = ()
 
 
 class Count(NamedTuple):
-    """A change of a counter, for the unit `path[0]` and the units above it."""
+    """An expected change of a goal board counter, for the unit `path[0]` and the units above."""
 
     name: str
     on: date
@@ -45,7 +45,7 @@ class Count(NamedTuple):
 
 
 class Fact(NamedTuple):
-    """Something that happens on a day. The first run on or after that day plays its steps."""
+    """An event in the demo's story: its day, the requests to send, and the counters it changes."""
 
     on: date
     steps: Sequence[Step]
@@ -53,7 +53,7 @@ class Fact(NamedTuple):
 
 
 class Stage(NamedTuple):
-    """Facts that can be played in any order, once the services in `after` have caught up."""
+    """Demo facts that can be sent in any order, once the services in `after` have caught up."""
 
     title: str
     facts: Sequence[Fact]

@@ -20,7 +20,7 @@ ASSOCIATIONS = {
 """The demo branch's associations, with their shares of its members."""
 
 ACTIVE, ACTIVE_IN_DEMO = 7, 22
-"""How many of a branch's first members hold its roles, attend its activities and never leave."""
+"""The number of active members in an ordinary branch and in the demo branch. They never leave."""
 
 SOURCES = {"digital": 36, "recruiter": 20, "conversation": 28, "activity": 10, "union": 6}
 SOURCES_WITHOUT_DOORS = {"digital": 85, "recruiter": 15}
@@ -30,7 +30,7 @@ UNWELCOMED_LEAVING = 0.7
 """New members whom nobody calls leave at this yearly rate."""
 
 LATEST_JOINING_DAYS = (-1, -3, -6)
-"""The days, relative to the first run, on which an uncalled member joins the demo branch."""
+"""When the demo branch's newest, still uncalled members join, in days from the first run."""
 
 WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
@@ -38,7 +38,7 @@ WAITING = "welcome_call.waiting"
 
 FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
 WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "later"))
-"""The day of each prospect's consent, and the answer if somebody has asked them to join."""
+"""The demo's prospects, as (days from the first run, their answer if already asked to join)."""
 
 
 @dataclass(slots=True)
@@ -120,14 +120,14 @@ def _draw(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date)
 
 
 def _paid(plan: Plan, rng: Random, joined_on: date) -> date:
-    """Return the anniversary until which the fee is paid. Most pay early, and a few are late."""
+    """Return a random anniversary of `joined_on` until which the member has paid the fee."""
     (horizon,) = rng.choices((plan.day(-45), plan.started_on, plan.day(45)), (20, 10, 70))
     paid_until = add_months(joined_on, 12 * max(1, horizon.year - joined_on.year))
     return paid_until if paid_until > horizon else add_months(paid_until, 12)
 
 
 def _give_contacts(plan: Plan, members: list[Member]) -> None:
-    """Give most members an e-mail address, and a phone number to those whom visitors may call."""
+    """Give most members an e-mail address. New and demo branch members also get a phone number."""
     for number, member in enumerate(members):
         # A visitor who signs in as a member becomes one of the demo branch's earlier members.
         is_needed = member.is_active or (
@@ -200,7 +200,7 @@ def _call(plan: Plan, member: Member, day: date, answer: str) -> Request:
 
 
 def prospects(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield those who were prospects before they joined, and those who wait for a call."""
+    """Yield the demo's prospects: those who later became members, and those who have not joined."""
     for member in members:
         if member.prospect_id is not None:
             day = member.joined_on - timedelta(days=9)

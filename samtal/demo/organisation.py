@@ -25,7 +25,7 @@ BASELINES = {
     "members_total": MEMBERS,
     "members_left": 3_900,
 }
-"""The figure for `members_left` is invented."""
+"""Each goal's value before the programme began. The figure for `members_left` is invented."""
 
 WELCOMED_TARGET = 0.75
 AGREEMENTS = (
@@ -34,7 +34,7 @@ AGREEMENTS = (
     ("1283", "Ombudsmannen hjälper till att hitta en medlemsansvarig.", -40, 20),
     ("1287", "Distriktet kallar till ett årsmöte, så att en ordförande kan väljas.", -60, -5),
 )
-"""The branch, the text, and the first and last day, counted from the first run."""
+"""A district's support agreements, as (branch, text, start, end), in days from the first run."""
 
 ENDED_AFTER_DAYS = 30
 

@@ -1,4 +1,4 @@
-"""The demo's parameters, its branches, and how the yearly totals fall on branches and days."""
+"""The demo's parameters and branches, and how yearly totals are spread over branches and days."""
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Mapping
@@ -24,7 +24,7 @@ MEMBERS_PER_BRANCH = 54
 MIN_BRANCHES = 4
 MIN_BRANCH_SIZE = 30
 DEMO_BRANCH_SIZE, DEMO_BRANCH_SHARE = 220, 0.12
-"""The demo branch has this many members, but at most this share of the party."""
+"""The demo branch's number of members, and the largest share of the party that it may have."""
 
 Path = tuple[str, ...]
 """The codes of a unit and of the units above it."""
@@ -32,7 +32,7 @@ Path = tuple[str, ...]
 
 @dataclass(frozen=True, eq=False)
 class Branch:
-    """`size` is the number of members when the first year begins."""
+    """A branch in the demo. `size` is its number of members when the first year begins."""
 
     code: str
     name: str
@@ -82,7 +82,7 @@ class Plan:
         return str(uuid5(NAMESPACE, ":".join(map(str, (self.scale, self.seed, *about)))))
 
     def random(self, *about: object) -> Random:
-        """Return a separate random generator for one subject, so that subjects are independent."""
+        """Return a random generator seeded by `about`, independent of all other demo data."""
         return Random(":".join(map(str, (self.seed, *about))))
 
     @cached_property
@@ -117,7 +117,7 @@ class Plan:
 
     @property
     def featured(self) -> list[Branch]:
-        """The active branches that also have details, such as areas and tasks."""
+        """The branches that get detailed demo data, such as door-knocking areas and tasks."""
         return [each for each in self.branches if each.code in FEATURED and each.profile.has_chair]
 
     def welcomes_from(self, branch: Branch) -> date:
@@ -169,7 +169,7 @@ def election_day(year: int) -> date:
 
 
 def _in_order_of_founding(units: list[Unit]) -> list[Unit]:
-    """Return the featured branches, the largest of each other district, and the rest by size."""
+    """Order the branches for the demo: FEATURED, then each district's largest, then by size."""
     branches = [unit for unit in units if unit.kind == "branch"]
     branches.sort(key=lambda unit: -(unit.population or 0))
     by_code = {unit.code: unit for unit in branches}

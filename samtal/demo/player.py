@@ -23,7 +23,7 @@ BATCH_SIZE = 250
 """Small enough that a visitor's requests get through between the batches."""
 
 ITEM_COST = 0.3
-"""The time that an item of a batch takes, in requests."""
+"""The time that one item in a batch takes, as a fraction of the time of a single request."""
 
 STALLED_SECONDS = 30.0
 POLL_SECONDS = 0.1
@@ -35,14 +35,14 @@ SKIPPED_STATUSES = (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT, HTTPStatus.UNPROC
 
 
 class Task(NamedTuple):
-    """Steps that run in order, and the cost of each."""
+    """Steps that one thread runs in order. `cost` is each step's weight in the progress bar."""
 
     steps: Sequence[Step]
     cost: float = 1
 
 
 class Player:
-    """Plays the facts after a given day.
+    """Sends the requests of the demo's facts that are dated after `played_until`.
 
     A visitor can change what the demo builds on, for example by cancelling an activity. So a
     refused request is skipped, and its reason is added to `refusals`.

@@ -1,4 +1,4 @@
-"""Why some branches do well and others badly. Each difference has a cause that a screen shows."""
+"""Profiles that make the demo's branches do well or badly, for reasons that the screens show."""
 
 from dataclasses import dataclass, replace
 

@@ -27,7 +27,7 @@ GOOD_SHARES = {
     "influence_regional": (0.33, 0.38),
     "influence_national": (0.3, 0.25),
 }
-"""The share of positive answers to each question, by wave."""
+"""The share of positive answers to each question of the member panel, in each survey wave."""
 
 GRADES = {True: (4, 4, 5), False: (1, 2, 3, 3)}
 ANSWERS = 1_200
@@ -74,7 +74,7 @@ class Mailbox:
 
 
 class Wave:
-    """A wave of the member panel. It opens and closes at the first run, since it takes no dates."""
+    """One wave of the demo's member survey, held at the first run as it cannot be backdated."""
 
     def __init__(self, plan: Plan, number: int) -> None:
         self._plan, self._number = plan, number
@@ -123,7 +123,7 @@ class Wave:
 
 
 def application(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield a relative who applies with a member's address, which the registrar must approve."""
+    """Yield a membership application that needs approval, as it uses a member's e-mail address."""
     person = next(m.person for m in members if not m.is_active and not m.left_on)
     form = {"unit": plan.demo.code, "name": f"Tuva {person['name'].split()[-1]}"}
     form["birth_date"] = f"{plan.started_on.year - 19}-03-14"

@@ -37,7 +37,7 @@ WILLING, UNION_CONTACTS = 3, 6
 
 
 class HeldRole(NamedTuple):
-    """A role in the unit `path[0]`. Its holder never leaves."""
+    """A role that a demo member holds in the unit `path[0]`. The member never leaves the party."""
 
     member: Member
     role: str
@@ -60,7 +60,7 @@ def generate(plan: Plan, members: dict[Branch, list[Member]]) -> list[HeldRole]:
 
 
 def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[HeldRole]:
-    """Yield the branch's roles. A district's first branch also fills the roles of the district."""
+    """Give a branch's active members their roles, including some in the units above it."""
     annual_meeting = date(plan.years[0] - 1, 3, 15)
     roles: list[tuple[str, Path]] = [(role, branch.path) for role in branch.profile.roles]
     if branch is plan.districts[branch.district][0]:

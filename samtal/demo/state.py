@@ -21,7 +21,7 @@ VERSION = 10
 
 @dataclass(frozen=True)
 class State:
-    """`played_until` is the last day that a run has completed.
+    """The demo's saved settings and progress. `played_until` is the last day whose data was sent.
 
     The access service shows `progress` to visitors. It is 1 once everything is played and counted.
     """

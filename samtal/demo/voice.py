@@ -29,7 +29,7 @@ CONSULTATIONS = (
     (DISTRICT, "Ska bussen bli gratis för unga?", ("Ja", "Nej"), 300),
     (BRANCH, "Ska skoldagen börja senare?", ("Ja", "Nej", "Vet inte"), 700),
 )
-"""Who asks, the question, its options, and the answers at full scale. The first one is closed."""
+"""The demo's consultations, as (asking unit, question, options, answers at full scale)."""
 
 POLICY_INPUTS = (
     (DISTRICT, "skola", "conversation", "Mindre klasser är det vi hör oftast vid dörren."),
@@ -96,7 +96,7 @@ def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def _answer(member_id: str, consultation_id: str, option: int, client: Client) -> None:
-    """Answer, unless an interrupted run already has. A repeat would be refused."""
+    """Answer a consultation as a member, unless it is closed or the member has already answered."""
     token = Tokens(client.settings.secrets).sign(
         member_id, "campaign:answer", ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id
     )
@@ -139,7 +139,7 @@ def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def harassment(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
-    """Name two chairs as recipients of harassment reports, and give them one to read."""
+    """Name two chairs as recipients of harassment reports, and send them one report."""
     chairs = {
         held_role.path[0]: held_role.member.id for held_role in roles if held_role.role == CHAIR
     }
@@ -192,7 +192,7 @@ def _own_token(member_id: str, tokens: Tokens) -> str:
 
 
 def mailings(plan: Plan, open_activities: list[Activity]) -> Iterator[Fact]:
-    """Yield the demo branch's mail. The newsletter goes first, or it would hide the other mail."""
+    """Yield the demo branch's mailings and invitation, oldest first."""
     news = {"id": plan.id("news"), "subject": NEWS_SUBJECT, "text": NEWS_TEXT}
     everybody = {"unit": plan.demo.code, "member_list": "all"}
     yield Fact(plan.started_on, [Request("mail", "/mailings", news | everybody)])

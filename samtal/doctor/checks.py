@@ -36,7 +36,7 @@ MAX_LAG_SECONDS = 10.0
 
 
 class Examination:
-    """One run of the checks. With `everything`, no failure keeps a later check from running."""
+    """One run of `samtal doctor`'s checks. With `everything`, none is skipped after a failure."""
 
     def __init__(self, settings: Config, *, everything: bool = False) -> None:
         self.settings, self.everything = settings, everything
@@ -74,7 +74,7 @@ class Examination:
         return findings + about("certificate", certificate_findings(settings))
 
     def check_details(self) -> Iterator[Finding]:
-        """Check the rest, after `check_essentials`. This also logs in to the mail server."""
+        """Run the slower checks, such as the mail server login, after `check_essentials`."""
         settings, client, running = self.settings, self.client, self.running
         if not (self.is_running or self.everything):
             return

@@ -61,7 +61,7 @@ def _examine(settings: Config, *, everything: bool) -> list[Finding]:
 
 
 def _is_healthy(settings: Config) -> bool:
-    """Whether /health answers 200. It shows the watcher's last report, which can be outdated."""
+    """Whether /health answers 200. It reflects the last, possibly old, report of `samtal watch`."""
     try:
         Client(settings, []).get_once("access", "/health")
     except click.ClickException:

@@ -13,7 +13,7 @@ NAME = "data key"
 
 
 def finding(settings: Config) -> Finding:
-    """Check the key of this command. A running membership checks its own in `/health/ready`."""
+    """Check that the data key given to this command decrypts the member register."""
     if not settings.secrets.data_keys:
         return Finding(True, NAME, "not checked: this command has no SAMTAL_DATA_KEY")
     try:

@@ -25,14 +25,14 @@ CAUSES = {
     "backup": {NIGHTLY_BACKUP},
     "certificate": {RENEWAL},
 }
-"""For each kind of check, the kinds whose failure explains its own."""
+"""Maps each kind of check to the other checks whose failure would make it fail too."""
 
 
 class Finding(NamedTuple):
     """The result of a check. If the check failed, `text` says how to fix the problem.
 
-    `part` is its line on the status page. A `note` is printed although the check passed. `time` is
-    that of the last backup, or of the certificate's expiry.
+    `part` is the row of the status page that shows the result. `time` is set only for the checks of
+    the last backup and of the certificate's expiry.
     """
 
     ok: bool
@@ -72,7 +72,7 @@ def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
 
 
 def list_causes(findings: Iterable[Finding]) -> list[Finding]:
-    """Return the failures that no other failure explains, merging those that services share."""
+    """Return the failures that no other failure explains, with one finding per kind of check."""
     by_kind: dict[str, list[Finding]] = {}
     for finding in findings:
         if not finding.ok:

@@ -14,7 +14,7 @@ from samtal.installation.migrate import open_database
 
 
 def finding(settings: Config) -> Finding | None:
-    """Return what to run if no service has left a queue or an event.
+    """Return a failed finding that says how to start Samtal, if it has never run here.
 
     Returns None if a database or the broker is unreachable, so that the other checks report it.
     """

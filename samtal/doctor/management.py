@@ -39,7 +39,7 @@ def findings(settings: Config) -> Iterator[Finding]:
 
 
 def check_overflow(management: ManagementApi) -> str:
-    """Find queues that refuse events when they are full. No policy can override that."""
+    """Raise ClickException if another system's queue would block publishing when it is full."""
     ours = set(map(queue_of, SERVICES))
     for queue in management.get("queues", management.vhost) or []:
         name, overflow = queue["name"], queue.get("arguments", {}).get("x-overflow", "drop-head")

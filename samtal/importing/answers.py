@@ -34,7 +34,7 @@ def describe_findings(findings: Sequence[Json]) -> list[str]:
 
 
 def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:
-    """Raise ClickException if a question was asked, and the answer is none of its choices."""
+    """Raise ClickException if an `--answer` is not one of the choices of the import's question."""
     for finding in findings:
         if answers.get(finding["key"], finding["answer"]) != finding["answer"]:
             choices = ", ".join(each["value"] for each in finding["choices"])
@@ -42,7 +42,7 @@ def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:
 
 
 def has_single_sign_on(client: Client) -> bool:
-    """Whether single sign-on is set up, with which an imported role needs no invitation."""
+    """Whether single sign-on is set up, so that imported officers can sign in uninvited."""
     try:
         return bool(client.get("access", "/sign-in")["has_single_sign_on"])
     except Unreachable:

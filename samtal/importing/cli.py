@@ -155,7 +155,7 @@ def _code_of_unit(client: Client, name: str) -> str:
 
 
 def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str | None]:
-    """Upload the file. `--columns` overrides the fields that membership proposes."""
+    """Upload a file, and return the member field of each column, or None to skip the column."""
     chosen = read_columns(options.columns) if options.columns else {}
     layout = Layout(encoding=options.encoding, sheet=options.sheet, header_row=options.header_row)
     table = upload.read(options.file, unit, layout)
@@ -170,7 +170,7 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
 def _withhold(
     client: Client, upload: Upload, preview: Json, answers: dict[str, str], ended: int | None
 ) -> dict[str, str]:
-    """Return the questions to skip because there is no terminal to confirm them, with remedies."""
+    """Return the import's changes to skip for lack of a terminal, and how to confirm each one."""
     findings = upload.findings()
     check_answers(findings, answers)
     if _is_terminal():
@@ -190,7 +190,7 @@ def _withhold(
 
 
 def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> bool:
-    """Ask before importing a file for another year. Returns whether it counts as complete."""
+    """Ask before importing another year's file. Returns whether it counts as a full list."""
     if preview["is_wrong_year"] and not any_year:
         text = "The file seems to be for another year."
         if not _is_terminal():

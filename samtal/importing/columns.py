@@ -1,4 +1,4 @@
-"""Asks for the fields of a file's columns, and remembers the answers."""
+"""Asks the operator which field each column of an imported file contains, and saves the answers."""
 
 import tomllib
 from collections.abc import Collection

@@ -30,7 +30,7 @@ class Importer:
     def __init__(
         self, client: Client, service: str, path: str, fields: Mapping[str, str], rules: RowRules
     ) -> None:
-        """`fields` has the type of each field that a column can have."""
+        """Set up the import. `fields` maps each field that the route accepts to its type."""
         self._client, self._service, self._path, self._rules = client, service, path, rules
         self.fields = list(fields)
         try:

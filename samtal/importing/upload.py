@@ -1,4 +1,4 @@
-"""Takes a file of members through the steps of an import. Membership does all the work."""
+"""Uploads a file of members to the membership service, and steps it through the import."""
 
 import time
 from base64 import b64encode
@@ -54,7 +54,7 @@ class Upload:
         return list(self._client.get("membership", path, language=LANGUAGE)["findings"])
 
     def apply(self, ended: int, *, is_complete: bool) -> Json:
-        """Apply the import and wait for the result. The caller must have checked the year."""
+        """Apply the import and wait for its result. Check the file's year before calling this."""
         body = {"ended": ended, "is_complete": is_complete, "is_year_checked": True}
         self._client.post("membership", f"/imports/{self._id}/apply", body)
         return self._wait_while("applying")

@@ -21,7 +21,7 @@ DATA_CHECKS = {
     "campaign": "services.campaign.activities.kinds",
     "training": "services.training.courses.programme_changes",
 }
-"""The module with `find_faults`, for each service whose data can rule out a programme."""
+"""By service, the module whose `find_faults` checks that a programme fits the stored data."""
 
 
 @click.command("migrate")

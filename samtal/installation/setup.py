@@ -132,7 +132,7 @@ def _find_owner(client: Client, name: str, email: str) -> Json | None:
 
 
 def _is_meant(client: Client, namesake: Json, name: str) -> bool:
-    """Ask whether a member with the same name is the leader. `--yes` does not skip the question."""
+    """Ask the operator whether a member with the same name is the person to appoint as leader."""
     if not is_same_name(name, namesake["contact"]["name"]):
         return False
     address = namesake["contact"]["email"] or "no address"

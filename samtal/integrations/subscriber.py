@@ -186,7 +186,7 @@ def _derive_credentials(settings: Config, name: str, salt: bytes) -> tuple[str, 
 def _find_salt(
     settings: Config, user: dict[str, Any] | None, stored: dict[str, Any] | None
 ) -> bytes | None:
-    """Return the salt of the current credentials, or None if they were revoked or replaced."""
+    """Return the salt from which a subscriber's credentials were derived, if they still work."""
     if user is None or stored is None:
         return None
     salt = b64decode(user["password_hash"])[: users.SALT_BYTES]

@@ -47,7 +47,7 @@ def command(file: Path) -> None:
 
 
 def is_configured() -> bool:
-    """Whether the environment names a data key, which takes the place of the folder's."""
+    """Whether the environment sets a data key, which overrides the key in the data folder."""
     return bool(os.environ.get("SAMTAL_DATA_KEY_FILE") or os.environ.get("SAMTAL_DATA_KEY"))
 
 

@@ -76,7 +76,7 @@ class KeyFile:
 def command(file: Path, folder: Path, database: str, broker: tuple[str, ...]) -> None:
     """Create FILE if it is missing, and write each container's secrets into a folder in FOLDER.
 
-    Compose runs this at each start. Keep a copy of FILE: all the rest is made from it.
+    Compose runs this at each start. Keep a copy of FILE, because every secret is derived from it.
     """
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)

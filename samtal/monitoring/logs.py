@@ -62,7 +62,7 @@ def _read_files(files: Iterable[str], request_id: str) -> list[Line]:
 
 
 def _read_input(request_id: str) -> Iterator[Line]:
-    """Yield the matching lines of standard input, sorted by time, whenever it pauses or ends."""
+    """Yield a request's log lines from standard input, sorting them whenever the input pauses."""
     matches: list[Line] = []
     rest = b""
     while chunk := os.read(sys.stdin.fileno(), CHUNK_BYTES):

@@ -147,7 +147,7 @@ class Watcher:
 
 
 class Notifier:
-    """Mails the operator when the set of failing checks changes, and the next round confirms it."""
+    """Mails the operator when the set of failing checks has changed for two rounds in a row."""
 
     def __init__(self, settings: Config) -> None:
         self._settings = settings
@@ -157,7 +157,7 @@ class Notifier:
 
     @property
     def is_in_doubt(self) -> bool:
-        """Whether the last round saw a change that the next must confirm."""
+        """Whether the failing checks differ from those last reported to the operator."""
         return self._observed != self._reported
 
     def observe(self, causes: Sequence[Finding]) -> None:

@@ -179,9 +179,9 @@ def with_merged_ids(
 
 
 def own_ids(session: Session, member_id: UUID) -> set[UUID]:
-    """Return the ids whose private data a member may see: their own, and their duplicates'.
+    """Return the member's id, and the ids of the duplicates that were merged into the member.
 
-    A merge that can still be undone is ignored, because it may be an attempt to read that data.
+    Merges that can still be undone are ignored, as they may be attempts to read another's data.
     """
     is_final = FormerMember.merged_on < clock.today() - UNDO_PERIOD
     return with_merged_ids(session, [member_id], is_final)
@@ -197,7 +197,7 @@ def _current_id(end: ChainEnd) -> UUID | None:
 def store_units(
     session: Session, events: Sequence[Event[Data]], place_of: Callable[[Data], tuple[date, str]]
 ) -> None:
-    """Store a row per event. `place_of` returns the event's start date and unit."""
+    """Store the member's unit from each event. `place_of` extracts the start date and the unit."""
     rows = []
     for event in events:
         data = event.data

@@ -59,7 +59,7 @@ class Lookups:
         return self._call("membership", "list_audience", request, AudiencePage)
 
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
-        """Return the people who are still in a stored audience's units, roles or prospect list.
+        """Return which of `ids` still belong to a message's audience.
 
         The result maps each person's id to whether they have a working e-mail address.
         """

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, upsert_all
 
 EVER = date.max.year
-"""A sentinel year that stands for all time."""
+"""The year that is queued for one-time commitments, which belong to no particular year."""
 
 
 class FactChange(Base):

@@ -56,7 +56,7 @@ class TreeProvider(DependencyProvider):
 
 
 class EntrypointsBase(Service):
-    """Gives each subject's entrypoints the vault, the unit tree and the other services."""
+    """Base class that gives entrypoints the vault, the unit tree and clients for other services."""
 
     vaults = VaultsProvider()
     tree = TreeProvider()
@@ -68,7 +68,7 @@ class EntrypointsBase(Service):
     call_training = RpcClient("training", CALL_TIMEOUT_SECONDS)
 
     refusal_purpose = "Registering a member"
-    """What the access log says if this request is refused as a duplicate. A route can set it."""
+    """The purpose to log when a duplicate error reveals a member. A route can override it."""
 
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
@@ -97,7 +97,7 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def open_session(self, route: Route, request: Mapping[str, Any]) -> Iterator[Session]:
-        """Open a route's transaction. A read with a purpose commits, to save its access log."""
+        """Open a route's transaction. Even a GET commits if it may write to the access log."""
         purpose = getattr(request.get("headers"), "purpose", None)
         if purpose is not None:
             # `member_view` needs the vault, whose first opening may start its own transaction.
@@ -110,7 +110,7 @@ class EntrypointsBase(Service):
     def member_view(
         self, session: Session, purpose: str | None, scope: str = PERSONAL_SCOPE
     ) -> MemberView:
-        """Return a view that decrypts members if a purpose is given, which requires `scope`."""
+        """Return a builder of member responses. Personal data needs a purpose and `scope`."""
         who = self.caller.subject
         if purpose is None:
             return MemberView(session, who, None, None, whole=False)
@@ -120,7 +120,7 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def log_refusal(self, purpose: str | None) -> Iterator[None]:
-        """If the block's error reveals members, write their access log after the rollback."""
+        """Log an access to the members whom a duplicate error in the `with` block reveals."""
         try:
             yield
         except Duplicate as duplicate:

@@ -37,7 +37,7 @@ class MemberDeparture(Departure, Base):
 
 
 class MembershipStart(Base):
-    """The start of a membership. It has its own table, as a programme may have no obligations."""
+    """The day and the unit in which a membership began, copied from a `member_joined` event."""
 
     __tablename__ = "membership_start"
 

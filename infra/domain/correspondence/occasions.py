@@ -15,7 +15,7 @@ HISTORY_PERIOD = timedelta(days=365)
 
 
 def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
-    """Return the path of an open activity's sign-up page. It names the unit's branch, if any."""
+    """Return the URL path of an activity's public sign-up page, with the branch's code if any."""
     branches = (node for node in map(tree.get, tree.path(unit)) if node and node.kind == "branch")
     branch = next((f"/{node.code}" for node in branches), "")
     return f"{ADDRESSES['meet']}{branch}#a={activity_id}"
@@ -36,12 +36,11 @@ class SeriesDate:
 
 @dataclass(frozen=True, kw_only=True)
 class OccasionDetails:
-    """The current details of an activity or course session. `uid` and `version` are for calendars.
+    """The details of an activity or course session, for use in mail and calendar entries.
 
-    A session without times has only `starts_on`, and a course that is always open has no date at
-    all. `is_over` is also true for an activity that was held. `later_dates` is the rest of a
-    series. `is_formal` is true for a decision meeting, which gets a formal notice instead of an
-    invitation. `leader_id` is set only if the leader of all these dates may be named in public.
+    A session without times has only `starts_on`, and an always-open course has no date.
+    `later_dates` lists the remaining dates of a repeating activity. `is_formal` marks a decision
+    meeting. `leader_id` is set only if the leader of all the dates may be named in public.
     """
 
     id: UUID
@@ -69,8 +68,8 @@ class OccasionDetails:
 class Participants:
     """The ids of the members and prospects who have a seat, or are on the waiting list.
 
-    A cancelled occasion keeps its participants. `guest_paths` maps a prospect's id to the path of
-    the page on which they can withdraw their sign-up.
+    The lists are kept even if the activity or course session is cancelled. `guest_paths` maps a
+    prospect's id to the path of the page on which they can withdraw their sign-up.
     """
 
     seated: list[UUID]
@@ -114,7 +113,7 @@ class DayRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OccasionIds:
-    """The planned occasions that start on a day, and in which somebody has a seat."""
+    """The ids of one day's planned activities or course sessions in which somebody has a seat."""
 
     ids: list[UUID]
 
@@ -128,6 +127,6 @@ class WelcomeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeOccasion:
-    """What a welcome mail suggests: the next open activity, or the digital introduction."""
+    """The open activity or digital introduction course that a welcome mail suggests, if any."""
 
     occasion: OccasionDetails | None

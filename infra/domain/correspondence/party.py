@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, kw_only=True)
 class PartyRequest:
-    """An empty object."""
+    """The request for the party's name. It has no fields."""
 
 
 @dataclass(frozen=True, kw_only=True)

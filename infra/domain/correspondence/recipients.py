@@ -31,9 +31,9 @@ Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
 
 @dataclass(frozen=True, kw_only=True)
 class Selection:
-    """Selects the members of a named list, optionally filtered by interest and competence.
+    """Selects the recipients of a mailing by a named list, and by interest and competence.
 
-    If `role` is set, only members who hold that role in a lower unit are selected.
+    If `role` is set, only members who hold that role below the addressed units are selected.
     """
 
     member_list: MailList = "all"
@@ -43,16 +43,16 @@ class Selection:
 
     @property
     def is_by_role(self) -> bool:
-        """Whether members are selected by the unit of their role, not of their membership."""
+        """Whether members are selected by where they hold a role, not by their own unit."""
         return self.member_list == "board" or self.role is not None
 
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceRequest(Selection):
-    """Selects the current members in `units` and below who match all other fields.
+    """Asks for a page of the members in `units` and below who should get a mailing.
 
-    `draw_id` selects the members of a panel sample. `after` is the previous page's `next`.
-    `confirmed_by` leaves out the members who were not confirmed at that instant.
+    `draw_id` limits them to a survey's random sample, and `confirmed_by` to members who were
+    confirmed by that time. `after` is the previous page's `next`.
     """
 
     units: list[UnitCode]
@@ -65,7 +65,7 @@ class AudienceRequest(Selection):
 
 @dataclass(frozen=True, kw_only=True)
 class AudiencePage:
-    """Up to AUDIENCE_PAGE_SIZE members in order of id, grouped by whether mail reaches them."""
+    """A page of a mailing's member ids, grouped by whether e-mail can reach the member."""
 
     reachable: list[UUID]
     no_address: list[UUID]
@@ -75,7 +75,7 @@ class AudiencePage:
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceCounts:
-    """The sizes of the groups of `AudiencePage`, over all pages."""
+    """How many members a mailing can reach, and how many have no e-mail address or bounced."""
 
     reachable: int
     no_address: int
@@ -89,7 +89,7 @@ class SendersRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Senders:
-    """The units whose mailings to all members a member may read. Empty for unconfirmed members."""
+    """The units whose mailings a member may read: their own and those above, once confirmed."""
 
     units: list[UnitCode]
 
@@ -98,8 +98,8 @@ class Senders:
 class RecipientsRequest:
     """Asks for the e-mail addresses of members or prospects. `purpose` goes in their access logs.
 
-    `despite_bounce` includes e-mail addresses with a bounce flag. `despite_departure` includes
-    former members, but those who have died only if `despite_death` is also set. Replies go to
+    The `despite_` flags include people who are normally left out: those whose mail has bounced,
+    former members, and (with `despite_departure`) members who have died. Replies to the mail go to
     `sending_unit`, or else to each person's own unit.
     """
 
@@ -113,12 +113,11 @@ class RecipientsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Recipient:
-    """A member or prospect who can get mail. A prospect has no `first_name`.
+    """A member or prospect who can get mail, with the details needed to write to them.
 
     `address_id` changes with the e-mail address, and reveals nothing about it. `housemate_ids` are
-    the other current members with the same e-mail address. `reply_to` is the sending unit's contact
-    address, if any. `welcome_text` is the paragraph that a trial adds to this member's welcome.
-    `invitation_token` lets a prospect sign up without typing their details.
+    the other current members with that e-mail address. `welcome_text` is an extra paragraph for the
+    welcome mail. `invitation_token` lets a prospect sign up without typing their details.
     """
 
     person_id: UUID
@@ -141,7 +140,7 @@ class Unreachable:
 
 @dataclass(frozen=True, kw_only=True)
 class RecipientsResponse:
-    """Each requested id is in one of the lists. Unknown, erased and merged ids are `not_member`."""
+    """The requested people, divided into those who can get mail and those who cannot."""
 
     recipients: list[Recipient]
     unreachable: list[Unreachable]
@@ -175,7 +174,7 @@ class ApplicantRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicantLetter:
-    """The data for a mail to an applicant. `code` is None for a member or a declined applicant.
+    """The data for a mail to somebody who has applied to join, with any confirmation code.
 
     `is_shared` is true if the register has the same e-mail address under another name.
     """
@@ -206,7 +205,7 @@ class SignerLetter:
 
 @dataclass(frozen=True, kw_only=True)
 class SignerLetters:
-    """The data for mail to signers, except for deleted signatures and invalidated codes."""
+    """The data for mail to a petition's signers who have confirmed, or who still can confirm."""
 
     letters: list[SignerLetter]
 
@@ -218,9 +217,9 @@ class QuestionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Question:
-    """A consultation or panel wave that `unit` puts to the members in `units` and below.
+    """A consultation or survey that `unit` sends to the members in `units` and below.
 
-    It can be answered from `opens_at` to `closes_at`, unless `is_over`.
+    It can be answered from `opens_at` to `closes_at`, unless `is_over` is true.
     """
 
     title: Annotated[str, Text(high=5000)]
@@ -239,7 +238,7 @@ class AnswerLinksRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerLink:
-    """A link that lets its holder answer as the member. `path` is, for example, `/answer#r=…`."""
+    """A personal link with which one member answers a consultation or survey."""
 
     member_id: UUID
     path: Annotated[str, Text(high=1000)]
@@ -247,7 +246,7 @@ class AnswerLink:
 
 @dataclass(frozen=True, kw_only=True)
 class AnswerLinks:
-    """New answer links, which cannot be retrieved again. Ineligible members are left out."""
+    """New personal links to a consultation or survey, for the members who may answer it."""
 
     links: list[AnswerLink]
 

@@ -24,10 +24,10 @@ class AddressOwner:
 
 @dataclass(frozen=True, kw_only=True)
 class AddressOwners:
-    """The current members who have an e-mail address, and the blind index of that address.
+    """The current members who use a given e-mail address, and a keyed hash of that address.
 
-    Send mail only to `email`, the spelling that was compared, because another spelling could be
-    somebody else's mailbox. The blind index is returned even if no member has the address.
+    Send mail only to `email`, because another spelling of the address could be somebody else's
+    mailbox. The hash (`blind_index`) is returned even if no member has the address.
     """
 
     email: Annotated[str | None, Text(high=320)]
@@ -40,7 +40,7 @@ MAX_CLAIM_LENGTH = 100
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMemberRequest:
-    """Asks which member a single sign-on belongs to. `claim` is the provider's id or number."""
+    """Asks which member has used single sign-on. `claim` is the provider's id for the user."""
 
     claim: Annotated[str, Text(high=MAX_CLAIM_LENGTH)]
 
@@ -55,7 +55,7 @@ class SingleSignOnMember:
 
 @dataclass(frozen=True, kw_only=True)
 class IdentitiesRequest:
-    """Asks for members' identities. Set `with_names` only for a user who has authenticated as them.
+    """Asks who some members are. Set `with_names` only if the user has authenticated as them.
 
     With `shared_in`, the response says who shares an e-mail address with a member of that unit.
     """
@@ -86,7 +86,7 @@ class Identities:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinerRequest:
-    """The token of an application that has just been confirmed with its mailed code."""
+    """Identifies somebody who has just joined, by their application's token, to sign them in."""
 
     token: Annotated[str, Text(22, 100)]
 
@@ -100,10 +100,9 @@ class Joiner:
 class SecretMessage:
     """A request to mail a sign-in code, or an invitation link for a role in `unit`.
 
-    It is sent only before `expires_at`. An invitation goes to its `owner`, unless their e-mail
-    address has changed. A code goes to `email` in `language`, and is not linked to any member. A
-    code without `email` is queued but never sent, so that the call's duration does not reveal who
-    is a member.
+    Nothing is sent after `expires_at`. An invitation goes to the member `owner`, unless their
+    e-mail address has changed. A code goes to `email`. If `email` is None, the code is queued but
+    never sent, so that the call's duration does not reveal who is a member.
     """
 
     id: UUID
@@ -124,11 +123,11 @@ class Accepted:
 
 @dataclass(frozen=True, kw_only=True)
 class MailStatusRequest:
-    """An empty object."""
+    """Asks whether sign-in codes can be mailed right now. The request has no fields."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class MailStatus:
-    """Whether an outage currently stops mailed codes. It does not depend on the recipient."""
+    """Whether an outage or a pause currently stops codes from being mailed, for all recipients."""
 
     is_stopped: bool

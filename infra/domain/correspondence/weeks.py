@@ -1,4 +1,4 @@
-"""The mail service's RPC calls for a unit's weekly advice. The facts are counts and dates only."""
+"""The RPC calls that fetch counts and dates for the weekly mail of advice to a unit."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -24,7 +24,7 @@ class WeekRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Group:
-    """The size of a group in `PeopleFacts`, and the earliest date of anybody in the group."""
+    """A count of people who need attention, and their earliest date, such as a deadline."""
 
     count: int
     first_on: date
@@ -32,14 +32,12 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class PeopleFacts:
-    """The people who need attention in a unit and the units below. An empty group is None.
+    """The people and vacant roles that need attention in a unit. An empty group is None.
 
-    `newcomers` and `prospects` wait for a call, dated by when the wait began. `owed` are members
-    who must be offered member education, dated by the deadline. `willing` are members who have
-    offered to take a task, dated by the offer.
+    `newcomers` and `prospects` are waiting for a call, `owed` must be offered member education, and
+    `willing` have offered to take a task. These four groups include the units below.
 
-    `vacancies` are the unit's own vacant roles, and `vacated_on` is when the latest became vacant.
-    `without_members` lists the units, from `unit` down, that have no members, and `just_started`
+    `without_members` lists the units, from `unit` down, that have no members. `just_started` lists
     the units that got their first members in the last week.
     """
 
@@ -61,7 +59,7 @@ class PeopleOfUnits:
 
 @dataclass(frozen=True, kw_only=True)
 class Calendar:
-    """The days of a unit's own last and next activity."""
+    """The dates of a unit's latest and next activity, not counting the units below it."""
 
     unit: UnitCode
     last_on: date | None
@@ -70,7 +68,7 @@ class Calendar:
 
 @dataclass(frozen=True, kw_only=True)
 class Calendars:
-    """One calendar for each unit, from `unit` down, that has ever had an activity."""
+    """The latest and next activity dates of each unit in a subtree that has any activities."""
 
     items: list[Calendar]
 
@@ -104,7 +102,7 @@ WEEKLY_COUNTERS: Mapping[str, Remedy] = {
     "guests": "plan",
     "courses": "teach",
 }
-"""The counters on which a unit can catch up week by week, each with the action to suggest."""
+"""Maps each count that a unit can raise within a week to the action that its mail suggests."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -120,7 +118,7 @@ class GoalPace:
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPaces:
-    """The main goals that have a target this year and count one of the `WEEKLY_COUNTERS`."""
+    """A unit's progress on this year's main goals, limited to those in `WEEKLY_COUNTERS`."""
 
     items: list[GoalPace]
 
@@ -139,6 +137,6 @@ class Officer:
 
 @dataclass(frozen=True, kw_only=True)
 class Officers:
-    """The officers of the open branches in `unit` and below, with one item for each role held."""
+    """The officers of the open branches in the requested unit, with one item for each role held."""
 
     items: list[Officer]

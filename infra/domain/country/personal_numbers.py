@@ -21,7 +21,7 @@ def _refuse(_: str) -> str:
 
 @dataclass(frozen=True, kw_only=True)
 class PersonalNumbers:
-    """One country's rules. The defaults are those of a programme without personal numbers."""
+    """One country's rules for personal identity numbers. The defaults suit a country with none."""
 
     advice: str = "This organisation stores no personal numbers. Leave the field out."
     pattern: str = r"\S"

@@ -44,7 +44,7 @@ def example_phone() -> str:
 
 
 def describe_formats() -> dict[str, object]:
-    """Return how the country writes its numbers, in the syntax of JavaScript's `replace`."""
+    """Return the country's phone number formats as patterns and templates for the web pages."""
     formats = []
     for each in METADATA.number_format if METADATA else []:
         start = each.leading_digits_pattern[-1] if each.leading_digits_pattern else ""

@@ -1,7 +1,7 @@
-"""Swedish personal numbers.
+"""Validates and normalises Swedish personal numbers.
 
 python-stdnum is not used, because it rejects coordination numbers, and keeps a number with or
-without its century. A blind index needs a single spelling.
+without its century. Numbers are looked up by their hash, so each needs a single spelling.
 """
 
 import re

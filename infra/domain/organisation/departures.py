@@ -25,7 +25,7 @@ class MemberData:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinedData(MemberData):
-    """A new membership. `joined_on` is its earliest possible first day, so never display it."""
+    """The data of a new membership. `joined_on` may be rounded down, so never display it."""
 
     unit: UnitCode
     joined_on: Annotated[date, PartialDay(post_load=first_day)] = LONG_AGO

@@ -38,10 +38,10 @@ class EndedData(RoleData):
 
 
 def may_owe_training(data: RoleData) -> bool:
-    """Whether the event can affect who is owed leader education.
+    """Whether a role event can affect who must be offered leader education.
 
-    That is true for any elected office, except for the start of an office whose holder's earlier
-    training is unknown (`veteran`).
+    That is true for events about elected offices, except a start event marked `veteran`, which
+    means that the holder's earlier training is unknown.
     """
     return data.role == ELECTED_OFFICE and not (isinstance(data, StartedData) and data.veteran)
 

@@ -56,9 +56,9 @@ class ChainEnd(NamedTuple):
     last_id: UUID
     """The last member id before the chain ends or loops."""
     cycle: Sequence[UUID] = ()
-    """The ids in the cycle, if the chain has one. A voided merge is a cycle of one id."""
+    """The member ids in the cycle, if the merges form one. A voided merge is a cycle of one id."""
     has_null_target: bool = False
-    """Whether the row of `last_id` has a null `into_id`."""
+    """Whether the chain ends at a merge record that names no member to merge into."""
 
 
 def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> dict[UUID, ChainEnd]:

@@ -176,9 +176,9 @@ def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit
 
 
 def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
-    """Record a merge, and return it with the unit that finally took over.
+    """Record a merge of two units, and return it with `into` set to the unit that finally remains.
 
-    That differs from `merge.into` if a later merge of that unit was handled first.
+    For example, if A merges into B, but B's merge into C was handled first, `into` becomes C.
     """
     changed(session)
     session.execute(update(Unit).where(Unit.code == merge.code).values(successor=merge.into))

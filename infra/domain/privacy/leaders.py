@@ -21,9 +21,10 @@ class LeadersRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Leader:
-    """The leader of an activity, as one reader may see them.
+    """An activity's leader, whose name the requesting user may see.
 
-    `shows_details` is true for the organisers and the unit's members, until the activity is over.
+    `shows_details` lets officers and the unit's members see personal details until the activity
+    ends.
     """
 
     activity_id: UUID
@@ -75,7 +76,7 @@ class SheetRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SheetEntry:
-    """A member or a prospect who signed up, or the leader."""
+    """One person on an activity's attendance sheet: a member, a prospect or the leader."""
 
     id: UUID
     is_member: bool
@@ -85,7 +86,7 @@ class SheetEntry:
 
 @dataclass(frozen=True, kw_only=True)
 class Sheet:
-    """A leader's attendance sheet. `unit` is null if the member may not read it now.
+    """The attendance sheet for an activity's leader. `unit` is null if access is denied.
 
     `guests` counts the guests who are not among the `entries`.
     """

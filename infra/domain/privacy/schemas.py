@@ -11,9 +11,9 @@ Rows = list[Mapping[str, object]]
 
 @dataclass(frozen=True, kw_only=True)
 class PersonRequest:
-    """Asks for one person's data by all their ids: as a member, a merged duplicate and a prospect.
+    """Asks a service for one person's data, by all the member and prospect ids that they have had.
 
-    `is_own` is true if the person asks for it themselves. Only then are secret sections included.
+    `is_own` is true if the person is asking. Only then is data that officers may not see included.
     """
 
     ids: list[UUID]
@@ -27,11 +27,11 @@ class PersonExport:
 
 @dataclass(frozen=True, kw_only=True)
 class HistoryEntry:
-    """Something that happened to a person. `kind` says what, and `word` is its role or variant.
+    """One entry in a person's history, such as joining, starting a role or completing a course.
 
-    `title` names the activity, course, role or mailing, and `by` the officer who called. `about_id`
-    is the id of an activity or a course session. A caller gets the entry only if their token covers
-    `unit`. `on` is an exact day, except that a joining date can be a month, a year or unknown.
+    `kind` says what happened, and `word` adds a detail, such as which role. `about_id` is the id of
+    an activity or course session, and `by` is the officer who phoned the person. A caller gets the
+    entry only if their token covers `unit`.
     """
 
     on: PartialDate | None

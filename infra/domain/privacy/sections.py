@@ -1,4 +1,4 @@
-"""Declares the sections of a person's export as queries."""
+"""Defines each section of a person's data export as a database query."""
 
 from collections.abc import Collection, Mapping
 from datetime import datetime
@@ -13,10 +13,10 @@ from infra.domain.privacy.schemas import PersonRequest, Rows
 
 
 class Section:
-    """The rows of `query` in which one of the columns in `people` names the person.
+    """One section of a person's data export: the rows with their id in a `people` column.
 
-    The query must select nothing about other people. A section that `is_secret` is only in the
-    export that members fetch themselves.
+    `query` must select nothing about other people. A section that `is_secret` is only in the export
+    that members fetch themselves.
     """
 
     def __init__(
@@ -28,7 +28,7 @@ class Section:
         self.query, self.people, self.is_secret = query, people, is_secret
 
     def read(self, session: Session, ids: Collection[UUID]) -> Rows:
-        """Return the rows, ordered by their first column."""
+        """Return the section's rows for the person with these ids, ordered by the first column."""
         texts = [str(each) for each in ids]
         is_theirs = (
             each.in_(ids if isinstance(each.type, Uuid) else texts) for each in self.people

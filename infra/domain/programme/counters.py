@@ -1,4 +1,4 @@
-"""The counters that a goal can count. docs/contributing/add-a-counter-and-a-goal.md adds one."""
+"""The counters that goals can measure. See docs/contributing/add-a-counter-and-a-goal.md."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass, field
@@ -32,18 +32,17 @@ class Counter:
 
     kind: Kind
     measures: tuple[str, ...]
-    """The names under which its numbers are stored. A dot at either end stands for a part that
-    the event supplies: `conversations.` covers `conversations.door`."""
+    """The counter's storage keys. An outer dot is a wildcard, as in `conversations.`."""
     chapter: Chapter
-    """The chapter of the annual report that shows its goals."""
+    """The chapter of the annual report that shows the goals based on this counter."""
     _: KW_ONLY
     parts: Callable[[Programme], Iterable[str]] = lambda _: [TOTAL]
-    """What a goal can count: the whole counter (`TOTAL`), and parts of it, such as `door`."""
+    """Returns the parts of this counter that a goal can measure, such as `TOTAL` or `door`."""
     chapter_of_part: Mapping[str, Chapter] = field(default_factory=dict)
     counts_units: bool = False
-    """Whether every unit should have what is counted, so that the number of units is the target."""
+    """Whether the target follows from the number of units, as in "every branch has a chair"."""
     from_register: bool = False
-    """Whether zero is a real count. Otherwise, the annual report shows zero as "not reported"."""
+    """Whether the member register gives the count. If not, a zero is shown as "not reported"."""
 
 
 COUNTERS = {
@@ -109,11 +108,11 @@ FIGURE_MEASURES = (
     *("prospects_asked", "prospects_joined", "first_task."),
     *("policy_inputs.", "policy_inputs_answered."),
 )
-"""The measures that belong to no counter, because only figures without a target read them."""
+"""The names of stored counts that no goal can use. They are only shown, without a target."""
 
 
 def available_counts(programme: Programme) -> list[str]:
-    """Return the values that a goal of this programme can have in `counts`."""
+    """Return everything that this programme's goals can count, such as `conversations.door`."""
     pairs = [(name, part) for name, each in COUNTERS.items() for part in each.parts(programme)]
     return [name if part == TOTAL else f"{name}.{part}" for name, part in pairs]
 

@@ -46,7 +46,7 @@ class ProgrammeError(ConfigError):
 
 
 def unknown(noun: str, word: str, known: Collection[str]) -> str:
-    """Return the message for a word that is not among the known ones."""
+    """Return the error message for an unknown `word`, suggesting a similar or valid one."""
     if similar := get_close_matches(word, known, n=1, cutoff=0.75):
         return f'There is no {noun} "{word}". Did you mean "{similar[0]}"?'
     return f'There is no {noun} "{word}". Use one of: {", ".join(known)}.'

@@ -37,7 +37,7 @@ class Translations(fields.Field[Mapping[str, str]]):
 
 
 Translated = Annotated[Mapping[str, str], Translations()]
-"""A text by language."""
+"""A mapping from language code to the text in that language."""
 
 
 class Number(fields.Float):
@@ -74,19 +74,19 @@ class Country:
     """The ISO 3166 alpha-2 code, which determines the formats of phone numbers and postcodes."""
     time_zone: str
     personal_number: str | None = None
-    """A module of python-stdnum, such as `no.fodselsnummer`."""
+    """The python-stdnum module that validates personal numbers, such as `no.fodselsnummer`."""
     bounds: Annotated[list[float], validate.Length(equal=4)] | None = None
-    """West, south, east and north, in degrees. Areas for door-knocking must lie inside."""
+    """The country's west, south, east and north limits in degrees, for validating map areas."""
     projection: str | None = None
     """The map projection of the country's boundary files, such as `EPSG:2157`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Elections:
-    """The column names in the published results by election district, and their publisher.
+    """Describes the files of election results: who publishes them, and their column names.
 
-    `code` and `name` also list the property names to look for in the boundary file. An election
-    district's code begins with the code of its branch.
+    `code` and `name` also list the property names to look for in the map of election districts. An
+    election district's code begins with the code of its branch.
     """
 
     source: str
@@ -124,7 +124,7 @@ class Level:
     the: Translated
     the_other: Translated
     place: Translated | None = None
-    """What a unit of the level covers, such as a county. Without it, pages use `one`."""
+    """The word for the area that a unit at this level covers, such as "county"."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -133,11 +133,11 @@ class Role:
     responsibilities: list[Annotated[str, one_of(*RESPONSIBILITIES)]] = field(default_factory=list)
     """The role's responsibilities. A role without any is shown and counted, but grants nothing."""
     board: bool = True
-    """Whether its holders sit on the unit's board."""
+    """Whether the role's holders sit on their unit's board."""
     expected_in: list[LevelKey] = field(default_factory=list)
     """The levels at which a unit is listed as needing support while the role is vacant."""
     single: bool = False
-    """Whether a unit below the party has at most one holder."""
+    """Whether the role has at most one holder per unit. Head office may still have several."""
     spellings: list[str] = field(default_factory=list)
     """What an imported file may call the role, besides its key and names."""
 
@@ -145,7 +145,7 @@ class Role:
 @dataclass(frozen=True, kw_only=True)
 class Obligation:
     within_days: Annotated[int, Count(1, 365)] | None = None
-    """The deadline of the welcome call."""
+    """The number of days within which a new member must get a welcome call."""
     within_months: Annotated[int, Count(1, 120)] | None = None
     """The deadline for offering a course to a new member."""
 
@@ -154,15 +154,15 @@ class Obligation:
 class Goal:
     name: Translated
     counts: str
-    """A counter, or a part of one, such as `conversations.workplace`."""
+    """What the goal measures: a counter or a part of one, such as `conversations.workplace`."""
     meaning: Translated | None = None
     main: bool = False
     target: Annotated[float, Number()] | None = None
-    """The party's default target for a year. If it is a share, it applies to every unit."""
+    """The party's default yearly target. A target that is a percentage applies to every unit."""
     baseline: Annotated[float, Number()] | None = None
     must_exceed: bool = False
     must_grow: bool = False
-    """Whether every unit's target is its own value in the year before."""
+    """Whether each unit's target for this goal is the unit's result from the year before."""
     levels: list[LevelKey] = field(default_factory=list)
     """For a goal that counts a role: the levels whose units should have a holder."""
     first_year: Year | None = None
@@ -186,7 +186,7 @@ class Commitment:
     fact: str | None = None
     """What fulfils the commitment automatically, such as `course.academy`."""
     fulfilled_by: Translated | None = None
-    """A description of `fact` for the screens."""
+    """A text for users that explains what fulfils the commitment automatically."""
     about_targets: bool = False
     """Whether the commitment is about setting targets, and so links to the page of targets."""
 
@@ -197,19 +197,19 @@ class ActivityKind:
     about: Translated | None = None
     """The default description that members and guests see for an activity of this kind."""
     decides: bool = False
-    """Whether it is a decision meeting, which does not count as a local activity."""
+    """Whether activities of this kind are decision meetings, not counted as local activities."""
     board_only: bool = False
-    """Whether only the unit's board sees it."""
+    """Whether only the unit's board can see activities of this kind."""
     members_only: bool = False
-    """Whether it is never open to the public. A decision meeting never is."""
+    """Whether activities of this kind are never open to the public."""
     at_doors: bool = False
-    """Whether it hands out areas for door-knocking."""
+    """Whether activities of this kind can have areas for door-knocking."""
     at_workplace: bool = False
     """Whether activities that are planned from a workplace's page get this kind."""
     signatures: bool = False
-    """Whether it collects signatures, as a petition does."""
+    """Whether activities of this kind record a number of collected signatures."""
     conference: bool = False
-    """Whether it is the yearly conference."""
+    """Whether an activity of this kind is the party's yearly conference."""
 
     @property
     def is_closed(self) -> bool:
@@ -251,7 +251,7 @@ class Unit:
     parent: UnitCode | None = None
     population: Annotated[int | None, fields.Integer(), validate.Range(0, 1_000_000_000)] = None
     place: str | None = None
-    """The main town. With its coordinates, it shows how far members are from a course."""
+    """The unit's main town, whose coordinates are used to show the distance to a course."""
     latitude: Annotated[float, validate.Range(-90, 90)] | None = None
     longitude: Annotated[float, validate.Range(-180, 180)] | None = None
     merged_into: UnitCode | None = None
@@ -266,7 +266,7 @@ class Template:
     months: list[Annotated[list[Annotated[int, Count(1, 12)]], validate.Length(equal=2)]] = field(
         default_factory=list
     )
-    """The first and last month of each entry that the template gets in the first annual plan."""
+    """The periods, as [first month, last month], for this activity in the first annual plan."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -333,6 +333,6 @@ class Programme(Decisions, Templates, Guides, Courses):
         return frozenset(responsibilities)
 
     def roles_with(self, responsibility: str) -> tuple[str, ...]:
-        """Return the roles that have a responsibility, those with the fewest others first."""
+        """Return the roles that have `responsibility`, the least powerful first."""
         roles = [role for role in self.roles if responsibility in self.responsibilities_of(role)]
         return tuple(sorted(roles, key=lambda role: len(self.responsibilities_of(role))))

@@ -63,7 +63,7 @@ FIGURES = (
     *("young_recruited", "union_active_recruited", "union_officials_recruited"),
     *("age_unknown_recruited", "union_unknown_recruited"),
 )
-"""The figures that the goal board shows without a target."""
+"""The statistics that are shown beside the goals, but have no target."""
 
 PANEL_MEASURES = (
     "local_participation",
@@ -75,7 +75,7 @@ PANEL_MEASURES = (
 )
 
 GUIDED_TASKS = (*TASK_ROLES, ELECTED_OFFICE)
-"""The built-in roles that can have a guide, as the programme's own roles can."""
+"""The built-in roles for which a programme can supply a written guide."""
 
 CAMPAIGN_METHODS = ("social_media", "listen", "petition", "mobilise", "door_knocking")
 
@@ -88,7 +88,7 @@ FACTS = (
     "district_target",
     "role_outside_board",
 )
-"""What can fulfil a commitment, besides a kind of activity or course, a role and the conference."""
+"""The fixed names of things that can fulfil a commitment automatically, such as a conversation."""
 
 COMMITMENT_KEY = "^[a-z_]+([.][a-z_]+)?$"
 """The pattern of a commitment's key. The part before a dot names a group of commitments."""

@@ -13,7 +13,7 @@ CATALOGUES: Mapping[str, Mapping[str, Any]] = {
 }
 
 TEXTS = CATALOGUES[PROGRAMME.language]
-"""The texts in the default language, for uses without one reader, such as URLs and access logs."""
+"""The texts in the default language, for things that all users share, such as URLs and logs."""
 
 ADDRESSES: Mapping[str, str] = TEXTS["addresses"]
 """The paths of the pages that people see in mail, on posters and in QR codes."""

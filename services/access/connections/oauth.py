@@ -19,7 +19,7 @@ from services.access.connections.models import Connection
 log = structlog.get_logger(__name__)
 
 CONNECTION_TOKEN_SECONDS = 60
-"""A short lifetime, as revocation relies on expiry. That works even while the broker is down."""
+"""The lifetime of another system's token. It is short, since revocation waits for it to expire."""
 
 
 @dataclass(frozen=True)

@@ -14,10 +14,9 @@ from services.access.events import AccessFact
 class Invitation(Base):
     """An invitation to register a passkey for roles in `unit` and below. One per member at most.
 
-    Its token is created when the mail is queued, and only the hash is stored. Until then the
-    `state` is `waiting`, and `due_at` is the time of the next attempt. It then becomes `invited` or
-    `no_address`. A mailed invitation is valid only while `address_id` is the member's e-mail
-    address.
+    The `state` is `waiting` until the invitation is mailed, and then `invited`, or `no_address` if
+    the member cannot be mailed. `due_at` is the next attempt to mail it. Only the token's hash is
+    stored. A mailed invitation is valid only while `address_id` is the member's e-mail address.
     """
 
     __tablename__ = "invitation"
@@ -39,8 +38,8 @@ class Invitation(Base):
 class InvitationIssued(AccessFact, subject="member/{member_id}"):
     """A member was invited to register a passkey for their roles in `unit` and below.
 
-    A `reset` and a `setup` also revoke the member's passkeys and sessions. `sender_id` is the
-    member who asked for a reset, unless another system did.
+    If the `cause` is `reset` or `setup`, the member's passkeys and sessions were also revoked.
+    `sender_id` is the member who asked for a reset, or null if no member did.
     """
 
     invitation_id: UUID

@@ -57,9 +57,9 @@ class AcceptRequest(InvitationToken, PasskeySignInRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class HoldersQuery(UnitPageQuery):
-    """Filters for roles. `own` selects the unit's own, and `children` those one level down.
+    """Filters for listing roles. `own` selects the roles in the unit itself.
 
-    `leaders` selects the roles that may appoint officers.
+    `children` selects the roles one level down, and `leaders` those that may appoint officers.
     """
 
     own: QueryFlag | None = None

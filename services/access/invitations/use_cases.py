@@ -32,7 +32,7 @@ INVITATION_NOT_FOUND = (
 
 
 def is_open() -> ColumnElement[bool]:
-    """Return the SQL condition for valid invitations. All but `samtal setup`'s need a held role."""
+    """Return the SQL condition for valid invitations, such as that the role is still held."""
     has_role = exists().where(
         KnownRole.member_id == Invitation.member_id,
         KnownRole.unit == Invitation.unit,
@@ -120,7 +120,7 @@ def invite(
 
 
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleData]]) -> None:
-    """Invite the holder of each new role, unless a passkey or invitation already covers it.
+    """Invite each newly appointed officer to register a passkey, unless they already have access.
 
     Corrections, imports, members who share an e-mail address, and events before `event_cutoff` are
     skipped.
@@ -169,7 +169,7 @@ def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None
 
 
 def claim_next(session: Session) -> Invitation | None:
-    """Lease the next invitation that is due to be sent."""
+    """Return the next invitation to mail, and reserve it so that other replicas skip it."""
     query = select(Invitation).where(is_due()).order_by(Invitation.due_at).limit(1)
     invitation = session.scalar(query.with_for_update(skip_locked=True, of=Invitation))
     if invitation is not None:

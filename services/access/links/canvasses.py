@@ -148,7 +148,7 @@ class RevokeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCanvass:
-    """A canvass in the member's branch. If it `is_full`, no new phone can join."""
+    """A canvass in the member's branch. `is_full` means that no more phones can join it."""
 
     link_id: UUID
     unit_name: str

@@ -30,8 +30,8 @@ class DeviceSession(Base):
 
     The unit and expiry come from the link. Only the hash of the session cookie is stored.
 
-    `device_id` is chosen by the device and never shown to others. `subject` is the token's subject,
-    a random id.
+    `device_id` is chosen by the phone and kept secret. `subject` is the random id that identifies
+    the phone in its access tokens.
     """
 
     __tablename__ = "device_session"

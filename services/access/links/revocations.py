@@ -26,8 +26,8 @@ from services.access.sessions.use_cases import lock_member
 class TokensRevoked(AccessFact, subject="member/{member_id}"):
     """A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
 
-    The links that they created as an officer were revoked too, except in `kept_units` and below.
-    With `includes_own`, so were their own calendar URLs and the links in their mail.
+    The links that they created as an officer were revoked too, except in `kept_units` and below. If
+    `includes_own` is true, their calendar URLs and the links in their mail were also revoked.
     """
 
     member_id: UUID

@@ -89,7 +89,7 @@ def end_single_sign_on_sessions(session: Session, tree: Tree, events: Events) ->
 
 
 def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID, datetime]]:
-    """Lock the members who have a session, passkey or invitation, and return their event times."""
+    """Lock the events' members who have a way to sign in, and return (member id, event time)."""
     ids = {event.data.member_id for event in events}
     columns = (PersonSession.member_id, Passkey.member_id, Invitation.member_id)
     known = set(session.scalars(union(*(select(each).where(each.in_(ids)) for each in columns))))

@@ -39,7 +39,7 @@ class MemberEntrypoints(Service):
     @subscribe("membership.report_recipient_changed.v1", RecipientData)
     @subscribe("membership.member_erased.v1", MemberData)
     def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
-        """Apply role events, and erasures last, so that no role event stores an erased id again."""
+        """Update the copied roles. Erasures go last, so no role event stores an erased id again."""
         held_roles = [event for event in events if isinstance(event.data, RoleData)]
         if roles := cast("list[Event[RoleData]]", held_roles):
             for member_id in sorted(sync_roles(session, roles)):
@@ -66,7 +66,7 @@ class MemberEntrypoints(Service):
 
     @subscribe("membership.member_merged.v1")
     def merge_members(self, session: Session, events: list[Event[MemberData]]) -> None:
-        """Sign out merged members. Separate events move their roles, but not their passkeys."""
+        """Sign out members who were merged into another record, and revoke their passkeys."""
         end_sign_ins(session, events)
         for member_id in sorted({event.data.member_id for event in events}):
             revoke_tokens(session, self.units.tree(session), member_id, "account")

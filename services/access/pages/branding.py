@@ -18,7 +18,7 @@ DEFAULT_COLOUR = "#0d6b7a"
 
 
 def name_in_programme(programme: Programme) -> str | None:
-    """Return the root's name in `units.csv`, unless that only says "the party"."""
+    """Return the party's name from `units.csv`, or None if it is just a generic "the party"."""
     name, level = programme.root.name, programme.levels["party"]
     return None if name.casefold() in map(str.casefold, level.the.values()) else name
 
@@ -27,7 +27,7 @@ DEFAULT_NAME = name_in_programme(PROGRAMME)
 
 
 class Organisation(Base):
-    """The settings of the party, by the code of its root unit. A new installation has no row."""
+    """The party's name, colour and logo, in a single row that a new installation lacks."""
 
     __tablename__ = "organisation"
 
@@ -73,7 +73,7 @@ def check_logo(logo: str) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class OrganisationRequest:
-    """The party's name as used in "NAME i Malmö", its colour as `#rrggbb`, and its logo.
+    """The party's name, its colour as `#rrggbb`, and its logo.
 
     The logo is a data URL of a PNG, JPEG or WebP image of at most 100 kB.
     """

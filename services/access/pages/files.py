@@ -150,7 +150,7 @@ def _build_worker(files: dict[str, Raw]) -> Raw:
 
 @cache
 def _build_frame(tiles: MapTiles | None, is_demo: bool) -> Raw:
-    """Build the page that loads a screen. Map tiles are the only external content it can allow."""
+    """Build the HTML page that loads every screen. Its only external content can be map tiles."""
     files = read_files(is_demo)
     names = filter(PRELOADED.fullmatch, files)
     head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]

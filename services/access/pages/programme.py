@@ -1,4 +1,4 @@
-"""The programme as the pages read it. `web/texts/programme.js` has the same shape."""
+"""Converts the programme to JSON for the web pages, in the shape of `web/texts/programme.js`."""
 
 from collections.abc import Mapping
 from dataclasses import asdict

@@ -27,7 +27,7 @@ MAX_PROBLEM_LENGTH = 1000
 
 
 class StatusReport(Base):
-    """The latest status report, as a `StatusRequest`. The only row has the root unit's code."""
+    """The latest status report from `samtal watch`, in a single row keyed by the root unit."""
 
     __tablename__ = "status_report"
 
@@ -46,7 +46,7 @@ class PartProblem:
 
 @dataclass(frozen=True, kw_only=True)
 class PartStatus:
-    """The state of one part of the installation. `time` is the last backup or the TLS expiry."""
+    """The state of a part of the installation. `time` dates the last backup or the TLS expiry."""
 
     name: Part
     state: State

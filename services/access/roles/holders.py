@@ -16,7 +16,7 @@ from infra.domain.tree import Tree
 from infra.events.event import Event
 
 RECIPIENT = "harassment_recipient"
-"""An internal role without scopes, which gets a harassment report recipient a passkey."""
+"""An internal role without scopes, so that recipients of harassment reports can get a passkey."""
 
 
 class KnownRole(RolePeriod, Base):

@@ -18,8 +18,8 @@ MAX_IDLE = timedelta(minutes=30)
 class PersonSession(Base):
     """A browser in which a member has signed in. Only the hash of its cookie is stored.
 
-    The session grants the member's roles in the unit `reach` and below. After a mailed code,
-    `reach` is None. `ends_at` moves forward with each use, up to `expires_at`.
+    The session grants the member's roles in the unit `reach` and below, or no role if `reach` is
+    None. It expires at `ends_at`, which each use postpones, but never past `expires_at`.
     """
 
     __tablename__ = "person_session"

@@ -29,8 +29,9 @@ class SignedIn:
 
 @dataclass(frozen=True, kw_only=True)
 class PersonTokenRequest:
-    """Requests a token for the roles in `unit` or the nearest unit above, by default the highest.
+    """A request for an access token with the permissions of the member's roles in `unit`.
 
+    If the member has no role there, the nearest role above is used, or else their highest role.
     `is_active` says that the person has used the page since the last token.
     """
 
@@ -40,7 +41,7 @@ class PersonTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class HeldRoleResponse:
-    """A role of the member. Unless `is_open`, using it needs a passkey or a new invitation."""
+    """A member's role. If `is_open` is false, they need a passkey or a new invitation to use it."""
 
     role: Annotated[str, Word(*OFFICER_ROLES)]
     unit: UnitCode

@@ -21,7 +21,7 @@ from services.access.sessions.limits import Limit, client_address, keyed_hash
 
 
 class SignInCode(MailedCode):
-    """A mailed sign-in code. `address` is a blind index, and `browser` the hash of a cookie."""
+    """A mailed sign-in code, with hashes of the e-mail `address` and the `browser`'s cookie."""
 
     __tablename__ = "sign_in_code"
 
@@ -64,7 +64,11 @@ class NamedMember:
 
 @dataclass(frozen=True, kw_only=True)
 class VerifyResponse:
-    """The result. If not `is_signed_in`, resend the code with the id of one of the `people`."""
+    """The result of entering a sign-in code.
+
+    If `is_signed_in` is false, several `people` share the e-mail address. Send the code again with
+    the id of one of them.
+    """
 
     is_signed_in: bool
     people: list[NamedMember]

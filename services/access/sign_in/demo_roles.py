@@ -52,7 +52,7 @@ class DemoRole:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoRolesResponse:
-    """`progress` is the share of the demo's data that has been filled in, from 0 to 1."""
+    """The roles to try in the demo. `progress` is the share of demo data loaded, from 0 to 1."""
 
     roles: list[DemoRole]
     progress: float
@@ -77,7 +77,7 @@ def read_progress(home: Path) -> float:
 
 
 def list_demo_roles(session: Session, tree: Tree, progress: float) -> list[DemoRole]:
-    """List the demo roles. Officer roles are ready once held, the rest once the demo is filled."""
+    """List the roles that visitors can try, and whether the demo data for each is loaded."""
     roles = []
     for role, code in DEMO_ROLES:
         unit = tree.get(code)

@@ -49,7 +49,7 @@ log = structlog.get_logger("access")
 class SignInEntrypoints(AccessBase):
     @route("GET", "/mail-status", None, polled=True)
     def show_mail_status(self) -> MailStatus:
-        """Show whether codes can be mailed, or the broker, mail service or SMTP relay is down."""
+        """Show whether sign-in codes can be mailed now, or whether an outage stops them."""
         try:
             return self.get_mail_status()
         except Unavailable:

@@ -110,7 +110,7 @@ class WebhookEntrypoints(Service):
         return use_cases.describe(session, webhook)
 
     def _check_webhook(self, request: schemas.WebhookChange) -> dict[str, Page]:
-        """Check the request outside a transaction, and return the end of each source's feed."""
+        """Validate a webhook request, and return the last feed page of each service in it."""
         with self.database.read_only() as session:
             check_manager(session, self.caller)
         use_cases.check_may_follow(self.caller, request.events)

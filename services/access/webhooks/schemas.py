@@ -17,7 +17,11 @@ Source = Annotated[str, Word(*SERVICES)]
 
 @dataclass(frozen=True, kw_only=True)
 class WebhookChange:
-    """A webhook's settings. A service's name in `events` omits its operator-only events."""
+    """A webhook's URL and the events to send to it.
+
+    `events` lists event types or service names. A service name selects all that service's events,
+    except those that only the operator may subscribe to.
+    """
 
     url: Annotated[str, Text(high=500)]
     events: Annotated[list[Annotated[str, Text(), EVENT]], Length(1, 200)]
@@ -50,7 +54,7 @@ class WebhookSecret:
 
 @dataclass(frozen=True, kw_only=True)
 class FeedDelivery:
-    """The delivery status of one service's events. `failures` counts attempts at the next event."""
+    """The status of sending a service's events to a webhook. A success resets `failures`."""
 
     source: Source
     position: int
@@ -67,7 +71,7 @@ class WebhookResponse:
     url: str
     events: list[str]
     has_operator_events: bool
-    """Whether it has operator-only events, in which case only the operator can change it."""
+    """Whether the webhook gets events reserved for the operator, who alone can then change it."""
     feeds: list[FeedDelivery]
 
 

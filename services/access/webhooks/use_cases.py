@@ -38,7 +38,7 @@ def check_party_wide(connection: Connection) -> None:
 
 
 def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple[Webhook, str]:
-    """Return a webhook that `configure` must complete, and its signing secret."""
+    """Return a new, unsaved webhook and its signing secret. Pass the webhook to `configure`."""
     check_may_change(session, caller, ())
     check_party_wide(get_connection(session, name))
     if session.get(Webhook, name) is not None:
@@ -58,7 +58,8 @@ def configure(
 ) -> None:
     """Set a webhook's URL and events, and retry its failed deliveries now.
 
-    `starts` has a page of each source's feed. A newly added source starts at its feed's head.
+    `starts` has each service's last feed page, from which delivery begins for a newly added
+    service.
     """
     events = sorted(set(request.events))
     if (webhook.url, webhook.events) != (request.url, events):

@@ -15,7 +15,7 @@ PENDING = "pending_announcements"
 
 
 def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> None:
-    """Append the events to the outbox, or hold them until the end of `one_change`."""
+    """Append the events to the outbox. Inside a `one_change` block, wait until the block ends."""
     if PENDING not in session.info:
         outbox.append(session, *facts)
         return
@@ -26,9 +26,9 @@ def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> Non
 
 @contextmanager
 def one_change(session: Session) -> Iterator[None]:
-    """Group the block's events by type, series and person, so that each group sends one mail.
+    """Group the events announced in the `with` block, so that a series causes only one mail.
 
-    The events are published when the block ends, each with its whole group's `activity_ids`.
+    Events are grouped by type, series and person. Each lists its whole group in `activity_ids`.
     """
     groups: dict[object, list[AnnouncedFact]] = defaultdict(list)
     session.info[PENDING] = groups

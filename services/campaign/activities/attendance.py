@@ -65,7 +65,7 @@ class Attendees:
 @dataclass(frozen=True)
 class Regulars:
     members: list[UUID]
-    """The ids of the members, the most frequent first."""
+    """The ids of the members, starting with those who attend most often."""
 
 
 def record_attendance(session: Session, activity: Activity, request: AttendanceRequest) -> None:
@@ -128,7 +128,7 @@ def _remove_attendees(
 ) -> Sequence[UUID]:
     """Delete these people's attendance, and return the ids of the members who were removed.
 
-    A member in `present` is kept, even if `ids` names a duplicate that was merged into them.
+    The members in `present` are never removed, even if `ids` refers to them.
     """
     if not ids:
         return []

@@ -39,7 +39,7 @@ class BoardSeat(held_roles.RolePeriod, Base):
     """A role or elected office that a member holds, which may give a seat on the unit's board.
 
     Roles outside the board are stored too, because a new programme can add them to the board.
-    `member_id` is the id in the event. Merges are resolved when the rows are read.
+    `member_id` is not updated when members are merged, so queries must resolve it.
     """
 
     __tablename__ = "board_seat"
@@ -56,7 +56,7 @@ def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
     events = [each for each in events if each.data.role not in TASK_ROLES]
     if not events:
         return
-    # The lock excludes a concurrent erasure, and another batch about the same roles.
+    # The lock keeps erasures and other batches of role events from running at the same time.
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     current_ids = resolve_member_ids(session, {event.data.member_id for event in events})
     seats = rows_by_id(session, BoardSeat, {event.data.role_id for event in events})
@@ -100,7 +100,7 @@ def holds_public_office(session: Session, member_id: UUID) -> bool:
 
 
 def is_seen_from(boards: Collection[str]) -> ColumnElement[bool]:
-    """Return the SQL condition that hides board meetings, except in the units in `boards`."""
+    """Return a SQL filter that hides board meetings, except those of the units in `boards`."""
     return ~Activity.board_only | Activity.unit.in_(boards)
 
 

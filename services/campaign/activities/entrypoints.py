@@ -133,8 +133,8 @@ class ActivityEntrypoints(Service):
     ) -> Page[schemas.ListedActivity]:
         """List the activities of a unit and all units below it, earliest first.
 
-        `own` leaves out the units below. A planned activity's `stage` is `upcoming` until it ends,
-        and then `unreported`. Activities in any stage after `upcoming` are listed latest first.
+        Set `own` to leave out the units below. If the `stage` filter is `unreported`, `held` or
+        `cancelled`, the latest activity comes first instead.
         """
         page = queries.list_activities(session, tree, query, boards_of_caller(self.caller))
         counts = count_signups(session, [activity.id for activity in page.items])
@@ -481,14 +481,14 @@ class ActivityEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
-        """List the planned activities of a day in which somebody has a seat."""
+        """List the activities planned for a given day and have at least one participant."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return OccasionIds(ids=mail_lookups.ids_with_participants(session, body.day))
 
     @internal("campaign:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
-        """Get the next open activity for a new member of a unit."""
+        """Get the next public activity near a unit, to suggest in a new member's welcome mail."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             upcoming = mail_lookups.next_open_activity(session, tree, body.unit)
@@ -529,9 +529,9 @@ class ActivityEntrypoints(Service):
     def _reaches_signup(
         self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None
     ) -> bool:
-        """Return whether the caller's token covers the activity's unit or the member's.
+        """Return whether the caller has access to the activity's unit or to the member's unit.
 
-        Without a member, raises Forbidden unless the token covers the activity's unit.
+        If `member_id` is None, a lack of access raises Forbidden instead of returning False.
         """
         if member_id is None or self.caller.reaches(tree, activity.unit):
             self.caller.must_reach(tree, activity.unit)

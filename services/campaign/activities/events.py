@@ -32,7 +32,10 @@ Guests = Annotated[int, Count(0, MAX_GUESTS)]
 class AnnouncedFact(CampaignFact):
     activity_id: UUID
     activity_ids: list[UUID] | None = None
-    """If one change affected several dates of a series, their ids. Waiting-list dates come last."""
+    """The ids of all activities in a series that the same change affected, if there are several.
+
+    For a sign-up, the activities where the person is on the waiting list come last.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -58,10 +61,10 @@ class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
-    """An activity was held, or its attendance changed.
+    """An activity was held, or its attendance was changed afterwards.
 
-    The event with the highest `version` is the current one. `corrected` is true if the activity
-    was already held, and left out otherwise.
+    `corrected` is true for a change, and is otherwise left out. Of several events about one
+    activity, the event with the highest `version` is current.
     """
 
     corrected: bool | None = None
@@ -69,9 +72,9 @@ class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityReopened(ActivityFact, subject="activity/{activity_id}"):
-    """An activity was marked as held by mistake, and is planned again.
+    """An activity was marked as held by mistake, and now counts as planned again.
 
-    The event cancels one `activity_held` that is not `corrected`, and has its `held_on`.
+    This reverses the original `activity_held` event, and repeats that event's `held_on`.
     """
 
 
@@ -103,9 +106,9 @@ class SignupFact(AnnouncedFact):
 
 @dataclass(frozen=True, kw_only=True)
 class SignupRecorded(SignupFact, subject="activity/{activity_id}"):
-    """A member or a prospect signed up, or a voided departure restored their sign-up.
+    """A member or a prospect signed up for an activity, or is on its waiting list (`waiting`).
 
-    `waiting` is true if they are on the waiting list.
+    Also published when a sign-up is restored because a member's departure was a mistake.
     """
 
     waiting: bool
@@ -118,7 +121,7 @@ class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(SignupFact, subject="activity/{activity_id}"):
-    """A member or a prospect lost their seat in an upcoming activity, other than by erasure.
+    """A member or a prospect lost their seat in an upcoming activity. Not published on erasure.
 
     `seat_changes` counts the events about the activity's sign-ups, including this one.
     """
@@ -138,7 +141,7 @@ class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class AttendanceVoided(ActivityAttended, subject="activity/{activity_id}"):
-    """A member's attendance was recorded by mistake, or twice for members who are now merged.
+    """A member's attendance at an activity was voided, as a mistake or a duplicate.
 
-    The event cancels one `activity_attended` of the member, or of a member merged into them.
+    This reverses one `activity_attended` event of the member, or of a member merged into them.
     """

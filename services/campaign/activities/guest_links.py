@@ -34,14 +34,14 @@ class GuestTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class GuestWithdrawalRequest(GuestTokenRequest):
-    """A guest's withdrawal. With `series`, it also covers the later dates of the series."""
+    """A guest's request to cancel a sign-up. `series` also cancels later dates of the series."""
 
     series: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class GuestSignup:
-    """A guest's sign-up. `is_over` is also true if the activity was cancelled.
+    """A guest's sign-up for an activity. `is_over` means that it has ended or was cancelled.
 
     `later_dates` counts the guest's sign-ups for later dates of the series.
     """
@@ -61,7 +61,7 @@ class GuestToken(TypedDict):
 
 
 def create_guest_paths(session: Session, cipher: Cipher, activity: Activity) -> dict[str, str]:
-    """Return the path of each guest's link, by their prospect id."""
+    """Map each guest's prospect id to the URL path where they can cancel their sign-up."""
     query = select(Signup.prospect_id, Signup.id).where(
         Signup.activity_id == activity.id,
         Signup.prospect_id.is_not(None),

@@ -1,4 +1,4 @@
-"""The kinds of activity: the programme's, and those that head office has added."""
+"""The kinds of activity, which the party's programme defines or head office adds later."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -21,7 +21,7 @@ from services.campaign.fields import ImpersonalText
 @dataclass(frozen=True, kw_only=True)
 class ActivityKindRequest:
     word: KindWord
-    """The value of an activity's `kind`."""
+    """The identifier of this kind of activity, which activities use in their `kind` field."""
     label: Annotated[str, ImpersonalText(high=100)]
     """The name that people see, in the default language."""
 
@@ -60,9 +60,9 @@ def check_kind(session: Session, word: str) -> None:
 
 
 def find_faults(session: Session, programme: Programme) -> list[Fault]:
-    """Return a fault for each kind that the programme removes, if all its activities are closed.
+    """Report the activity kinds that a new programme removes and only non-public activities use.
 
-    It may have been a kind of decision meeting, and those would start to count towards the goals.
+    Those may be decision meetings, which would wrongly count towards goals without their kind.
     """
     removed = (
         select(Activity.kind, func.count())

@@ -33,7 +33,7 @@ MAX_TOPICS = 200
 
 
 class LeaderOffer(Base):
-    """An offer to lead any unit's activities. It counts while the member holds a public office."""
+    """A member's offer to lead activities in any unit, valid while they hold a public office."""
 
     __tablename__ = "leader_offer"
 
@@ -148,7 +148,7 @@ def release_leaders(
 
 
 def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Move a merged member's activities and offer to lead to the surviving member, `into_id`.
+    """Move a merged member's offer to lead, and the activities they lead, to member `into_id`.
 
     The surviving member must accept again, or a mistaken merge would publish their name.
     """

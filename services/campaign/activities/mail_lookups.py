@@ -38,7 +38,7 @@ def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDe
 
 
 def _names_leader(activity: Activity) -> bool:
-    """Whether mail may name the leader. Mail can be forwarded, so it follows the public page."""
+    """Whether mail may name the activity's leader. Mail gets forwarded, so it counts as public."""
     return activity.open and activity.has_leader and activity.leader_is_public
 
 
@@ -72,7 +72,7 @@ def participants_of(session: Session, activity: Activity) -> Participants:
 
 
 def ids_with_participants(session: Session, day: date) -> list[UUID]:
-    """Return the planned activities that start on the day, and in which somebody has a seat."""
+    """Return the ids of the day's planned activities that have at least one participant."""
     query = select(Activity.id).where(
         Activity.held_on == day,
         Activity.status == "planned",
@@ -82,7 +82,7 @@ def ids_with_participants(session: Session, day: date) -> list[UUID]:
 
 
 def next_open_activity(session: Session, tree: Tree, unit: str) -> Activity | None:
-    """Return the next open activity of the unit or its branch, or else of its district."""
+    """Return the next public activity of the unit or its branch, or else of its district."""
     upcoming = (
         select(Activity)
         .where(Activity.open, Activity.status == "planned", Activity.starts_at > clock.now())

@@ -30,25 +30,19 @@ class Activity(Replayable):
     """An activity organised by a unit.
 
     `held_on` is the local start date, unless the attendance report gives another date. `members`
-    and `guests` are attendee counts. `signatures` is the number of petition signatures.
+    and `guests` are attendee counts. `grade`, `worked` and `improve` hold the unit's evaluation.
 
-    `entry_id` links the activity to an entry in the annual plan, and `template_id` to its material.
-    The dates of a series have the id of the first one as their `series_id`. `series_every` is the
-    interval with which they were planned.
-
-    For door-knocking, `areas` lists the areas to assign to volunteers. `campaign_id` is the
-    campaign that the visits count towards.
+    `entry_id` links the activity to an entry in the annual plan. Each date of a series is an
+    activity of its own, whose `series_id` is the id of the first date.
 
     `leader_id` is the member who was asked to lead. `leader_is_public` is their agreement to be
     named on the public page.
 
-    `board_only` is copied from the kind, so that a changed programme reveals no board meeting.
+    `board_only` marks a board meeting. It is stored here, so that a later change to the rules for
+    the activity's kind cannot reveal the meeting.
 
-    The fields `grade`, `worked` and `improve` hold the unit's evaluation. `version` increases with
-    each change. `digest` is a hash of the create request, used to detect replays.
-
-    `seat_changes` counts the events about sign-ups. Mail adds it to `version`, so that a calendar
-    accepts the cancellation of a seat, and then a new sign-up.
+    `version` counts the changes to the activity, and `seat_changes` counts the events about its
+    sign-ups. The mail service uses their sum as the version of its calendar invitations.
     """
 
     __tablename__ = "activity"
@@ -97,7 +91,7 @@ class Activity(Replayable):
 
     @property
     def rules(self) -> ProgrammeKind:
-        """The programme's rules for this kind. Kinds outside the programme have none."""
+        """The programme's rules for this kind of activity, or the default rules if it has none."""
         return PROGRAMME.activity_kinds.get(self.kind, PLAIN_KIND)
 
     @property
@@ -154,7 +148,7 @@ class Activity(Replayable):
 
 
 class ActivityKind(Base):
-    """A kind that head office has added to those of the programme."""
+    """A kind of activity that head office has added, besides those that the programme defines."""
 
     __tablename__ = "activity_kind"
 
@@ -169,18 +163,15 @@ class Signup(Replayable):
     `member_id` but keeps the row.
 
     `public` marks a sign-up made on the public page. These do not count towards the participant
-    limit, so anonymous visitors cannot fill an activity. Remote sign-ups for a hybrid activity do
-    not count either.
+    limit, so anonymous visitors cannot fill an activity. A public sign-up for a series has one row
+    per date, and `first_signup_id` refers to the first row.
 
     `cancelled_by_departure` marks a sign-up that was cancelled because the member left the party.
-    The sign-up is restored if that departure is voided. `cancelled_by_guest` marks a sign-up that a
-    guest withdrew through the link in their mail. If the guest signs up again, the public page
-    sends the same id.
+    `cancelled_by_guest` marks a sign-up that a guest withdrew through the link in their mail.
 
-    `status_at_cancellation` says who must be told that the activity is cancelled. `merged_from` is
-    the member who had the seat before a merge, and must be told if the merge is voided.
-
-    A public sign-up for a series has one row per date. `first_signup_id` names the first row.
+    `status_at_cancellation` is the sign-up's status when the activity was cancelled, and decides
+    whether the person is notified. `merged_from` is the member who had the seat before a merge, and
+    who is notified if the merge is undone.
     """
 
     __tablename__ = "signup"

@@ -31,7 +31,7 @@ NO_ACTIVITY = "There is no such activity for you. Choose one from your list."
 
 @dataclass(frozen=True, kw_only=True)
 class OwnSignupRequest:
-    """A member's sign-up. `remote` is for hybrid activities. `series` includes the later dates."""
+    """A member's request to sign up. `series` also signs up for the later dates of a series."""
 
     activity_id: UUID
     remote: bool | None = None
@@ -56,10 +56,10 @@ class OwnSignup:
 class OwnActivity:
     """An upcoming activity, as a member sees it.
 
-    `organiser` is null for the member's own unit. Only the leader and members with a seat get the
-    `link`. `free_seats` is null if there is no limit. `waiting_position` is the member's place on
-    the waiting list, from 1. `public_path` is the page to share with a friend, if the activity is
-    open. `is_leader` says that the member has agreed to lead the activity.
+    `organiser` is null if the member's own unit holds the activity. The online meeting's `link` is
+    given only to the leader and to members with a seat. `free_seats` is null if seats are
+    unlimited. `waiting_position` counts from 1. `public_path` is the activity's public page, if it
+    has one.
     """
 
     id: UUID
@@ -89,7 +89,7 @@ class OwnActivity:
 def sign_up(
     session: Session, tree: Tree, member: SignedInMember, request: OwnSignupRequest
 ) -> Signup:
-    """Sign a member up for an activity that is open or held by one of their units. Idempotent."""
+    """Sign a member up for a public activity, or for an activity of their own units. Idempotent."""
     units = tree.path(member.require_unit())
     if session.get(Activity, request.activity_id) is None:
         raise NotFound(NO_ACTIVITY)
@@ -109,7 +109,7 @@ def sign_up(
 
 
 def _lock_dates(session: Session, activity_id: UUID, *, series: bool) -> list[Activity]:
-    """Lock and return the activity, and with `series` its later dates that are not over."""
+    """Lock and return the activity, plus the upcoming later dates of its series if `series`."""
     later = lock_later_dates(session, get_activity(session, activity_id)) if series else []
     first = get_activity(session, activity_id, lock=True)
     return [first, *(each for each in later if each.ends_at > clock.now())]

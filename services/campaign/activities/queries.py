@@ -1,4 +1,4 @@
-"""Finds and lists activities, and counts them by the stages that an officer works through."""
+"""Finds and lists activities, and counts them by stage, such as upcoming or held."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -80,9 +80,9 @@ def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
 def list_activities(
     session: Session, tree: Tree, query: ActivitiesQuery, boards: Collection[str] = ()
 ) -> Page[Activity]:
-    """Return the activities that match, earliest first. Past stages start with the latest.
+    """Return a page of matching activities, earliest first, or latest first for a past `stage`.
 
-    `boards` are the units whose board meetings the caller sees.
+    `boards` are the units whose board meetings the caller may see.
     """
     statement = select(Activity).where(
         is_organised_by(tree, query),
@@ -152,7 +152,7 @@ def is_organised_by(tree: Tree, query: OrganiserQuery) -> ColumnElement[bool]:
 def count_stages(
     session: Session, tree: Tree, query: OrganiserQuery, boards: Collection[str] = ()
 ) -> list[StageCounts]:
-    """Return the counts of each year that has activities, latest first."""
+    """Count the activities in each stage, such as upcoming or held, by year, latest year first."""
     year = extract("year", Activity.held_on)
     counts = {name: func.count().filter(each) for name, each in stage_conditions().items()}
     statement = select(year, *counts.values()).where(

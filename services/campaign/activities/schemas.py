@@ -74,12 +74,12 @@ Areas = Annotated[list[UUID], Length(max=MAX_AREAS), check_distinct]
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityRequest:
-    """A request to plan an activity. It is open by default, unless its kind is for members."""
+    """A request to plan an activity. It is public by default, unless its kind is members-only."""
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     kind: KindWord
-    """A word from `GET /activity-kinds`."""
+    """The kind of activity, which must be one of those that `GET /activity-kinds` lists."""
     title: Annotated[str, ImpersonalText()]
     """The name that participants see."""
     description: Description | None = None
@@ -91,26 +91,26 @@ class ActivityRequest:
     link: Link | None = None
     """The URL of the online meeting. Required for remote and hybrid activities."""
     starts_at: Time
-    """When it starts. Whole days start and end at local midnight."""
+    """When the activity starts. An all-day activity starts and ends at local midnight."""
     ends_at: Time
     """When it ends, at most 14 days after the start."""
     open: bool | None = None
-    """Whether the public may come. A kind that is for members is never open."""
+    """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = None
-    """Why it is not open. A kind that is for members needs no reason."""
+    """Why the activity is not open to the public. Members-only kinds need no reason."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
-    """The number of seats before the waiting list. If hybrid, only those in person count."""
+    """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = None
     """The entry of an annual plan that the activity carries out."""
     template_id: UUID | None = None
     leader_id: UUID | None = None
-    """The member who is asked to lead: a member of the unit, or a representative who offered to."""
+    """The member who is asked to lead. They must belong to the unit, or have offered to lead."""
     partners: Partners = field(default_factory=list)
-    """The programme's partners that take part."""
+    """The partner organisations that take part, chosen from the list in the party's programme."""
     other_partners: OtherPartners = field(default_factory=list)
     """The names of other organisations that take part."""
     areas: Areas = field(default_factory=list)
-    """The ids of the areas that a door-knocking activity hands out."""
+    """The ids of the areas to assign to volunteers, if this is a door-knocking activity."""
     campaign_id: UUID | None = None
     """The campaign in which the visits of a door-knocking activity count."""
 
@@ -121,18 +121,18 @@ class ActivityResponse(ActivityRequest):
     activity_id: Annotated[UUID, Id(attribute="id", dump_only=True)]
     """The same as `id`."""
     series_id: UUID | None
-    """The id of the first date, if the activity repeats."""
+    """The id of the first activity in the series, or null if the activity does not repeat."""
     all_day: bool
     """Whether it starts and ends at local midnight."""
     held_on: date
-    """The day it starts in local time, unless the attendance gave another day."""
+    """The local date on which the activity starts, or the date recorded with its attendance."""
     open: bool
     board_only: bool
     """Whether only the unit's board sees it."""
     status: Annotated[str, Word(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
     leader_answer: Annotated[str | None, Word(*LEADER_ANSWERS)]
-    """The leader's answer to the request to lead. Callers from other units see no leader."""
+    """The leader's answer to the request to lead. It is hidden from callers in other units."""
     cancel_reason: str | None
     """Why it was cancelled."""
     members: int
@@ -142,7 +142,7 @@ class ActivityResponse(ActivityRequest):
     signatures: int | None
     """The number of people who signed a petition."""
     grade: Annotated[int | None, Count(1, 5)]
-    """The unit's own grade, from 1 to 5."""
+    """The organising unit's rating of how the activity went, from 1 to 5."""
     worked: Annotated[str | None, Text(high=1000)]
     """What worked well, from the evaluation."""
     improve: Annotated[str | None, Text(high=1000)]
@@ -213,7 +213,7 @@ class OrganiserQuery(UnitQuery):
 @dataclass(frozen=True, kw_only=True)
 class ActivitiesExportQuery(DaysQuery, OrganiserQuery):
     stage: Annotated[str | None, Word(*STAGES)] = None
-    """Only this stage. A planned activity is `upcoming` until it ends, then `unreported`."""
+    """Filters by stage. A planned activity is `upcoming` until it ends, and then `unreported`."""
     kind: KindWord | None = None
     """Only activities of this kind."""
     status: Annotated[str | None, Word(*STATUSES)] = None
@@ -239,25 +239,25 @@ class ActivityChange:
     link: Link | None = UNSET
     """The URL of the online meeting. Required for remote and hybrid activities."""
     starts_at: Time = UNSET
-    """When it starts. Whole days start and end at local midnight."""
+    """When the activity starts. An all-day activity starts and ends at local midnight."""
     ends_at: Time = UNSET
     """When it ends, at most 14 days after the start."""
     open: bool = UNSET
-    """Whether the public may come. A kind that is for members is never open."""
+    """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
-    """Why it is not open. A kind that is for members needs no reason."""
+    """Why the activity is not open to the public. Members-only kinds need no reason."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
-    """The number of seats before the waiting list. If hybrid, only those in person count."""
+    """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = UNSET
     """The entry of an annual plan that the activity carries out."""
     leader_id: UUID | None = UNSET
-    """The member who is asked to lead: a member of the unit, or a representative who offered to."""
+    """The member who is asked to lead. They must belong to the unit, or have offered to lead."""
     partners: Partners = UNSET
-    """The programme's partners that take part."""
+    """The partner organisations that take part, chosen from the list in the party's programme."""
     other_partners: OtherPartners = UNSET
     """The names of other organisations that take part."""
     areas: Areas = UNSET
-    """The ids of the areas that a door-knocking activity hands out."""
+    """The ids of the areas to assign to volunteers, if this is a door-knocking activity."""
     campaign_id: UUID | None = UNSET
     """The campaign in which the visits of a door-knocking activity count."""
 
@@ -265,7 +265,7 @@ class ActivityChange:
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
     reason: Annotated[str, Word(*CANCEL_REASONS)]
-    """Why it is cancelled. With `mistake`, the activity is not listed in any stage."""
+    """Why the activity is cancelled. A `mistake` is left out of lists that filter by `stage`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -281,9 +281,9 @@ class AttendanceRequest:
     guests: Annotated[int | None, Count(0, MAX_GUESTS)] = None
     """The total number of guests, including prospects. It replaces the previous number."""
     signatures: Annotated[int | None, Count(0, MAX_SIGNATURES)] = None
-    """The number of people who signed. Only a petition has it."""
+    """The number of signatures collected, if the activity is a petition."""
     held_on: Annotated[date | None, Day(FIRST_DAY)] = None
-    """The day it was held, among its planned days. The default is the first."""
+    """The day on which a multi-day activity counts as held. Defaults to its first day."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -66,7 +66,7 @@ class Hours(NamedTuple):
 
 
 def nth_day(first: date, every: Interval, number: int) -> date:
-    """Return the day of a series that comes `number` dates after the first."""
+    """Return the date of repetition `number` of a series, where `first` is repetition 0."""
     if every != "month":
         return first + number * WEEK * (1 if every == "week" else 2)
     month = clock.add_months(first.replace(day=1), number)
@@ -117,7 +117,7 @@ def change_series(session: Session, tree: Tree, first: Activity, request: Activi
 
 
 def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict[UUID, date]:
-    """Return the days of the later dates, now that `first` has moved from `old_day`."""
+    """Map each later activity in a series to its new day, after `first` moved from `old_day`."""
     if first.held_on == old_day or first.series_id is None or not later:
         return {}
     shift = _shift_of_later(old_day, first.held_on, later[0].held_on)
@@ -132,7 +132,7 @@ def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict
 
 
 def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
-    """Return how far the later dates move, so that they get the weekday of `new_day`."""
+    """Return how far to move a series' later activities so they fall on `new_day`'s weekday."""
     if old_day.weekday() == later_day.weekday():
         return new_day - old_day
     # The changed date was already on another weekday than the series, so shift the later dates to
@@ -145,7 +145,7 @@ def _group_of(name: str) -> tuple[str, ...]:
 
 
 def _values(group: tuple[str, ...], activity: Activity) -> str:
-    """Return a key for comparing dates by a group of fields. Times compare by weekday and hours."""
+    """Return the activity's values for the fields in `group`, as a key for comparing activities."""
     if group == TIMES:
         hours = Hours.between(activity.starts_at, activity.ends_at)
         return repr((activity.held_on.weekday(), hours.start.isoformat(), hours.length))
@@ -155,7 +155,7 @@ def _values(group: tuple[str, ...], activity: Activity) -> str:
 def _followers(
     first: Activity, later: Sequence[Activity], values_of: Callable[[Activity], str]
 ) -> list[Activity]:
-    """Return the later dates that have the series' most common values. The earliest wins a tie."""
+    """Return the activities in `later` whose `values_of` result is the series' most common one."""
     [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
     return [each for each in later if values_of(each) == usual]
 

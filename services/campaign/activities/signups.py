@@ -122,14 +122,14 @@ def announce_signup(session: Session, activity: Activity, signup: Signup) -> Non
 def announce_release(
     session: Session, activity: Activity, signup: Signup, member_id: UUID | None = None
 ) -> None:
-    """Publish SeatReleased if the activity is upcoming. `member_id` overrides the seat's holder."""
+    """Publish SeatReleased if the activity is upcoming. `member_id` defaults to the sign-up's."""
     if activity.status == "planned" and activity.ends_at > clock.now():
         ids = _count_change(activity, signup) | {"member_id": member_id or signup.member_id}
         announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
 
 
 def _count_change(activity: Activity, signup: Signup) -> dict[str, Any]:
-    """Increment the locked activity's `seat_changes`, and return the ids for the event."""
+    """Increment the activity's `seat_changes`, and return the id fields for a sign-up event."""
     activity.seat_changes += 1
     person = {"member_id": signup.member_id, "prospect_id": signup.prospect_id}
     return {"activity_id": activity.id, "signup_id": signup.id, **person}
@@ -161,7 +161,7 @@ def store_participants(session: Session, activity: Activity) -> None:
 def sign_up_prospect(
     session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID, *, series: bool = False
 ) -> None:
-    """Sign up a prospect from the public page, with `series` also for the later dates.
+    """Sign up a prospect from the public page. `series` includes the later dates of a series.
 
     Invalid sign-ups are silently ignored. They are expected, because anyone can submit any ids on
     that page.
@@ -293,8 +293,8 @@ def fill_free_places(
 ) -> None:
     """Fill free seats from the waiting list, in sign-up order.
 
-    The `restored` sign-ups are published as recorded, whether they get a seat or not. The caller
-    must have locked the activity.
+    `restored` are sign-ups whose cancellation was just undone, and each gets a SignupRecorded
+    event. The caller must have locked the activity.
     """
     session.flush()
     waiting = _active_signups(activity).where(Signup.status == "waiting").order_by(Signup.number)

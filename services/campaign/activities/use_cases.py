@@ -59,7 +59,7 @@ def plan_activity(
     series_id: UUID | None = None,
     series_every: str | None = None,
 ) -> tuple[Activity, bool]:
-    """Plan an activity. It is public by default, unless its kind is for members."""
+    """Plan an activity. It is public by default, unless its kind is members-only."""
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
         activity.open = not activity.rules.is_closed
@@ -260,7 +260,7 @@ def append_event(session: Session, activity: Activity, *, corrected: bool = Fals
 
 
 def unlist_area(session: Session, area_id: UUID) -> None:
-    """Remove a locked area from held and cancelled activities, which officers cannot change.
+    """Remove an area from the `areas` of held and cancelled activities. The area must be locked.
 
     Raises Conflict if a planned activity lists the area.
     """

@@ -77,9 +77,9 @@ class CalendarTokenResponse(CalendarTokenRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarTokenMade(CalendarTokenResponse):
-    """A new calendar token. `address` is the calendar's path at the gateway, with the token.
+    """A newly created token for a calendar feed. `address` is the feed's secret URL path.
 
-    `address` is null if the request repeats an earlier request.
+    The token is revealed only once, so `address` is null if the request is a retry.
     """
 
     address: Annotated[str | None, Text(high=500)]
@@ -110,7 +110,7 @@ def create_token(
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
-    """Revoke the members' calendar tokens, and set `creator` to a merge's survivor or to None."""
+    """Revoke the calendar tokens that these members created, and overwrite their `creator`."""
     theirs = update(CalendarToken).where(CalendarToken.creator.in_(member_ids))
     session.execute(theirs.where(CalendarToken.revoked_at.is_(None)).values(revoked_at=clock.now()))
     session.execute(theirs.values(creator=creator))

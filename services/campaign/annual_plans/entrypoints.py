@@ -76,7 +76,7 @@ from services.campaign.known_members import lock_merges, signed_in_member
 
 
 def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
-    """Refuse a draft plan unless the token covers its unit, or is for a direct child of it."""
+    """Refuse access to a draft plan unless the caller covers its unit, or is one level below."""
     if plan.published_at is None and tree.path(caller.unit)[1:2] != (plan.unit,):
         caller.must_reach(tree, plan.unit)
 
@@ -377,7 +377,7 @@ class AnnualPlanEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_list_own_activities(self, body: OwnActivitiesRequest) -> OwnActivities:
-        """Get the owner of a calendar, and the activities in which they have a seat."""
+        """Get the member who owns a calendar token, and the activities they have a seat in."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return own_calendars.open_calendar(session, body)

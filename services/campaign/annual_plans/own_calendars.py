@@ -37,7 +37,7 @@ class OwnCalendarRequest:
 class OwnCalendar:
     """A member's calendar subscription. `made_at` is null if the member has none.
 
-    `address` is the path at the gateway, with the secret token. It is returned only on creation.
+    `address` is the calendar's secret URL path, and is returned only when it is created.
     """
 
     made_at: datetime | None = None

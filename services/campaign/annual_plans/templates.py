@@ -196,12 +196,12 @@ class TemplateListed(Usage):
 
 @dataclass(frozen=True, kw_only=True)
 class TemplatesQuery(UnitPageQuery, DaysQuery):
-    """Lists templates. `from`, `to` and `own_activities` only filter the usage statistics."""
+    """Filters for templates. `from`, `to` and `own_activities` affect only their usage counts."""
 
     kind: KindWord | None = None
     shared: QueryFlag | None = None
     own_activities: QueryFlag = False
-    """Whether to count only the activities of `unit` and the units below it."""
+    """Whether a template's usage counts include only `unit` and the units below it."""
 
 
 @dataclass(frozen=True, kw_only=True)

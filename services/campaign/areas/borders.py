@@ -57,7 +57,7 @@ class DistrictGeometry:
 
 
 def read_borders(geometry: DistrictGeometry) -> list[GeoPolygon]:
-    """Return a border in degrees for each part, largest first, simplified if need be.
+    """Convert an election district's geometry to simplified polygons in degrees, largest first.
 
     Raises Invalid if the geometry is malformed, too detailed or in another projection.
     """
@@ -138,7 +138,7 @@ def _simplify_ring(ring: Any, tolerance: float) -> shapely.LineString:
 
 
 def _repair(part: Polygon) -> list[Polygon]:
-    """Return the valid, rounded pieces of a part, without slivers."""
+    """Split a polygon into valid polygons with rounded coordinates, and drop the tiny ones."""
     if not part.is_valid and _count_crossings(part) > MAX_CROSSINGS:
         raise invalid(FIELD, "A border crosses itself many times. Draw the area by hand.")
     valid = shapely.make_valid(part, method="structure", keep_collapsed=False)
@@ -147,7 +147,7 @@ def _repair(part: Polygon) -> list[Polygon]:
 
 
 def _count_crossings(part: Polygon) -> int:
-    """Count the pairs of edges that meet, apart from neighbours."""
+    """Count how many times a polygon's border crosses or touches itself."""
     pairs = (ends for ring in _rings_of(part) for ends in pairwise(ring))
     edges = [shapely.LineString(ends) for ends in pairs if ends[0] != ends[1]]
     if not edges:

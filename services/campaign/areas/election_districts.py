@@ -26,7 +26,7 @@ Voters = Annotated[int, Count(0, 1_000_000)]
 
 
 class ElectionDistrict(Base):
-    """An election district, with a GeoJSON polygon for each part and the `votes` in `election`."""
+    """An election district, with its borders as GeoJSON polygons and its result in one election."""
 
     __tablename__ = "election_district"
 
@@ -80,7 +80,7 @@ class DistrictResult(NamedDistrict):
 
 @dataclass(frozen=True, kw_only=True)
 class ElectionResultsRequest:
-    """One result for each of the unit's districts. `election` is the name that pages show."""
+    """The results of the election named in `election`, for each of a unit's election districts."""
 
     unit: UnitCode
     election: Annotated[str, ImpersonalText(high=100)]
@@ -89,12 +89,12 @@ class ElectionResultsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DistrictResponse(NamedDistrict):
-    """An election district with its election result.
+    """An election district with its election result, which is null until results are imported.
 
-    `borders` is empty if the imported border was unusable. `areas` counts the areas drawn from the
-    district. `turnout` and the party's `share` are from 0 to 1. `potential` is the number of
-    non-voters times `share`, which assumes that they would vote like their neighbours. These three
-    figures are null until results are imported.
+    `borders` is empty if the imported border was unusable. `areas` counts its door-knocking areas.
+
+    `turnout` and the party's `share` of the votes are from 0 to 1. `potential` estimates the votes
+    that the party could gain, as the number of non-voters times `share`.
     """
 
     borders: list[GeoPolygon]
@@ -107,7 +107,7 @@ class DistrictResponse(NamedDistrict):
 
 @dataclass(frozen=True, kw_only=True)
 class DistrictsResponse:
-    """The districts, highest `potential` first. `election` is null until there are results."""
+    """A unit's election districts, starting with those where the party can gain the most votes."""
 
     unit: UnitCode
     election: str | None
@@ -135,7 +135,7 @@ def read_districts(request: DistrictsRequest) -> list[ElectionDistrict]:
 def replace_districts(
     session: Session, tree: Tree, unit: str, districts: list[ElectionDistrict]
 ) -> None:
-    """Replace the unit's election districts, and delete the results if a code or name differs."""
+    """Replace the unit's election districts. Results are kept only if all codes and names match."""
     tree.check_active_on(unit, clock.today())
     lock_unit(session, unit)
     stored = _districts_by_code(session, unit)

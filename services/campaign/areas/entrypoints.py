@@ -30,7 +30,7 @@ from services.campaign.conversations.permissions import check_own
 from services.campaign.door_knocking.limits import check_done
 
 EXPIRY_BATCH_SIZE = 500
-"""The number of assignments per transaction. Small batches keep row locks short."""
+"""How many expired area assignments one transaction ends. Small batches keep row locks short."""
 
 
 class AreaEntrypoints(Service):
@@ -156,7 +156,7 @@ class AreaEntrypoints(Service):
 
     @route("GET", "/election-districts", "campaign:read")
     def get_election_districts(self, session: Session, query: UnitQuery) -> DistrictsResponse:
-        """Show a unit's own election districts, with their turnout and the party's share."""
+        """Show a unit's own election districts, with their turnout and the party's vote share."""
         return describe_districts(session, query.unit)
 
     @route("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY)
@@ -176,7 +176,7 @@ class AreaEntrypoints(Service):
     def replace_election_results(
         self, session: Session, body: ElectionResultsRequest
     ) -> DistrictsResponse:
-        """Replace the results of a unit's election districts, which must match the districts."""
+        """Replace a unit's election results. Each of its election districts needs one result."""
         election_districts.replace_results(session, body)
         return describe_districts(session, body.unit)
 

@@ -40,14 +40,12 @@ class Area(Replayable):
     `round` is the current door-knocking round, starting at 1. `mode` sets whether volunteers report
     each door or only totals. `campaign_id` is the campaign that the visits count towards.
 
-    `polygon` is GeoJSON. `west`, `south`, `east` and `north` are the polygon's bounding box in
-    degrees. An area without a shape has an empty `polygon` and a bounding box out at sea. Two
-    areas of the same unit cannot overlap if both have the `exclusive` flag.
+    `polygon` is GeoJSON, or empty if the area is not on the map. `west`, `south`, `east` and
+    `north` are its bounding box. Two areas of a unit cannot overlap if both have the `exclusive`
+    flag.
 
     `door_count` is None if nobody has counted the doors. `district` is the code of the election
     district that the area was cut from.
-
-    `digest` is a hash of the create request, used to detect replays.
     """
 
     __tablename__ = "area"

@@ -57,7 +57,7 @@ class AreaRound(Base):
 IS_CURRENT_ROUND = (AreaRound.area_id == Area.id) & (AreaRound.round == Area.round)
 _UNVISITED = Area.door_count - func.coalesce(AreaRound.doors, 0)
 DOORS_LEFT = case((_UNVISITED < 0, 0), else_=_UNVISITED)
-"""The doors left in an area, or null. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
+"""SQL for an area's unvisited doors. The query must outer join `AreaRound` on IS_CURRENT_ROUND."""
 
 
 class RoundProgress(NamedTuple):

@@ -158,7 +158,7 @@ For example, door `2.3.1` is entrance 2, floor 3, door 1.
 
 @dataclass(frozen=True, kw_only=True)
 class AreaRequest:
-    """An area to create. It needs a number of `door_count`, `entrances` or a `polygon`.
+    """A door-knocking area to create. At least `door_count`, `entrances` or `polygon` is needed.
 
     `mode` sets whether volunteers report each door (`visits`) or only totals (`tally`). `district`
     is the code of the area's election district.
@@ -241,9 +241,9 @@ class ReleaseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AreaResponse(AreaRequest):
-    """An area. `status`, `doors_left` and `conversations` describe its current round.
+    """A door-knocking area, with its status and progress in the current round.
 
-    Only a `free` area is handed out. A volunteer can mark an area as `done` with doors left.
+    Only a `free` area can be assigned. A volunteer can mark an area as `done` even if doors remain.
     `door_count` and `doors_left` are null if nobody has counted the doors.
     """
 

@@ -70,7 +70,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
 
 
 def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:
-    """Raise Invalid for `visits` mode, which reports each door, unless all doors are listed."""
+    """Raise Invalid if doors are to be reported one by one, but the entrances do not list them."""
     if mode == "visits" and not has_counted_doors(entrances):
         raise invalid("mode", "Needs entrances with their doors. Send them, or use `tally`.")
 
@@ -84,7 +84,7 @@ def _map_columns(geojson: GeoPolygon | None, polygon: Polygon | None) -> dict[st
 
 
 def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
-    """Raise Invalid if an exclusive area overlaps another exclusive area of its unit.
+    """Raise Invalid if the area overlaps another area of its unit and both are `exclusive`.
 
     The error includes the other area's `area_id`.
     """

@@ -151,7 +151,7 @@ class CampaignEndRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CampaignGoalRequest:
-    """A `target` of null removes the goal."""
+    """Sets a unit's target number of conversations in a campaign. Null removes the target."""
 
     target: Annotated[int | None, Count(1, MAX_TARGET)]
 

@@ -58,13 +58,13 @@ class TopicResponse:
     """A topic. Clients should hide outdated and retired topics."""
 
     word: str
-    """The topic, as reports name it."""
+    """The topic's name, as it is written in conversation reports."""
     alias_of: str | None
     """The topic that replaces this one, if it is outdated."""
     added_at: datetime | None
-    """When it was added to the party's list, or null if the programme has it."""
+    """When the topic was added, or null if it is predefined in the party's programme."""
     retired: bool
-    """Whether it is no longer offered. Reports may still have it."""
+    """Whether forms should stop offering the topic. Conversation reports may still use it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -132,7 +132,7 @@ def known_topics(session: Session, words: Iterable[str]) -> Set[str]:
 
 
 def check_topics(session: Session, words: Sequence[str], kept: Collection[str] = ()) -> None:
-    """Raise Invalid unless each word is a known topic, or is among the already stored `kept`."""
+    """Raise Invalid unless each word is on the party's topic list or in `kept`."""
     check_known_topics({*known_topics(session, words), *kept}, words)
 
 

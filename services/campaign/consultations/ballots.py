@@ -31,7 +31,7 @@ class BallotSums(TypedDict):
 
 
 class BallotBox(Base):
-    """The number of `answers` from a unit's own members, and the encrypted `sums` by option."""
+    """One unit's answers to a consultation: their number, and the encrypted count per option."""
 
     __tablename__ = "consultation_ballot_box"
 

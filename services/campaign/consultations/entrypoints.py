@@ -140,7 +140,7 @@ class ConsultationEntrypoints(Service):
     def answer_own_consultation(
         self, session: Session, tree: Tree, body: schemas.OwnAnswerRequest
     ) -> Created[schemas.ConsultationAnswerResponse]:
-        """Answer an open consultation. A member answers once, here or through their link."""
+        """Answer an open consultation as the signed-in member. Each member can answer only once."""
         return self._answer(
             session, tree, body.consultation_id, body, self.caller.require_person().member_id
         )
@@ -174,7 +174,7 @@ class ConsultationEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
-        """Describe a consultation for its invitation."""
+        """Get the details of a consultation that are needed to mail its invitation."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             row = get_row(session, Consultation, body.id)

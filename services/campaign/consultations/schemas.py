@@ -58,7 +58,7 @@ class WithdrawConsultationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CloseConsultationRequest:
-    """An empty object."""
+    """A request to close a consultation early. It has no fields."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,7 +105,7 @@ class QuestionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationsQuery(UnitPageQuery):
-    """Filters for consultations. A `local` consultation asks only units below `unit`."""
+    """Filters for consultations. `local` selects those that ask only units below `unit`."""
 
     local: QueryFlag | None = None
     status: Annotated[str | None, Word(*STATUSES)] = None

@@ -153,7 +153,7 @@ class ConversationEntrypoints(Service):
     def log_own_conversation(
         self, session: Session, tree: Tree, body: OwnConversationRequest
     ) -> Created[OwnConversation]:
-        """Report the caller's conversations in their own unit, at most 100 for each day."""
+        """Report conversations that the caller has had, up to 100 a day, in the caller's unit."""
         member = signed_in_member(session, self.caller)
         return Created(*own_conversations.log_conversation(session, tree, member, body))
 

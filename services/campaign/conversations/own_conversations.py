@@ -28,12 +28,12 @@ from services.campaign.known_members import SignedInMember
 MAX_PER_DAY = 100
 OPEN_DAYS = 14
 MAX_REPORTS_PER_DAY = 200
-"""Voided reports count too, so that a member cannot add and void reports endlessly."""
+"""The daily limit on a member's conversation reports. Voided reports count too, to stop abuse."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class OwnConversationRequest:
-    """A member's report of conversations in the last 14 days. `topics` feed only statistics."""
+    """A member's report of conversations that they had with voters in the last 14 days."""
 
     id: NewId = field(default_factory=new_id)
     arena: Arena
@@ -45,7 +45,7 @@ class OwnConversationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnConversation:
-    """A member's report. After 14 days, only an officer can void it."""
+    """A member's own conversation report. After 14 days, only an officer can void it."""
 
     id: UUID
     arena: Arena

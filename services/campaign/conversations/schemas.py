@@ -45,7 +45,7 @@ class ConversationRequest(ConversationFields):
     """A report of conversations."""
 
     topics: Topics = field(default_factory=list)
-    """Words from `GET /topics`. They are shown only in statistics, from the next day."""
+    """The topics discussed, from `GET /topics`. They appear only in statistics, a day later."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,10 +60,10 @@ class DoorConversations(ConversationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConversationResponse(ConversationFields):
-    """A stored report."""
+    """A stored report of conversations with voters."""
 
     online: bool
-    """Whether the arena is `online`."""
+    """Whether the conversations took place online, which means that `arena` is `online`."""
     corrects: UUID | None
     """The id of the voided report that this one replaces."""
     logged_at: datetime
@@ -74,10 +74,10 @@ class ConversationResponse(ConversationFields):
 
 @dataclass(frozen=True, kw_only=True)
 class LoggedResponse(ConversationResponse):
-    """The logged report."""
+    """A conversation report that has just been logged."""
 
     dropped_topics: list[str]
-    """The topics that were ignored, because the party's or the campaign's list lacks them."""
+    """The topics that were ignored because they are not on the party's or the campaign's list."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,7 +103,7 @@ class VoidRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CorrectionRequest(ConversationRequest):
-    """The complete replacement report. It needs a new id."""
+    """A complete conversation report that replaces a mistaken one. It needs a new id."""
 
     id: UUID
 
@@ -111,7 +111,7 @@ class CorrectionRequest(ConversationRequest):
 @dataclass(frozen=True, kw_only=True)
 class ExportQuery(DaysQuery, UnitQuery):
     arena: Annotated[str | None, Word(*ARENAS)] = None
-    """Only reports from this arena."""
+    """Only reports of conversations in this kind of setting, such as `door` or `phone`."""
     campaign_id: UUID | None = None
     """Only reports in this campaign."""
     workplace: Annotated[str | None, ImpersonalText()] = None

@@ -93,10 +93,10 @@ def list_topic_months(
 
 
 def is_topic_visible() -> ColumnElement[bool]:
-    """Build a filter for the rows of `TopicCount` that counted at the last midnight.
+    """Build a SQL filter for the `TopicCount` rows that were valid at the last midnight.
 
-    Topics are counted per group of reports (see `TopicCount`). A voided report still counts until
-    its whole group is voided. Otherwise the drop in the counts would reveal the topics of one door.
+    Each row sums a group of conversation reports, and is valid until all of them are voided.
+    Otherwise, voiding one report would reveal which topics were raised at that door.
     """
     today = clock.today()
     midnight = datetime.combine(today, time(), clock.TIME_ZONE).astimezone(UTC)

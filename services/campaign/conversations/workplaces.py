@@ -42,7 +42,7 @@ class WorkplaceRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     name: Annotated[str, ImpersonalText()]
-    """The unique name, which a report of conversations sends as `workplace`."""
+    """The workplace's unique name, which conversation reports use in their `workplace` field."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -171,10 +171,7 @@ def _lock_next_area(
     """Lock and return the next free area. Raises Conflict if there is none.
 
     Areas in an earlier door-knocking round come first. Within a round, areas that have not been
-    assigned yet come first. Remaining ties go to the area that was created first.
-
-    An area that covers a whole election district comes last in its round. It is recognised by
-    having no entrances and not being exclusive.
+    assigned yet come first, and areas that cover a whole election district come last.
     """
     in_round = exists().where(IN_CURRENT_ROUND)
     is_whole_district = ~Area.exclusive & (func.json_array_length(Area.entrances) == 0)

@@ -47,9 +47,9 @@ class ResultArea:
 
 @dataclass(frozen=True, kw_only=True)
 class ReporterResult:
-    """What one phone or volunteer reported. `logged_by` is null for reports that name nobody.
+    """One volunteer's door-knocking totals. `logged_by` is null for anonymous reports.
 
-    `reported_on` lists the days on which the reports arrived, for `POST /conversations/void`.
+    `reported_on` lists the days when the reports arrived, which `POST /conversations/void` needs.
     """
 
     logged_by: str | None
@@ -87,7 +87,7 @@ class DoorResultsResponse:
 
 @dataclass
 class _Reporter:
-    """One reporter's totals. `counts` holds the doors by outcome, and the conversations."""
+    """One volunteer's totals for a day. `counts` has the conversations and the doors by outcome."""
 
     counts: Counter[str] = field(default_factory=Counter)
     areas: dict[UUID, str] = field(default_factory=dict)
@@ -96,7 +96,7 @@ class _Reporter:
 
 @dataclass(frozen=True)
 class _Reports:
-    """The sum of one sender's reports of one kind, in one area."""
+    """The sum of one volunteer's visits, tallies or conversation reports in one area."""
 
     logged_by: str | None
     area_id: UUID | None
@@ -218,7 +218,7 @@ def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicRes
 def _nearest_day(
     session: Session, tree: Tree, unit: str, day: date, *, is_later: bool
 ) -> date | None:
-    """Return the nearest day before or after `day` with a hand-out or a conversation at a door."""
+    """Return the nearest day before or after `day` with an area assignment or door conversation."""
     held_on, assigned_at = Conversation.held_on, AreaAssignment.assigned_at
     nearest = func.min if is_later else func.max
     talked = select(nearest(held_on)).where(

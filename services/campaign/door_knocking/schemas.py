@@ -89,7 +89,7 @@ class TallyResponse(TallyFields):
 
 @dataclass(frozen=True, kw_only=True)
 class LoggedTallyResponse(TallyResponse):
-    """The logged report.
+    """A tally of doors that has just been logged.
 
     `dropped_topics` lists the topics that were ignored because they are not on the party's or the
     campaign's topic list.

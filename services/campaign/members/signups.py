@@ -99,7 +99,7 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def announce_unmerged(session: Session, member_id: UUID) -> None:
-    """After a voided merge, tell the restored member that the surviving member keeps the seats."""
+    """After a merge is undone, publish that the member has lost the seats that the merge moved."""
     with one_change(session):
         for activity, signups in _lock_upcoming(session, Signup.merged_from == member_id):
             for signup in signups:
@@ -108,7 +108,7 @@ def announce_unmerged(session: Session, member_id: UUID) -> None:
 
 
 def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
-    """Store changes to units' boards, and publish who lost or regained a seat in their meetings."""
+    """Store changes to units' boards, and publish who lost or regained a seat at board meetings."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
     is_for_board = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))

@@ -41,7 +41,7 @@ class ConsentRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceRequest:
-    """Selects whose members see a proposal: its own unit or an ancestor. Null hides it."""
+    """The unit whose members may see a proposal: the proposal's unit, an ancestor, or null."""
 
     unit: UnitCode | None
 
@@ -53,7 +53,7 @@ class SupportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PublishedProposal(SupportRequest):
-    """A proposal as other members see it, without the time, which could identify its author."""
+    """A proposal as other members see it. When it was sent is omitted, to protect its author."""
 
     id: UUID
     topic: str
@@ -69,7 +69,7 @@ class PublishedProposal(SupportRequest):
 def set_consent(
     session: Session, member_id: UUID, input_id: UUID, *, may_show: bool
 ) -> PolicyInput:
-    """Set whether the author lets a proposal be shown. False hides it and deletes its support."""
+    """Store whether the author lets members see a proposal. Refusing also deletes its support."""
     proposal = session.get(PolicyInput, input_id, with_for_update=True)
     if proposal is None or proposal.member_id not in own_ids(session, member_id):
         raise NotFound("You have no such proposal. Choose one from your list.")

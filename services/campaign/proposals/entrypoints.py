@@ -99,7 +99,8 @@ class ProposalEntrypoints(Service):
     ) -> PolicyInputResponse:
         """Show a proposal and its answer to a unit's confirmed members, or hide it.
 
-        A member's proposal needs their consent. The token must cover the old and the new unit.
+        A proposal that a member wrote needs that member's consent. The token must cover the chosen
+        unit, and any unit to which the proposal is already shown.
         """
         debate.set_audience(tree, self.caller, policy_input, body.unit)
         return describe_input(tree, policy_input)
@@ -144,7 +145,7 @@ class ProposalEntrypoints(Service):
     ) -> PolicyInputResponse:
         """Let officers show the caller's proposal to members, or withdraw that consent.
 
-        A withdrawal hides the proposal, and deletes its support.
+        Withdrawing consent hides the proposal, and deletes other members' votes of support.
         """
         lock_merges(session)
         member = signed_in_member(session, self.caller)
@@ -155,7 +156,7 @@ class ProposalEntrypoints(Service):
     def list_published_proposals(
         self, session: Session, tree: Tree, query: Paging
     ) -> Page[PublishedProposal]:
-        """List the proposals that the caller's unit and its ancestors show, latest first."""
+        """List the proposals that officers have made visible to the caller, latest first."""
         return debate.list_published(session, tree, signed_in_member(session, self.caller), query)
 
     @route(
@@ -164,7 +165,7 @@ class ProposalEntrypoints(Service):
     def set_own_support(
         self, session: Session, tree: Tree, input_id: UUID, body: SupportRequest
     ) -> PublishedProposal:
-        """Support a shown proposal, or take the support back. Others see only the count."""
+        """Give or withdraw the caller's support for a proposal. Others see only the total."""
         lock_merges(session)
         member = signed_in_member(session, self.caller)
         return debate.set_support(session, tree, member, input_id, is_supported=body.is_supported)

@@ -41,9 +41,8 @@ input_values = attrgetter("unit", "topic", "text", "origin")
 class PolicyInput(Replayable):
     """A proposal or an opinion from a unit, and the answer to it.
 
-    `to_unit` is the unit that must answer. `member_id` is the member who wrote the proposal on
-    their own pages, and is hidden from officers. `may_show` is the author's consent, and `shown_to`
-    the unit whose members see the proposal. `supporters` still counts erased members.
+    `to_unit` is the unit that must answer. `member_id` is the author, who is hidden from officers.
+    If the author consents (`may_show`), the proposal can be shown to the members of `shown_to`.
     """
 
     __tablename__ = "policy_input"
@@ -138,7 +137,7 @@ class OwnInputRequest(InputText):
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyInputRequest(InputText):
-    """A unit's proposal. `to_unit` must answer it, and is `unit` (the default) or an ancestor."""
+    """A unit's proposal. `to_unit` is the unit that must answer: `unit` (default) or one above."""
 
     unit: UnitCode
     to_unit: UnitCode | None = None
@@ -235,7 +234,7 @@ def _check_daily_limit(session: Session, member_id: UUID) -> None:
 def receive_own_input(
     session: Session, tree: Tree, request: OwnInputRequest, member_id: UUID, unit: str
 ) -> tuple[PolicyInput, bool]:
-    """Store a member's proposal under their branch, as a small association could identify them."""
+    """Store a member's proposal under their branch, since a smaller unit could identify them."""
     branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
     of_branch = PolicyInputRequest(
         id=request.id,

@@ -14,7 +14,8 @@ from services.mail.messages.models import Message, new_message
 def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
     """Queue a sign-in code or an invitation, unless a message with its id exists.
 
-    A code is addressed to an invented person id, so that it is in no member's access log or export.
+    A code is stored under a random person id, so that it appears in no member's access log or
+    export.
     """
     owner = request.owner or AddressOwner(member_id=uuid4(), address_id=uuid4())
     stored = StoredSecret(

@@ -80,7 +80,7 @@ def notify_participants(session: Session, event: Event[OccasionData], kind: str)
 
 
 def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
-    """Build the message for an event. In a series, only the first date's event gives a message."""
+    """Build the message about an activity or course session. A series gets only one message."""
     data = event.data
     if isinstance(data, SessionData):
         about_id, about_ids = data.session_id, []
@@ -117,7 +117,7 @@ def invite_panel(session: Session, event: Event[DrawData]) -> None:
 
 
 def reminder_day(session: Session) -> date | None:
-    """Return tomorrow's date, or None before 09:00 or if the database was restored since then."""
+    """Return tomorrow's date if its reminders are due: after 09:00, and with no restore since."""
     morning, restored = morning_of(clock.today()), restored_at(session)
     if clock.now() < morning or (restored is not None and restored >= morning):
         return None

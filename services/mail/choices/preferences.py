@@ -35,7 +35,7 @@ class Choice(Base):
 
 
 class MergedPerson(Merge, Base):
-    """A merged member, or a prospect who joined. The choices of `into_id` apply to them."""
+    """Maps a merged member, or a prospect who joined, to the id that now holds their choices."""
 
     __tablename__ = "merged_person"
 
@@ -54,7 +54,7 @@ class ChoicesPatch:
 
 @dataclass(frozen=True, kw_only=True)
 class Choices:
-    """A person's choices. `week` is Monday's mail, which only a branch's officers get."""
+    """The mail and calls that a person accepts. `week` is the Monday mail to branch officers."""
 
     reminders: bool
     invitations: bool

@@ -64,7 +64,7 @@ class ConsentWithdrawn(MailFact, subject="prospect/{prospect_id}"):
 
 
 class TokenOwner(NamedTuple):
-    """The recipient of an unsubscribe token. `person_id` is their id after any merge or joining."""
+    """The person who received an unsubscribe link. `person_id` is their current id."""
 
     person_id: UUID
     delivery: Delivery
@@ -103,9 +103,9 @@ def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse
 
 
 def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
-    """Turn off mailings for the rest of the household, or a copy would still reach their mailbox.
+    """Turn off mailings for the other members who share a delivery's e-mail address.
 
-    The caller holds `lock_choices`.
+    Otherwise the mailbox would still get their copy. The caller holds `lock_choices`.
     """
     for end in follow_merges(session, MergedPerson, housemates_of(session, delivery_id)).values():
         save_choices(session, end.last_id, {"mailings": False})

@@ -15,7 +15,7 @@ MAX_DELAY = timedelta(days=180)
 def extra_columns(
     request: MailingRequest | InvitationRequest, deadline: datetime | None = None
 ) -> dict[str, Any]:
-    """Return the message's columns, or raise Invalid. It must be sent before `deadline`."""
+    """Validate a request's files and sending time, and return them as columns of `Message`."""
     columns: dict[str, Any] = {}
     if send_at := request.send_at:
         if not clock.now() < send_at < clock.now() + MAX_DELAY:

@@ -52,7 +52,7 @@ MAX_MANIFEST_BYTES = 1_000_000
 
 
 def read_files(requests: Sequence[FileRequest]) -> list[File]:
-    """Decode the files, or raise Invalid. The problem's `file` has the `index` and the `cause`."""
+    """Decode and check the attachments. Raises Invalid, saying which file is refused and why."""
     files: list[File] = []
     for index, request in enumerate(requests):
         try:
@@ -102,7 +102,7 @@ def _find_fault(media_type: str, content: bytes) -> str | None:
 
 
 def _read_package(content: bytes) -> tuple[str, str]:
-    """Return an office document's part names, one per line, and the text of its type manifest."""
+    """Return the file names in a zipped office document, and the text that declares its type."""
     try:
         with ZipFile(BytesIO(content)) as package:
             names = package.namelist()

@@ -35,7 +35,7 @@ ADDRESS_FAULTS = (
     *("no_address", "bounced_before"),
     *("no_such_address", "returned", "unsupported_address"),
 )
-"""The reasons for which a missed member may get a letter instead.
+"""The delivery failures after which an officer may send the member a letter instead.
 
 An officer cannot cause any of them, and so cannot use letters to read anybody's postal address.
 """
@@ -141,7 +141,7 @@ def count_letters(message: Message, counts: Counts) -> int:
 
 
 def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> PaperCopy | None:
-    """Return the data for printing an officer's message as a letter, or None if none is due."""
+    """Return the text and recipients for printing a message as a letter, or None if it has none."""
     with database.read_only() as session:
         message = session.get(Message, message_id)
         if not message or not message.unit or not _has_letters(message):

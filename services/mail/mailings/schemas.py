@@ -26,7 +26,7 @@ Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for eac
 
 @dataclass(frozen=True, kw_only=True)
 class Addressees(Selection):
-    """The members in `unit` and below who match all the filters, or its `prospects`."""
+    """A mailing's recipients: members or prospects in `unit` and below who match the filters."""
 
     unit: UnitCode
     role: Role = None

@@ -49,7 +49,7 @@ TEST_TIMEOUT_SECONDS = 10.0
 
 
 def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
-    """Raise NotFound for automatic or another board's mail, or Forbidden for another unit."""
+    """Raise NotFound or Forbidden unless an officer sent the message and the caller may see it."""
     is_hidden = message.board_only and message.unit not in boards_of_caller(caller)
     if message.kind not in SENT_BY_OFFICERS or message.unit is None or is_hidden:
         raise NotFound("There is no such message.")

@@ -33,7 +33,7 @@ class LinkedData(ProspectData):
 
 
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
-    """Apply merges and their reversals. After a reversal, the survivor keeps the choices."""
+    """Apply member merges to mail choices and waiting mail. Undoing a merge restores no choices."""
     lock_choices(session)
     member_ids = {event.data.member_id for event in events}
     before = follow_merges(session, MergedPerson, member_ids)
@@ -59,7 +59,7 @@ def _transfer(session: Session, old_ids: set[UUID]) -> None:
 
 
 def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Turn off, for each new id, the choices that were turned off for the old id."""
+    """Copy each person's opt-outs from their old id to their new id in `new_ids`."""
     query = select(Choice.person_id, Choice.name).where(Choice.person_id.in_(new_ids))
     for old_id, name in session.execute(query.where(~Choice.wanted)).all():
         save_choices(session, new_ids[old_id], {name: False})

@@ -63,7 +63,7 @@ class MemberEntrypoints(TokenRevocations, MailBase):
     def merge_and_erase_members(
         self, session: Session, events: list[Event[MergeData | ErasedData]]
     ) -> None:
-        """Apply the merges of a batch first, so that an erasure also covers the merged ids."""
+        """Apply member merges, and then erasures, so that an erasure also covers the merged ids."""
         merges = [event for event in events if isinstance(event.data, MergeData)]
         if merges:
             apply_merges(session, cast("list[Event[MergeData]]", merges))

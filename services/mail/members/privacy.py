@@ -48,7 +48,7 @@ SECTIONS = {
 
 
 VISIBLE_KINDS = ("welcome", "activity", "course", "mailing")
-"""The kinds shown in a history. Others repeat a sign-up, concern sign-in or reveal the panel."""
+"""The kinds of message in a person's history. The others are redundant or confidential."""
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:

@@ -51,7 +51,7 @@ class Delivery(Base):
     The id is random, because it is part of the return address. `person_id` is None after an
     erasure. `due_at` is the earliest time of the next attempt. `offered_id` is the course session
     that the message offered. `token_digest` is the hash of the token in the unsubscribe link.
-    `restarts` counts how often another message got through a pause while this delivery waited.
+    `restarts` counts how often the SMTP relay recovered while this delivery waited for a retry.
 
     `secret` is an encrypted code or invitation. It is deleted when the delivery stops waiting, and
     never sent after `expires_at`.
@@ -101,13 +101,13 @@ for state in STATES:
 
 
 LEASE = timedelta(seconds=20)
-"""How long other senders skip a claimed delivery. `begin` prevents duplicates even after that."""
+"""How long a sender reserves a delivery. Even after that, `begin` prevents sending it twice."""
 
 SENDING_TIMEOUT = timedelta(seconds=20)
-"""How long a delivery can be SENDING before it counts as unknown. A late reply corrects that."""
+"""How long to wait for the mail server's reply before a delivery's state becomes `unknown`."""
 
 BEGUN = (SENDING, "unknown")
-"""The states of a delivery whose message may have left, but whose reply is not recorded."""
+"""The states in which a message may have been sent, but the mail server's reply is not recorded."""
 
 EXPIRY_BATCH_SIZE = 500
 FIRST_RETRY = timedelta(seconds=10)
@@ -121,7 +121,7 @@ def add_deliveries(
     obstacle: str | None = None,
     **columns: Any,
 ) -> None:
-    """Add a delivery for each person who has none. With an `obstacle`, it is suppressed."""
+    """Add the message's delivery for each person. `obstacle` is a reason not to send it, if any."""
     common = {
         "message_id": message.id,
         "priority": KINDS[message.kind].priority,

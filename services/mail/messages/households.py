@@ -26,7 +26,7 @@ class SharedCopy(Base):
 
 
 def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> bool:
-    """Return whether this delivery sends the household's copy.
+    """Return whether to send this delivery, since members who share an e-mail address get one copy.
 
     The first delivery that is ready sends the copy, so that nobody depends on another member's
     choices. The others wait for its outcome, and then count as sent too. If the result is true,
@@ -56,9 +56,9 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
 
 
 def _may_have_left(delivery: Delivery) -> bool:
-    """Whether the household's copy may already have been sent, judging by this delivery.
+    """Whether this delivery may already have sent the message to a shared e-mail address.
 
-    An unknown delivery without a token only mirrors the real one, which may yet be refused.
+    An `unknown` delivery without a token was never sent itself. It only copied another's state.
     """
     is_carrier = delivery.state == "unknown" and delivery.token_digest is not None
     return is_carrier or delivery.state in ("sent", SENDING)

@@ -7,10 +7,11 @@ CODE, INVITATION, URGENT, TIMELY, BULK = range(5)
 
 
 class Kind(NamedTuple):
-    """How a kind of message is sent. A lower `priority` goes first, and `choice` can turn it off.
+    """How a kind of message is sent. The lowest `priority` goes first.
 
-    A message that `is_security` has a fixed text and no unsubscribe link, and is sent even to an
-    e-mail address with a bounce flag. A bounce counts towards that flag only if `flags_address`.
+    `choice` names the setting that turns the kind off. An `is_security` message has a fixed text
+    and no unsubscribe link, and goes even to an e-mail address that is flagged for bouncing.
+    `flags_address` says whether the kind's bounces count towards that flag.
     """
 
     priority: int

@@ -15,7 +15,7 @@ from services.mail.messages.deliveries import CourseOfferBounced, Delivery, publ
 from services.mail.messages.households import share_bounce
 
 OCCASIONS = 3
-"""The number of bounces in a row, at least a day apart, that flag an e-mail address.
+"""How many consecutive bounces, at least a day apart, mark an e-mail address as not working.
 
 Two would be too few, because large providers have rejected valid addresses for two days.
 """

@@ -74,7 +74,7 @@ def read_bounce_notice(raw: bytes) -> BounceNotice:
 
 
 def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
-    """Yield the type and text of each part, at any depth, up to the returned message."""
+    """Yield the type and text of each MIME part of a bounce, stopping at the quoted original."""
     for chunk in DELIMITER.split(raw, MAX_PARTS):
         part = parse_headers(chunk)
         if part.get_content_type() in RETURNED_TYPES:

@@ -49,7 +49,7 @@ class File(NamedTuple):
 
 
 def encode_files(files: Iterable[File]) -> bytes:
-    """Encode the files once, as the parts that end each e-mail of a message."""
+    """Encode a message's attachments as MIME parts, to be appended to each recipient's e-mail."""
     parts = []
     for name, media_type, content in files:
         part = MIMEPart(POLICY)

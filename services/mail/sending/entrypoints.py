@@ -163,7 +163,7 @@ class SendingEntrypoints(MailBase):
         deliveries.WAIT.set(seconds)
 
     def _lookups(self) -> Lookups:
-        """Return lookups that share one backoff per failing service among all the jobs."""
+        """Return the RPC client. All jobs share its backoff from a service that is failing."""
         return replace(self.lookups(), backoff_until=_backoff_until)
 
     def _send(self, *priorities: int) -> bool:

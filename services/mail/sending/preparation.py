@@ -36,7 +36,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
 
 
 def _postpone(database: Database, lookups: Lookups, message: Message) -> bool:
-    """Postpone a message until the morning when its question opens. Returns whether it did."""
+    """Postpone an invitation to a consultation or survey until it opens. Returns whether it did."""
     with suppress(NotFound):
         if message.source and message.about_id:
             question = lookups.question(message.source, message.about_id)
@@ -82,7 +82,7 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
 
 
 def _supersede(session: Session, message: Message) -> None:
-    """Suppress other waiting messages of the same kind that concern only the same occasions."""
+    """Suppress the waiting messages that this one replaces: same kind, and no other occasions."""
     covered = set(message.occasion_ids)
     is_same = Message.about_id.in_(covered) & (Message.kind == message.kind)
     others = session.scalars(select(Message).where(is_same, Message.id != message.id))

@@ -12,11 +12,11 @@ from infra.mail_settings import Quota
 from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY, URGENT
 
 PERCENT = {CODE: 100, INVITATION: 90, URGENT: 90, TIMELY: 80, BULK: 80}
-"""The percentage of the quota at which each priority waits, leaving the rest to higher ones."""
+"""How much of the sending quota, in percent, may be used before mail of each priority must wait."""
 
 
 class QuotaUse(Base):
-    """The quota that one batch uses. It is reserved before sending, so a crash cannot exceed it."""
+    """The part of the sending quota that one batch uses, reserved first in case of a crash."""
 
     __tablename__ = "quota_use"
 
@@ -46,7 +46,7 @@ def reserve(session: Session, messages: int, priority: int) -> UUID:
 
 
 def record_use(session: Session, quota: Quota, use_id: UUID, messages: int) -> None:
-    """Replace a reservation by the number of messages that may have left."""
+    """Replace a batch's quota reservation with the number of messages that it may have sent."""
     now = clock.now()
     reservation = update(QuotaUse).where(QuotaUse.id == use_id)
     session.execute(reservation.values(used_at=now, messages=messages))

@@ -1,7 +1,7 @@
 """Decides whether refusals are the SMTP relay's fault, and pauses sending while they are.
 
-A run is the set of deliveries that were refused since a message last got through. Sign-in codes are
-never part of a run, because their effect on a pause would reveal who is a member.
+A "run" is the deliveries that were refused since the relay last accepted a message. Sign-in codes
+are never part of a run, because their effect on a pause would reveal who is a member.
 """
 
 from collections.abc import Collection
@@ -28,10 +28,10 @@ SUSPICIOUS_RUN = 5
 """After this many refused recipients in a row, the SMTP relay is considered to be at fault."""
 
 LONG_RUN = 12
-"""Like SUSPICIOUS_RUN, for replies that blame the recipients' e-mail addresses."""
+"""After this many refusals in a row, the SMTP relay is at fault even if it blames the addresses."""
 
 MAX_RESTARTS = 2
-"""How many times a refused delivery's attempts are reset at the end of a pause.
+"""How many times a refused delivery gets a fresh set of attempts when the SMTP relay recovers.
 
 If other messages get through more often than this, the fault lies with the delivery itself.
 """
@@ -41,7 +41,7 @@ PROBE_INTERVAL = timedelta(seconds=1)
 
 
 class SmtpRelay(Base):
-    """The current run of refusals, in one row. `refusals` counts all attempts, including retries.
+    """A single row that records the SMTP relay's refusals since it last accepted a message.
 
     `paused_until` is set while the SMTP relay is at fault. One delivery at a time is then tried.
     """
@@ -62,7 +62,7 @@ class SmtpRelay(Base):
 
 
 def _is_in_doubt() -> ColumnElement[bool]:
-    """Match the deliveries that failed by refusal, and are requeued if the relay proves at fault.
+    """Match the deliveries that the SMTP relay refused, to requeue them if it proves at fault.
 
     Codes and invitations are left out, because their secret was deleted when they failed.
     """
@@ -102,13 +102,13 @@ def read_relay(session: Session) -> SmtpRelay | None:
 
 
 def lock_relay(session: Session) -> SmtpRelay | None:
-    """Lock the run and the quota, and return the run. Call this before locking any delivery."""
+    """Lock the SMTP relay's state and quota, and return the state. Lock deliveries after this."""
     advisory_lock(session, AdvisoryLock.MAIL_RELAY)
     return read_relay(session)
 
 
 def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
-    """Match the deliveries to try now. In a pause, those are secrets and new, untried messages."""
+    """Match the deliveries to try now. A pause allows only codes, invitations and new mail."""
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
         is_new = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
@@ -162,7 +162,7 @@ def record_refusal(
 
 
 def end_run(session: Session, message_id: UUID) -> None:
-    """End the run, as a message got through. After a long pause, retry the refused deliveries."""
+    """Clear the refusals once the relay accepts a message, and retry them after a long pause."""
     if relay := lock_relay(session):
         if relay.paused_until and relay.refusals > LONG_RUN:
             refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")

@@ -14,7 +14,7 @@ from services.mail.texts.templates import VARIABLES
 
 
 def find_sending_unit(lookups: Lookups, message: Message) -> str | None:
-    """Return the unit that gets the replies, or None for each recipient's own, as in a welcome."""
+    """Return the unit that gets a message's replies, or None if each recipient's own unit does."""
     if message.unit is None and message.source and message.about_id:
         with suppress(NotFound):
             return lookups.occasion(message.source, message.about_id).unit
@@ -24,9 +24,9 @@ def find_sending_unit(lookups: Lookups, message: Message) -> str | None:
 def read_reply_values(
     reader: ContentReader, message: Message, recipients: Sequence[Recipient]
 ) -> dict[UUID, dict[str, str]]:
-    """Return each recipient's `contact_address`, `unit_address` and `withdraw_link`.
+    """Return each recipient's template values for replying and for withdrawing a sign-up.
 
-    Each may be empty. Replies go to `contact_address`. Security notices only name `unit_address`.
+    `contact_address` receives replies, and is empty for security notices and questions.
     """
     # A reply would quote a secret link to the unit, or reveal a notice about security.
     takes_replies = not KINDS[message.kind].is_security and message.kind not in QUESTIONS

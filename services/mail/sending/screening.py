@@ -39,7 +39,7 @@ EXPIRED = Outcome("failed", "expired")
 
 @dataclass
 class Screening:
-    """The people who get the message, and the outcomes of all others, by person id."""
+    """The result of the check before sending: who gets a message, and why the others do not."""
 
     letters: dict[UUID, tuple[Recipient, Content]] = field(default_factory=dict)
     dropped: dict[Outcome, list[UUID]] = field(default_factory=lambda: defaultdict(list))
@@ -49,7 +49,7 @@ class Screening:
 
 
 def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome | None:
-    """Return the outcome for all waiting deliveries of a stopped, restored or expired message."""
+    """Return the outcome of a message that is stopped, expired, or was due before a restore."""
     if message.stopped_at is not None:
         return Outcome("suppressed", "stopped")
     if restored_at is not None and message.due_at < restored_at:
@@ -111,7 +111,7 @@ def _screen_people(
 def screen_secret(
     reader: ContentReader, cipher: Cipher, message: Message, person_id: UUID, encrypted: bytes
 ) -> Screening:
-    """As `screen`, for a sign-in code or an invitation."""
+    """Decide whether a sign-in code or an invitation is still sent, and fetch its contents."""
     try:
         stored = cipher.decrypt_as(StoredSecret, encrypted)
     except InvalidToken:

@@ -76,15 +76,15 @@ log = structlog.get_logger(__name__)
 BATCH_SIZE = 25
 
 BATCH_SECONDS = 3
-"""The time limit for starting a batch's messages, and again for the deliveries of each message.
+"""The time after which a batch starts no new message, and a message no new delivery.
 
-Unsent deliveries are released and screened again. Twice this must fit in a graceful shutdown.
+Unsent deliveries go back to the queue. Twice this time must fit in a graceful shutdown.
 """
 
 
 @dataclass
 class Batch:
-    """The state of one batch. `use_id` is its quota reservation, of which it has spent `used`.
+    """The progress of one batch of deliveries. `used` counts its messages against the quota.
 
     `outcomes` counts the deliveries of the current message, for the log.
     """

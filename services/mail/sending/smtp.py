@@ -28,7 +28,7 @@ class ServerDown(OSError):
 
 
 class ConnectionExhausted(ServerDown):
-    """The server has answered for earlier messages, but takes no more on this connection."""
+    """The mail server accepts no more messages on this connection, although it handled some."""
 
 
 class Envelope(NamedTuple):

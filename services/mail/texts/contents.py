@@ -71,7 +71,7 @@ class ContentReader:
             return True
 
     def read(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
-        """Return each recipient's content in their language, unless it is outdated for them."""
+        """Return the content for each recipient who still needs the message, in their language."""
         contents: Contents = {}
         for language, phrases in PHRASES.items():
             if readers := [each for each in recipients if each.language == language]:
@@ -79,7 +79,7 @@ class ContentReader:
         return contents
 
     def read_in_language(self, message: Message, recipients: Sequence[Recipient]) -> Contents:
-        """As `read`, but in the language of `phrases` for everybody."""
+        """Return each recipient's content, all in this reader's language."""
         ids = [recipient.person_id for recipient in recipients]
         if message.kind == "welcome":
             welcome = cache(self._welcome_content)
@@ -98,7 +98,7 @@ class ContentReader:
             return {}
 
     def sender_values(self, message: Message) -> dict[str, str]:
-        """Return the values that an officer supplied."""
+        """Return the template values of an officer's message: its unit, subject and text."""
         unit = self._unit_name(message.unit or "")
         return {"unit": unit, "subject": message.subject or "", "text": message.text or ""}
 
@@ -131,7 +131,7 @@ class ContentReader:
         return [] if week.not_started else week.things
 
     def _monday_contents(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
-        """Return the content for each current officer, unless there is nothing to do."""
+        """Return each officer's Monday mail content, unless their unit has nothing to do."""
         to_do, officers = self._read_things(message, unit), self.lookups.officers(unit)
         link = f"{self.site}/?unit={quote(unit)}"
         contents: Contents = {}
@@ -225,7 +225,7 @@ class ContentReader:
     def _participant_content(
         self, kind: str, source: str, dates: list[OccasionDetails], seats: list[OccasionDetails]
     ) -> Content:
-        """Build the content for a participant, who waits for any `dates` not in `seats`."""
+        """Build a participant's content. They are on the waiting list of `dates` not in `seats`."""
         if not seats:
             # The link to an online meeting is only for participants with a seat.
             values = self._occasion_values(source, replace(dates[0], link=None))
@@ -252,7 +252,7 @@ class ContentReader:
         dates: Sequence[OccasionDetails],
         waits: Sequence[OccasionDetails] = (),
     ) -> dict[str, str]:
-        """Turn the values of one occasion into those of a series, if there are several dates."""
+        """Add the list of a series' dates to the template values. One date changes nothing."""
         if len(dates) == 1:
             return values
         when = f"{len(dates)} {self.phrases.dates}"
@@ -281,7 +281,7 @@ class ContentReader:
         }
 
     def _with_site(self, occasion: OccasionDetails) -> OccasionDetails:
-        """Complete a link to one of Samtal's own pages, such as the digital introduction."""
+        """Prefix the occasion's link with the site's URL, if it is a path to a page in Samtal."""
         link = occasion.link or ""
         return replace(occasion, link=self.site + link) if link.startswith("/") else occasion
 

@@ -1,4 +1,4 @@
-"""Formats a branch's three things to do as the paragraphs of Monday's mail."""
+"""Formats a branch's suggested actions for the mail that its officers get on Mondays."""
 
 import tomllib
 from collections.abc import Sequence

@@ -79,7 +79,7 @@ class Phrases:
         described: OccasionDetails,
         waits: Sequence[OccasionDetails],
     ) -> str:
-        """List the dates of a series, with the place where it differs from the described one."""
+        """List the dates of a series, naming the place only where it differs from `described`."""
         lines = []
         for each in dates:
             line = f"- {self.format_when(each)}"

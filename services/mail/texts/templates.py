@@ -123,7 +123,7 @@ class Wording(NamedTuple):
 
 
 class Fault(NamedTuple):
-    """An error in a template. A page translates it by `code`, `line` and `name`."""
+    """An error in a template, which the web page describes from `code`, `line` and `name`."""
 
     code: str
     message: str
@@ -246,7 +246,7 @@ def reset_template(session: Session, kind: str, language: Language) -> None:
 
 
 def _refuse(faults: dict[str, Fault]) -> None:
-    """Raise Invalid if there are any faults. The problem's `faults` has them by field."""
+    """Raise Invalid if a template has faults. The response's `faults` lists them by field."""
     if faults:
         errors = {name: [fault.message] for name, fault in faults.items()}
         problem = Invalid("The template is broken.", errors)

@@ -1,1 +1,1 @@
-"""A unit's three things to do this week, for its overview and for Monday's mail."""
+"""Suggests what a unit should do this week, for its overview page and its officers' Monday mail."""

@@ -1,4 +1,4 @@
-"""Gathers the facts for the rules, with one call to each service however many units there are."""
+"""Gathers the data for suggesting a unit's actions, with only one call to each service."""
 
 from collections.abc import Mapping
 from typing import Any

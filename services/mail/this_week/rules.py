@@ -35,11 +35,11 @@ Source = Literal["membership", "campaign", "training", "metrics"]
 
 @dataclass(frozen=True, kw_only=True)
 class Thing:
-    """A suggested action, with the figures behind it.
+    """An action that a unit is advised to take this week, with the figures behind it.
 
-    `count` is a number of people, except that it counts `branches` for `support_branches`, and is
-    the number needed each week for `catch_up`. `day` is when the longest wait began, the first
-    deadline for a course, or the day of the last activity. `remedy` is how to catch up on `goal`.
+    `count` is usually a number of people. For `support_branches` it is a number of branches, and
+    for `catch_up` it is how many are needed each week to reach `goal`. `day` is the action's key
+    date, such as a deadline.
 
     `is_undone` is true once the action has waited for more than a week, or is past its deadline.
     `may_act` says whether one of the reader's roles allows it.
@@ -77,7 +77,7 @@ class UndoneOfUnit:
 
 @dataclass(frozen=True, kw_only=True)
 class UndoneResponse:
-    """Overdue actions, for the unit and then its children. Services in `missing` did not answer."""
+    """The overdue actions of a unit and its children. The services in `missing` did not answer."""
 
     items: list[UndoneOfUnit]
     missing: list[Source]
@@ -114,10 +114,10 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
-    """The rules' input for a unit and its descendants. Unknown values are None or empty.
+    """The data about a unit from which its suggested actions are derived.
 
-    A district and the party have `branches`, the calendars of their branches. Other units have
-    their own `calendar`, and the `nearest` seats.
+    A district and the party have their branches' calendars in `branches`. Other units have their
+    own `calendar`, and the `nearest` free course seats. Unknown values are None or empty.
     """
 
     today: date
@@ -193,7 +193,7 @@ def support_branches(facts: Facts) -> Thing | None:
 
 
 def catch_up(facts: Facts) -> Thing | None:
-    """Suggest a weekly number with which to catch up on the main goal that is furthest behind."""
+    """Suggest how much to do each week to catch up on the main goal that is furthest behind."""
     behind = [goal for goal in facts.goals if goal.value < goal.expected * BEHIND_SHARE]
     weeks_left = (date(facts.today.year, 12, 31) - facts.today) / WEEK
     if not behind or weeks_left < MIN_WEEKS_TO_CATCH_UP:

@@ -29,7 +29,7 @@ from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder
 
 MIN_PREVIEW_ROWS = 50
 PREVIEW_SECONDS = 0.3
-"""The target duration of a preview's transaction. A changed row is ten times slower than others."""
+"""How long one preview transaction should take. The number of rows in it is adjusted to fit."""
 
 RIGHTS_ENDED = "The uploader's role or token has ended. Upload the file again to import the rest."
 INTERNAL = "An unexpected error occurred. Upload the file again, and report the time if it recurs."
@@ -37,7 +37,7 @@ INTERNAL = "An unexpected error occurred. Upload the file again, and report the 
 
 @dataclass(frozen=True)
 class ImportRunner:
-    """Runs imports in steps. A row lock and `rows_done` keep replicas from repeating rows."""
+    """Runs imports in short steps. Each step locks the import, so replicas never repeat a row."""
 
     database: Database
     vaults: Vaults
@@ -107,7 +107,7 @@ class ImportRunner:
                 chunk.finish_preview()
 
     def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
-        """Preview `rows`, which follow `before` earlier rows. Returns False if it must stop."""
+        """Preview the rows after the first `before`. Returns False if the import cannot go on."""
         with self._open_chunk(upload) as chunk:
             if chunk and (new := rows[chunk.upload.rows_done - before :]):
                 chunk.preview(new)
@@ -145,7 +145,7 @@ class ImportRunner:
 
     @contextmanager
     def _open_chunk(self, snapshot: Import, changes_tree: bool = False) -> Iterator[Chunk | None]:
-        """Open a transaction as the uploader. Yields None if the import or its rights changed."""
+        """Start a transaction as the uploader. Yields None if the import may no longer continue."""
         vault = self._open_vault(snapshot)
         with self.database.transaction() as session:
             tree = lock_tree(session) if changes_tree else self.tree.get(session, lock=True)
@@ -194,7 +194,7 @@ def _lock_unchanged(session: Session, snapshot: Import) -> Import | None:
 
 
 def _store_message(chunk: Chunk, message: dict[str, Any]) -> None:
-    """Store the reader's description of the table, or its problem."""
+    """Store the table description or the error that the file-reading process has sent."""
     upload = chunk.upload
     if upload.status == "reading":
         if copy := message.get("copy"):

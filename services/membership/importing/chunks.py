@@ -45,10 +45,10 @@ WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 """The relative cost of applying a row, by its previewed status. Other rows are not applied."""
 
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
-"""The finding's cause to report for each kind of error that has no `cause` attribute."""
+"""Maps the errors that have no `cause` attribute to the cause reported for the rejected row."""
 
 READINGS = ("similar_unit", "related_unit", "paid_year")
-"""Questions about how to read a cell. They are dropped if the row then changes nothing."""
+"""The questions about how to interpret a cell. They are omitted for rows that change nothing."""
 
 WRONG_FEES = ("older_fee", "distant_fee")
 
@@ -91,7 +91,10 @@ def _started_roles(findings: Iterable[Finding]) -> set[str]:
 
 @dataclass(frozen=True)
 class Chunk:
-    """Previews or applies rows in one transaction. Hold `lock_identities` and the import's lock."""
+    """Previews or applies a batch of an import's rows in one transaction.
+
+    The caller must hold `lock_identities` and the lock on the import.
+    """
 
     session: Session
     tree: Tree
@@ -145,7 +148,7 @@ class Chunk:
         upload.has_leftovers |= upload.is_file_erased
 
     def _with_units(self, planned: dict[str, dict[str, str]]) -> "Chunk":
-        """Return a chunk whose tree has the planned associations. No events are published."""
+        """Return a copy of this chunk whose unit tree includes the `planned` new associations."""
         common = {
             "kind": "association",
             "population": None,
@@ -163,10 +166,7 @@ class Chunk:
         return replace(self, tree=Tree([*self.tree, *(Node(**unit) for unit in units)]))
 
     def create_units(self) -> None:
-        """Create the previewed associations. The tree must come from `lock_tree`.
-
-        If an association can no longer be created, its rows get an error about their unit.
-        """
+        """Create the new associations that the file names. The tree must come from `lock_tree`."""
         caller = self.upload.uploader
         for code, unit in self._details["new_units"].items():
             request = UnitRequest(
@@ -178,7 +178,7 @@ class Chunk:
         self.upload.update_details(self.vault, new_units={})
 
     def apply(self) -> None:
-        """Apply the next rows. Each is compared again, since the register may have changed."""
+        """Apply the next batch of rows, checking each against the register as it is now."""
         upload, rows = self.upload, self._next_rows()
         if not rows:
             upload.rows_done = upload.rows
@@ -272,7 +272,7 @@ class Chunk:
     def _reject_repeated(self, numbers: list[int], results: list[Result]) -> list[Result]:
         """Reject rows that match the same member as an earlier row, even by another number."""
         ids = {result.member_id for result in results if result.member_id}
-        # With a filter on the import, SQLite would read all of its rows.
+        # Do not filter by import in SQL, because SQLite would then scan all of the import's rows.
         columns = (ImportRow.member_id, ImportRow.number, ImportRow.status)
         query = select(*columns, ImportRow.import_id, ImportRow.attempt)
         earlier = self.session.execute(

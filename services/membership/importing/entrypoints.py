@@ -24,7 +24,7 @@ from services.membership.register.lists.fees import FEES_SCOPE
 
 
 def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
-    """Apply the rule of `Import.is_visible_to` to one import."""
+    """Raise Forbidden unless the caller may see the import, as `Import.is_visible_to` defines."""
     is_own = upload.who == caller.subject and caller.reaches(tree, upload.who_unit or ROOT)
     if not is_own and upload.who_unit != caller.unit:
         raise Forbidden("The import is another unit's. Use a token for that unit.")
@@ -118,7 +118,7 @@ class ImportingEntrypoints(EntrypointsBase):
         member_import: VisibleImport,
         body: schemas.PreviewRequest,
     ) -> ImportResponse:
-        """Confirm the columns, and start the preview. It changes no member."""
+        """Choose the field of each column, and start a preview of what the import would change."""
         member_import.continue_as(self.caller)
         use_cases.start_preview(session, self.unit_tree(session), vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)

@@ -30,9 +30,9 @@ ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_index")
 def index_row(
     vault: Vault, values: Mapping[str, Any], known: Indexes | None
 ) -> dict[str, bytes | None]:
-    """Compute a row's blind indexes from its values, which may be invalid.
+    """Return the blind indexes by which an erasure can find an imported row.
 
-    For an accepted row, `known` already has the indexes, and no index of the name is needed.
+    `known` has the indexes that were already computed, if the row was accepted.
     """
     if known and any(known[name] for name in IDENTIFYING_INDEXES):
         return {name: known.get(name) for name in ROW_INDEXES}

@@ -32,7 +32,7 @@ WRONG_COLUMN = (
 
 
 class Total(TypedDict):
-    """The totals for one finding key: the first finding, the row count and a count per detail."""
+    """A summary of one finding over all rows: its first occurrence, and counts of its examples."""
 
     first: dict[str, Any]
     rows: int
@@ -43,7 +43,7 @@ Totals = dict[str, Total]
 
 
 def add_row(totals: Totals, findings: Iterable[Finding], sign: int = 1) -> None:
-    """Count a row's findings, or take them back with the sign -1."""
+    """Add a row's findings to `totals`, or subtract them if `sign` is -1."""
     counted = set()
     for finding in findings:
         key, detail = finding.key, finding.detail[:MAX_DETAIL_CHARACTERS]
@@ -60,7 +60,7 @@ def add_row(totals: Totals, findings: Iterable[Finding], sign: int = 1) -> None:
 
 
 def without_cells(totals: Totals) -> Totals:
-    """Return the totals without text from the file's cells, which an erasure would not find."""
+    """Return the totals without quotations from the file, which may contain personal data."""
     kept = {key: total for key, total in totals.items() if not total["first"]["subject"]}
     return {key: Total(first=t["first"], rows=t["rows"], details={}) for key, t in kept.items()}
 
@@ -84,9 +84,9 @@ def describe_finding(
     rows: int,
     language: str,
 ) -> schemas.ImportFinding:
-    """Describe a finding in `language`. The file has `rows` rows; `columns` has its headers.
+    """Build the API response for one finding, with its texts in `language`.
 
-    `planned` has the names of the associations that the import will create, by code.
+    `columns` maps fields to headers, and `planned` maps new associations' codes to their names.
     """
     finding, catalogue = Finding(**total["first"]), CATALOGUES[language]["import"]
     texts = catalogue.get(f"{finding.cause}_{finding.field}") or catalogue[finding.cause]

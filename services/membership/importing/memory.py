@@ -43,8 +43,7 @@ def remember(
 ) -> None:
     """Store the column mapping and the answers for the unit's next import.
 
-    Answers about skipped cells are dropped: such a cell may name a person, and no erasure looks
-    here.
+    Answers that skip a cell are not stored, because they quote the cell, which may name a person.
     """
     memory = recall(session, vault, unit)
     memory["columns"] |= columns

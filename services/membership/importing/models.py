@@ -29,7 +29,7 @@ MANY_MISSING_RATIO = 5
 """A file seems incomplete if it lacks more than one in this many of the unit's members."""
 
 WRONG_YEAR_RATIO, MIN_WRONG_FEES = 10, 3
-"""A file seems to be for another year if a tenth of its fees, and 3 or more, are old or distant."""
+"""A file seems to be for the wrong year if a tenth of its rows (3 or more) have odd fee dates."""
 
 FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
 
@@ -45,10 +45,9 @@ REMEDIES = {
 class Details(TypedDict, total=False):
     """An import's details, which are encrypted because even a file name can name a person.
 
-    `layout` and `choices` are the uploader's requests, and `table` is the reader's result.
-    `is_screened` says that the file was replaced by a copy without its protected rows. `is_final`
-    says that the file was deleted because of the `problem`. `new_units` has the name and parent of
-    each association that the previewed rows need, by code, until it is created.
+    `layout` and `choices` are the uploader's settings, and `table` describes the file's columns.
+    `is_screened` is true if the rows of protected people were removed from the file. `is_final` is
+    true if the import failed and cannot be retried. `new_units` lists the associations to create.
     """
 
     name: str
@@ -63,7 +62,7 @@ class Details(TypedDict, total=False):
 
 
 class RowContent(TypedDict):
-    """A row's cells, the validated `values` of a RegisterRow, and its result.
+    """The content of an imported row: its raw cells, its validated `values` and any problems.
 
     `findings` come from reading the cells, and `later_findings` from comparing with the register.
     """
@@ -77,15 +76,13 @@ class RowContent(TypedDict):
 
 
 class Import(Acted, Replayable):
-    """An uploaded file of members, and its progress.
+    """An uploaded file of members, and the progress of importing it.
 
-    `rights` holds the scopes and the person of the uploader's latest token. `attempt` increases
-    each time the file is read again, so that a job can detect that its work is obsolete.
+    `rights` holds the uploader's permissions, with which the background job runs. `attempt`
+    increases each time the file is read again, so that a job can detect that its work is obsolete.
 
-    `counts` covers the attempt's first `rows_listed` rows. Other rows are leftovers, as is a file
-    that will not be read again. A job deletes them.
-
-    The first `rows_settled` rows have been compared with the changes that the fee system lacked.
+    Only the first `rows_listed` rows are shown and counted, and a job deletes the others. The first
+    `rows_settled` rows have been checked for changes that the fee system has yet to record.
     """
 
     __tablename__ = "member_import"
@@ -127,12 +124,12 @@ class Import(Acted, Replayable):
 
     @property
     def fields(self) -> list[str]:
-        """The fields that the file's columns can have."""
+        """The member fields that the uploader can map the file's columns to."""
         return list(FEE_FIELDS if self.is_fees_only else FIELD_TYPES)
 
     @property
     def memory_key(self) -> str:
-        """The key of the remembered choices. Fee imports and full imports have separate keys."""
+        """The key under which the column mapping and answers are saved for the next import."""
         return f"{self.who_unit}/fees" if self.is_fees_only else self.who_unit or ""
 
     @property
@@ -155,7 +152,7 @@ class Import(Acted, Replayable):
 
     @property
     def uploader(self) -> Caller:
-        """The uploader as a Caller, with the identity confirmation that applying required."""
+        """The uploader as a Caller for background jobs. Their identity counts as just confirmed."""
         person = None
         if claim := self.rights["person"]:
             person = Person.from_claim(self.who, claim | {"verified_at": clock.now().isoformat()})
@@ -192,10 +189,9 @@ class Import(Acted, Replayable):
         self.missing = self.wrong_fees = 0
 
     def erase_file(self, *, may_stop: bool) -> None:
-        """Have the file deleted, because it may contain an erased member.
+        """Mark the uploaded file for deletion, because it may contain an erased member.
 
-        A finished preview can still be applied. An import without one fails if `may_stop`, and
-        otherwise keeps the file until its preview is done.
+        If the preview is unfinished, `may_stop` decides whether the import fails or may finish it.
         """
         if not self.needs_file:
             return
@@ -220,7 +216,7 @@ class Import(Acted, Replayable):
         self.details = vault.encrypt(self.read_details(vault) | changes)
 
     def has_row(self) -> ColumnElement[bool]:
-        """Build a filter for the rows of the present attempt."""
+        """SQL condition: the row belongs to the latest reading of this import's file."""
         return (ImportRow.import_id == self.id) & (ImportRow.attempt == self.attempt)
 
     def lists_row(self) -> ColumnElement[bool]:

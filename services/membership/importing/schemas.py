@@ -81,9 +81,11 @@ class PreviewRequest:
 class ApplyRequest:
     """The confirmations that are needed to apply an import.
 
-    If the import has `ends_many`, send the number of memberships that it ends as `ended`. If it has
-    `is_wrong_year`, send `is_year_checked`. With `is_complete`, members who are not in the file are
-    listed as missing. It defaults to true unless the import has `lacks_many` or `is_wrong_year`.
+    If the import's `ends_many` is true, set `ended` to the number of memberships that it ends. If
+    its `is_wrong_year` is true, set `is_year_checked`.
+
+    `is_complete` means that the file should have all members, so absent members are listed as
+    missing. It defaults to true unless the import's `lacks_many` or `is_wrong_year` is true.
     """
 
     ended: int | None = None
@@ -93,7 +95,7 @@ class ApplyRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportCounts:
-    """How many rows have each status. Each figure is the length of its list of rows."""
+    """The number of an import's rows that have each status."""
 
     created: int
     changed: int
@@ -112,17 +114,18 @@ class ImportProblem:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportResponse:
-    """An import. Poll it while it is `reading`, `previewing` or `applying`.
+    """An import of a file of members. Poll it while it is `reading`, `previewing` or `applying`.
 
-    While previewing and applying, `rows_done` of `rows` are done. `counts` start as the preview's,
-    and are updated with each applied row's real result. If an import is cancelled or fails while it
-    is applied, its first `rows_done` rows stay applied, and only they are counted and listed.
+    `rows_done` of `rows` rows have been previewed or applied. `counts` are the preview's results,
+    until applying replaces them with the real ones. If applying is cancelled or fails, the finished
+    rows stay applied, and only they are counted and listed.
 
-    `members` is the unit's size at the preview, and `ends_many` is true if the file ends at least a
-    tenth of those memberships. `missing` counts the members whom the fee system should know but the
-    file lacks, and `lacks_many` is true if they are over a fifth. `is_wrong_year` is true if a
-    tenth of the fees are older than Samtal's, or years ahead. `is_mine` is true for the uploader,
-    who alone can continue. The import, its file and its rows are deleted at `expires_at`.
+    `members` is the number of members in the unit, and `missing` counts those whom the file should
+    have but lacks. `ends_many` warns that the file ends at least a tenth of the memberships, and
+    `lacks_many` that over a fifth are missing. `is_wrong_year` warns that at least a tenth of the
+    rows have a fee date that is earlier than the stored date, or years ahead.
+
+    Only the uploader (`is_mine`) can continue the import. It is deleted at `expires_at`.
     """
 
     id: UUID
@@ -150,7 +153,7 @@ class ImportResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportColumn:
-    """A column with its proposed or chosen field, and its first values while the file is kept."""
+    """A column of an imported file, with the member field that it maps to and example values."""
 
     name: str
     field: str | None
@@ -159,11 +162,13 @@ class ImportColumn:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportTableResponse:
-    """The table that was found in the file. `columns` is empty if none was found.
+    """The table that was found in an uploaded file. `columns` is empty if none was found.
 
-    `sheets` is empty for a CSV file. `fields` lists the choices for a column, and at least one
-    column must have one of the `key_fields`. Only `repeatable_fields` can have several columns.
-    `notes` lists what is not imported, in English. `answers` are those of the latest preview.
+    `fields` lists the member fields that a column can map to. At least one column must map to one
+    of the `key_fields`, and only `repeatable_fields` can have several columns.
+
+    `sheets` is empty for a CSV file. `notes` says, in English, what is not imported. `answers`
+    holds the uploader's answers to the latest preview's questions.
     """
 
     sheets: list[str]
@@ -197,12 +202,11 @@ class ImportChoice:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportFinding:
-    """A question, warning or rejection, with the number of `rows` that it applies to.
+    """A question, warning or rejection from an import, which applies to `rows` rows.
 
-    Use `id` to list those rows, and `key` to answer a question with one of its `choices`. After a
-    warning, the row is imported without the cell. `examples` are the most common values, while the
-    file is kept. `is_wrong_column` says that most rows have the fault, so a column is probably
-    mapped to the wrong field.
+    Use `id` to list those rows, and `key` to answer a question with one of its `choices`. A row
+    with a warning is imported without the faulty cell. `examples` are the most common values.
+    `is_wrong_column` suggests a wrongly mapped column, because most rows have the fault.
     """
 
     id: str
@@ -233,12 +237,11 @@ class ImportRowsQuery(Paging, LanguageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class ImportRowResponse:
-    """A row, numbered as in the spreadsheet. `values` are its cells by field, such as `name`.
+    """An imported row and its result. `number` is its row number in the spreadsheet.
 
-    `fields` lists the changed fields, or a rejected row's invalid ones. `problem` says why
-    the row is rejected, in English, and `advice` what to do, in the query's language.
-    `roles` are those that the row would add, each with its unit.
-    `member_id` is null until the member exists.
+    `values` holds its cells by field, and `roles` the roles that it would add. `fields` lists the
+    fields that it changes or, if it is rejected, its invalid fields. A rejected row has a `problem`
+    in English and `advice` in the requested language. `member_id` is null until the member exists.
     """
 
     number: int

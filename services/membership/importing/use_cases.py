@@ -200,7 +200,7 @@ def start_applying(
 def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
     """Remember the uploader's answers and corrected columns for the unit's next import.
 
-    Other headers are not stored, because a wrongly chosen header row would hold personal data.
+    Uncorrected headers are not stored, because a wrongly chosen header row holds personal data.
     """
     details = upload.read_details(vault)
     proposed = {column["name"]: column["field"] or "" for column in details["table"]["columns"]}
@@ -228,7 +228,7 @@ def fail_import(
     *,
     can_retry: bool = False,
 ) -> None:
-    """Fail the import. Its file may have protected rows, so it is deleted unless `can_retry`."""
+    """Mark the import as failed. Unless `can_retry`, its file is deleted, to protect privacy."""
     stop_import(session, upload, "failed")
     upload.is_file_erased |= not can_retry
     if kind == "encoding":
@@ -247,7 +247,7 @@ def stop_import(session: Session, upload: Import, status: str) -> None:
 
 
 def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
-    """Delete a batch of obsolete pieces or rows. An expired import is deleted after its rows."""
+    """Delete a batch of an import's obsolete file data or rows, and finally an expired import."""
     is_expired = upload.expires_at <= clock.now()
     if is_expired:
         upload.status, upload.rows_listed, upload.counts = "cancelled", 0, {}

@@ -199,7 +199,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def withdraw_interest(
         self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
-        """Withdraw the form request that was sent with this token. Other requests are kept."""
+        """Withdraw the request to be contacted that was sent with this token, and no other."""
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
@@ -327,7 +327,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:
-        """Return the member whom the form with this token just created. It works only once."""
+        """Identify the member who just joined with this form token, to sign them in once."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return Joiner(member_id=forms.use_sign_in(session, body.token))

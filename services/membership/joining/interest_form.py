@@ -48,7 +48,7 @@ LinkToken = Annotated[str, Text(22, 100)]
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""The limit per client once a unit has reached its own limit, so a bot cannot block everybody."""
+"""The requests that each client may still send to a unit that has reached its daily limit."""
 
 MAX_DAILY_SIGNUPS_PER_MAILBOX = 5
 """Limits sign-ups for activities and for mailings, since anybody can type an e-mail address."""
@@ -56,8 +56,7 @@ MAX_DAILY_SIGNUPS_PER_MAILBOX = 5
 MAX_PROSPECTS_PER_NUMBER = 5
 """The maximum number of prospects in one unit with the same phone number or e-mail address.
 
-Several are allowed because a family can share a phone. One extra prospect may have the phone number
-if they have no e-mail address.
+Several are allowed because a family can share a phone.
 """
 
 
@@ -353,10 +352,9 @@ def _use_signup_attempt(session: Session, vault: Vault, name: str, email: str | 
 
 
 def _count_request(session: Session, vault: Vault, unit: str, client: str) -> None:
-    """Raise TooManyRequests if both the unit and the client have used their limits.
+    """Count a form request. Raises TooManyRequests if unit and client are both at their limit.
 
-    Repeat requests from the same person also count, so the limit does not reveal who is already
-    registered.
+    Repeated requests count too, so that the limit does not reveal who is already registered.
     """
     has_room = use_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
     has_few = use_attempt(session, vault, "client", f"{unit} {client}", MAX_PER_CLIENT_IN_FULL_UNIT)
@@ -413,7 +411,7 @@ def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[Intere
 
 
 def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
-    """Return the ids of the prospects that `prospect_to_reuse` has given another's request."""
+    """Return the ids of those prospects whose form requests came from more than one person."""
     query = select(InterestToken.prospect_id).where(InterestToken.prospect_id.in_(prospect_ids))
     has_several = func.count(InterestToken.person_index.distinct()) > 1
     return set(session.scalars(query.group_by(InterestToken.prospect_id).having(has_several)))

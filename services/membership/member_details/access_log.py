@@ -57,7 +57,7 @@ class Acted:
 
 
 def acting_now() -> dict[str, str | None]:
-    """Return the columns of `Acted` for the current request. A command has no subject."""
+    """Return the values of the `Acted` columns, which say who is making the current request."""
     return acting_as(context.current().caller or "")
 
 

@@ -1,7 +1,7 @@
-"""Confirms members who joined by themselves, unless a likely match waits for a registrar.
+"""Confirms members who joined through the public form, unless they may be duplicates.
 
-A match reveals that somebody else is or was a member, so no page, log or export shows it to the
-person who joined.
+A likely duplicate reveals that somebody else is or was a member, so it is never shown to the person
+who joined.
 """
 
 from collections.abc import Collection
@@ -27,9 +27,9 @@ MATCHING = TEXTS["purposes"]["match"]
 
 
 class LikelyMatch(Base):
-    """A member who joined by themselves, and an earlier record that may be the same person's.
+    """A member who joined through the public form, and an older record that may be theirs too.
 
-    `holds_confirmation` is true if a payment or a call would have confirmed the member.
+    `holds_confirmation` is true if the member's confirmation is postponed because of this match.
     """
 
     __tablename__ = "likely_match"
@@ -50,7 +50,7 @@ class LikelyMatch(Base):
 
 
 class UndecidedMatch(Conflict):
-    """Raised if a likely match awaits a registrar. Log access to `member_ids` before sending it."""
+    """Raised if a member may be a duplicate. Log access to `member_ids` before responding."""
 
     def __init__(self, member_ids: Collection[UUID]) -> None:
         super().__init__(
@@ -74,9 +74,9 @@ def check_matches_decided(session: Session, member: Member) -> None:
 
 
 def confirm_member(session: Session, member: Member) -> bool:
-    """Confirm a current member, who must be locked. Return whether that changed anything.
+    """Mark a locked member as verified by the party. Return whether that changed anything.
 
-    If the member has an undecided likely match, the confirmation is postponed until the decision.
+    If the member may be a duplicate, the confirmation is postponed until a registrar has decided.
     """
     if member.confirmed_at is not None or member.status != "member":
         return False
@@ -102,7 +102,7 @@ def release_confirmation(session: Session, member: Member) -> bool:
 def log_comparison(
     session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
 ) -> None:
-    """Log that members were read as possible duplicates. Unconfirmed members cannot see this."""
+    """Log a duplicate check of these members. The entry is hidden from unconfirmed members."""
     query = select(Member.id).where(Member.id.in_(members), Member.confirmed_at.is_(None))
     unconfirmed = set(session.scalars(query))
     log_access(session, who=who, members=unconfirmed, purpose=purpose, what=WITHHELD)
@@ -110,7 +110,7 @@ def log_comparison(
 
 
 def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Copy a duplicate's likely matches to the merge's target.
+    """Copy the likely matches of a merged duplicate to the member who remains.
 
     The duplicate keeps its own matches, in case the merge is undone.
     """

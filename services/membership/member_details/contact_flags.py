@@ -13,10 +13,10 @@ from services.membership.member_details.member import Member
 
 
 class BouncedAddress(Base):
-    """A bounce flag: the blind index of a member's or prospect's undeliverable e-mail address.
+    """Records that mail to a member's or prospect's e-mail address has bounced.
 
-    The flag applies only while it equals the person's `email_index`, so a new address clears it. A
-    removed flag keeps its row, so that only mail sent after `removed_at` can set it again.
+    The flag stops applying when the person changes their address. A removed flag keeps its row, so
+    that only mail sent after `removed_at` can set it again.
     """
 
     __tablename__ = "bounced_address"

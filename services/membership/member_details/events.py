@@ -12,9 +12,9 @@ DEPARTURE_REASONS = ("own_request", "unpaid", "death", "exclusion")
 Source = Annotated[str, Word(*SOURCES)]
 DepartureReason = Annotated[str, Word(*DEPARTURE_REASONS)]
 Revision = Annotated[int, Count(1)]
-"""A counter that increases with each correction.
+"""A counter that increases each time a member's membership history is corrected.
 
-Subscribers should treat events with a lower revision as void.
+Subscribers should treat that member's events with a lower revision as void.
 """
 
 

@@ -34,7 +34,7 @@ not allowed to see.
 
 
 LIKELY_INDEXES = ("email_index", "phone_index", "name_birth_index")
-"""A match in one of these columns only suggests a duplicate.
+"""The blind index columns where an equal value suggests, but does not prove, a duplicate.
 
 Families share contact details, and names are not unique.
 """
@@ -277,7 +277,7 @@ class ErasedIndex(Base):
 
 
 class Erased(Conflict):
-    """Raised for an erased or a pseudonymised person. The caller must not learn which."""
+    """Raised on registering an erased or pseudonymised person. The error does not tell which."""
 
     def __init__(self) -> None:
         text = (

@@ -71,9 +71,8 @@ class Joining:
 class Member(Joining, Base):
     """A current or former member, with their latest membership. See also FIELDS.
 
-    `joined_unit` is the unit they joined. `unit` is their current unit, and
-    `moved_on` is the day of their latest transfer. `previous_left_on` is the end of the previous
-    membership.
+    `joined_unit` is the unit they joined. `unit` is their current unit, and `moved_on` is the day
+    of their latest transfer. `previous_left_on` is the end of the previous membership.
 
     `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
     hash of the registration request. Columns ending in `_index` are blind indexes.
@@ -81,20 +80,19 @@ class Member(Joining, Base):
     If a unit-scoped token set the member's identifying details, `identified_by` is that token's
     unit. `registered_by` is the subject of the token that registered the member.
 
-    `invited_by` is the member whose personal link they followed. No response or export has it,
-    since anybody can follow a link, and an id leads to a name.
+    `invited_by` is the member whose personal link they followed. It is never shown or exported,
+    because it would reveal one member to another.
 
-    A record that `has_code_name` counts in place of a pseudonymised member.
+    `has_code_name` marks a placeholder record that stands in for a pseudonymised member.
 
     `revision` increases with each correction. Memberships that ended on or before
     `unpublished_until` were imported from another register, and have no published events.
-    `imported_on` is the day when an import created the record. A record that was created without an
-    exact joining day has it too, because that membership also began outside Samtal.
+    `imported_on` is the day on which a membership that began outside Samtal was registered.
 
-    `filed_on` is the day when a file with fees first had the member. It is set only if they lack a
-    number or a payment. `missing_since` is the day since which complete files have lacked them.
+    `filed_on` is the day on which a fee file first listed a member who lacks a member number or a
+    payment. `missing_since` is the day since which imported files have lacked the member.
 
-    `confirmed_at` is None while nobody has confirmed a member who joined by themselves.
+    `confirmed_at` is None until the party has verified a member who joined through the public form.
     """
 
     __tablename__ = "member"
@@ -152,7 +150,7 @@ class Member(Joining, Base):
             )
 
     def is_published(self, left_on: date | None) -> bool:
-        """Whether events were published for the membership that ended on `left_on`, or is open."""
+        """Whether the membership that ended on `left_on` (None if ongoing) has published events."""
         return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
 
     def imported_since(self, joined: PartialDate | None) -> date | None:

@@ -17,7 +17,7 @@ RETENTION = timedelta(days=365)
 
 
 class OfficerName(Base):
-    """An officer's encrypted name from before its first change. `id` is the member's id."""
+    """The encrypted name that an officer had before a rename or erasure. `id` is the member id."""
 
     __tablename__ = "officer_name"
 

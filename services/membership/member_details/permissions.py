@@ -20,7 +20,7 @@ NAMES_SCOPE = "membership:names"
 
 EXPORT_SCOPE = "membership:export"
 CARING_SCOPES = frozenset({CONTACTS_SCOPE, "membership:welcome"})
-"""The scopes that show why a member left and what they said in a call. Either one is enough."""
+"""Either of these scopes lets a caller see why a member left, and what they said in a call."""
 
 
 Reaches = Callable[[str], bool]

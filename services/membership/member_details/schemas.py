@@ -98,9 +98,9 @@ class MemberRequest:
     city: str | None = None
     """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)] = None
-    """The language of the member's mail. Null means the programme's first."""
+    """The language of the member's mail. Null means the party's default language."""
     personal_number: PersonalNumber | None = None
-    """The personal number, if the programme has such numbers."""
+    """The national identity number, in countries that have one."""
     birth_date: PartialDate | None = None
     """The date of birth, or only its month or year."""
     gender: Gender | None = None
@@ -183,9 +183,9 @@ class MemberPatch:
     city: str | None = UNSET
     """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
-    """The language of the member's mail. Null means the programme's first."""
+    """The language of the member's mail. Null means the party's default language."""
     personal_number: PersonalNumber | None = UNSET
-    """The personal number, if the programme has such numbers."""
+    """The national identity number, in countries that have one."""
     birth_date: PartialDate | None = UNSET
     """The date of birth, or only its month or year."""
     gender: Gender | None = UNSET

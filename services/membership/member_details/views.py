@@ -63,9 +63,9 @@ class PersonalResponse:
     city: str | None
     """The postal town."""
     language: Annotated[str | None, Word(*LANGUAGES)]
-    """The language of the member's mail. Null means the programme's first."""
+    """The language of the member's mail. Null means the party's default language."""
     personal_number: str | None
-    """The personal number, if the programme has such numbers."""
+    """The national identity number, in countries that have one."""
     birth_date: PartialDate | None
     """The date of birth, or only its month or year."""
     gender: Gender | None
@@ -138,7 +138,7 @@ class MemberView:
         return contacts
 
     def names(self, member_ids: Collection[UUID], reaches: Reaches) -> Mapping[UUID, str | None]:
-        """As `contacts`, but return only the names."""
+        """Return the members' names by id, with the same access rules and log as `contacts`."""
         contacts = self.contacts(member_ids, reaches)
         return {each: contact.name if contact else UNSET for each, contact in contacts.items()}
 
@@ -165,8 +165,7 @@ class OfficerResponse:
 class Names:
     """Looks up members' names by id. A merged duplicate gets the name of the member who remains.
 
-    An officer is named to the people whom their action concerns, so these names are not logged as
-    read.
+    These lookups are not logged, because people may know which officer acted on their record.
     """
 
     def __init__(self, session: Session, vault: Vault, ids: Iterable[UUID | None]) -> None:
@@ -186,7 +185,7 @@ class Names:
         return self._vault.decrypt(member.personal).get("name")
 
     def of_actor(self, member_id: UUID | None) -> str | None:
-        """Return the member's name, with an officer's earlier name in brackets or instead."""
+        """Return the member's name for a log, including any earlier name saved for an officer."""
         name = self.of(member_id)
         kept = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
         return f"{name} ({kept})" if name and kept and name != kept else name or kept

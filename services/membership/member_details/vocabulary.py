@@ -210,7 +210,7 @@ def check_word(session: Session, kind: str, word: str | None) -> None:
 
 
 def _unknown_words(message: str, fields: list[str], *, has_interests: bool) -> Invalid:
-    # Campaign's topics become interests. Competences are only added here.
+    # An unknown interest may be a new campaign topic that has not yet arrived here.
     owner = "campaign" if has_interests else "membership"
     return unknown_reference("unknown_word", message, *fields, owner=owner)
 

@@ -144,10 +144,9 @@ def breakdown_facts(events: Iterable[Event[BreakdownData]]) -> Iterator[Fact]:
 
 
 def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> Iterator[Fact]:
-    """Yield a tuple to count for each event that shows that a district has a target.
+    """Yield a (unit, name, date) tuple to count for each event that shows a district's target.
 
-    The tuple is counted for the party, not for the district. It is evidence that the party has
-    split that year's goals into district targets.
+    The unit is the party, because a district's target shows that the party has split its goals.
     """
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:

@@ -322,7 +322,7 @@ def has_changes(session: Session) -> bool:
 
 
 def publish_commitments(session: Session) -> bool:
-    """Publish one batch of commitment changes. Returns False if there were none."""
+    """Publish events for a batch of queued commitment changes. Returns False if there were none."""
     advisory_lock(session, AdvisoryLock.COMMITMENT_PUBLICATION)
     changed = (FactChange.unit, FactChange.year)
     oldest = session.execute(select(*changed).order_by(*changed).limit(MAX_CHANGES)).all()

@@ -37,7 +37,7 @@ START_AGAIN = "or start an empty installation, with another SAMTAL_HOME or new d
 
 
 class AppliedProgramme(Base):
-    """A single row with the parts of the last applied programme that stored data depends on."""
+    """A snapshot of the last applied programme, in one row, used to detect later changes to it."""
 
     __tablename__ = "applied_programme"
 

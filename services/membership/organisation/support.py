@@ -48,7 +48,7 @@ from services.membership.roles.vacancies import vacancies_of_units
 
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 REPORTING_KINDS = ("party", "district", "branch")
-"""The kinds of unit that can count as silent. Other kinds may be active without using Samtal."""
+"""The kinds of unit that are flagged when inactive. Others may be active without using Samtal."""
 
 YEAR = timedelta(days=365)
 INACTIVE_AFTER = timedelta(days=90)
@@ -120,8 +120,8 @@ class SupportAgreementRequest:
 class SupportAgreementResponse(SupportAgreementRequest):
     """An agreement to support a unit.
 
-    `counted_for` is the parent unit, if it made the agreement. For a district, that counts towards
-    a commitment. `voided` marks a mistake. Lists omit voided agreements.
+    `counted_for` is the parent unit, if it made the agreement. A district's agreements count
+    towards its commitments. `voided` marks a mistaken agreement, which lists omit.
     """
 
     ended_on: date | None
@@ -354,7 +354,7 @@ def _activities(
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
     """Return one row per unit: (code, has a chair, is established, *dates).
 
-    Each date is the last sign of life of one kind after `since`. New members do not count here.
+    Each date is the last day after `since` with one kind of activity, such as a conversation.
     """
     fulfilled = select(func.max(Commitment.fulfilled_on)).where(
         Commitment.unit == Unit.code, Commitment.fulfilled_on > since

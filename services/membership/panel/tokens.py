@@ -15,7 +15,7 @@ TOKEN = re.compile(r"[A-Za-z0-9_-]{64}")
 
 
 def new_token(vault: Vault, wave_id: UUID, unit: str) -> str:
-    """Return a token whose answer counts in `unit`. The signature covers the unit."""
+    """Return a signed token that allows one answer to the survey wave, counted in `unit`."""
     content = wave_id.bytes + secrets.token_bytes(16)
     return urlsafe_b64encode(content + _sign(vault, content, unit)).decode()
 

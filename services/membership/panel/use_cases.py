@@ -48,7 +48,7 @@ def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
 
 
 def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequest) -> AnswerLinks:
-    """Return a link for each of the members who was drawn, unless the wave is over.
+    """Return an answer link for each requested member in the wave's sample, unless it is over.
 
     Every call creates new links that each allow an answer, so send a member only one link.
     """

@@ -35,7 +35,7 @@ ABOUT_RECORDS = (
     "member_exported",
     "member_erased",
 )
-"""The kinds of entry that show the member's name only while the member is in the caller's units."""
+"""The kinds of audit entry that name a member only if that member is in the caller's units."""
 
 BATCH_SIZE = 200
 
@@ -66,7 +66,7 @@ class AuditResponse:
 class ReadingLimitPassed(MembershipFact, subject="unit/{unit}"):
     """Somebody with rights in `unit` read the details of more than 500 people on `day`.
 
-    Exported lists and mailings do not count. `chair_ids` are the members who are to be told.
+    Exported lists and mailings do not count. `chair_ids` are the chairs to notify.
     """
 
     unit: UnitCode
@@ -85,7 +85,7 @@ def list_audit(
 
 
 def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> AuditResponse:
-    """Describe an audit entry. A former officer is named even after moving to another unit."""
+    """Build the response for an audit entry, omitting a name that the caller may not see."""
     name, unit = names.of(entry.member_id), tree.get(entry.unit)
     if name and entry.member_id and entry.kind in ABOUT_RECORDS:
         name = name if caller.reaches(tree, names.unit_of(entry.member_id)) else None

@@ -79,7 +79,7 @@ from services.membership.roles.holders import find_sharing
 from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 
 OWN_EXPORT = "Eget registerutdrag"
-"""The purpose that members see in their access log."""
+"""The purpose that is logged when members export their own data."""
 
 
 WITH_HISTORY = ("mail", "campaign", "training")
@@ -222,7 +222,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def pseudonymise_member(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: EraseRequest
     ) -> CodeNameResponse:
-        """Pseudonymise a protected member: erase them, and count a code name in their place.
+        """Erase a member whose identity is protected, and add a record with a code name instead.
 
         A person must have just used their passkey.
         """
@@ -318,10 +318,10 @@ class PrivacyEntrypoints(EntrypointsBase):
     def get_own_harassment_contacts(
         self, session: Session, vault: Vault, headers: OptionalPurpose
     ) -> harassment.OwnContactsResponse:
-        """Show to whom the caller can report harassment. The names need a purpose.
+        """Show to whom the caller can report harassment. Names need an `X-Purpose` header.
 
-        Nothing is logged, so that nobody can tell when the form was opened.
-        An unconfirmed member gets no names.
+        Nothing is logged, so that nobody can tell when the form was opened. An unconfirmed member
+        gets no names.
         """
         member, tree = self._get_reporter(session), self.unit_tree(session)
         contacts = harassment.contacts_above(session, tree, member.unit)
@@ -381,7 +381,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def reopen_harassment_reports(
         self, session: Session, body: harassment.ReopeningRequest
     ) -> harassment.ReopeningRequest:
-        """Restore the other recipient's access to reports, after a reset suspended it."""
+        """Restore the suspended access of the caller's fellow recipient of harassment reports."""
         reader = self._check_recipient(session)
         report_recipients.reopen_reports(session, body.member_id, agreed_by=reader)
         return body
@@ -458,7 +458,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         return member
 
     def _check_recipient(self, session: Session) -> UUID:
-        """Return the caller's id. A recipient must have just used a passkey for the party."""
+        """Return the caller's id. Harassment contacts must have just used a party-wide passkey."""
         person: Person = self.caller.require_person()
         if report_recipients.is_recipient(session, person.member_id):
             person.require_confirmation()

@@ -88,9 +88,8 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
 
     Returns (member, changed). `changed` is False if everything was already erased.
 
-    Dates, units, source and reason for leaving are kept for statistics. Identifying blind indexes
-    are kept, so that an old import cannot restore the person. Prospect records in units that the
-    caller cannot access are not deleted.
+    Dates, units, source and reason for leaving are kept for statistics. Keyed hashes of details
+    such as the personal number are kept, so that an old import cannot restore the person.
 
     The caller must take `lock_identities`, and then lock the member.
     """

@@ -73,7 +73,7 @@ PROSPECT_SECTIONS = {
 }
 
 FORMS = {"applications": export_applications, "signatures": export_signatures}
-"""The exports of the public forms, which are found by a person's e-mail address and first name."""
+"""The functions that export the joining forms and petition signatures that a person has sent."""
 
 OTHER_SERVICES = tuple(name for name in SERVICES if name != "membership")
 
@@ -129,7 +129,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "access_log": export_accesses,
     "audit": export_audit,
 }
-"""Each function returns one feature's rows about a member."""
+"""Maps each section of a member's data export to the function that returns its rows."""
 
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:

@@ -33,7 +33,7 @@ from services.membership.roles.report_recipients import (
 )
 
 CONTACT_KINDS = ("party", "district")
-"""The kinds of unit that can name contacts."""
+"""The kinds of unit that can appoint recipients of harassment reports."""
 
 
 MAX_DAILY_REPORTS = 10
@@ -118,7 +118,7 @@ class WaitingRecipient:
 class HarassmentReportResponse:
     """A harassment report. `content` is null while the caller's access to it is suspended.
 
-    `waiting` is the other recipient, if they need the caller's agreement to read it again.
+    `waiting` is the report's other recipient, if the caller can restore their suspended access.
     """
 
     id: UUID

@@ -49,7 +49,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     # remains required until rotation is complete.
     BlindKey.sealed,
 )
-"""Every table listed here must have the primary key `id`."""
+"""The columns that key rotation re-encrypts. Each one's table must have the primary key `id`."""
 
 BATCH_SIZE = 500
 """Rows per transaction. Small batches keep row locks short."""

@@ -1,7 +1,7 @@
 """Pseudonymises a member with protected personal details, replacing them with a code name.
 
-Nothing is published about the new record. The old id's membership stays counted instead, so no goal
-changes, and no service owes the new id a welcome or a course.
+No events are published about the new record, and statistics keep counting the old id. So goals are
+unaffected, and the new record is not treated as a new member.
 """
 
 import secrets
@@ -71,7 +71,7 @@ def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> 
 
 
 def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
-    """Raise Forbidden if the member held a role in the last year and the caller is not above it.
+    """Raise Forbidden if the member was recently an officer and the caller does not oversee them.
 
     Pseudonymising an officer removes their name from the logs, so a supervising chair must decide.
     """

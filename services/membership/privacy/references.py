@@ -40,7 +40,7 @@ SECTIONS = {
         select(Import.created_at, Import.unit, Import.rows.label("count")), Import.who
     ),
     "changed_addresses": Section(select(AddressChange.at, AddressChange.cause), AddressChange.who),
-    # Without readings of harassment reports, which would reveal that there are any.
+    # Omit readings of harassment reports, which would reveal that such reports exist.
     "readings": Section(
         select(Access.what, Access.purpose, _COUNT)
         .where(Access.member_id.not_in(select(HarassmentReport.id)))

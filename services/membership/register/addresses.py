@@ -35,13 +35,13 @@ from services.membership.roles.report_recipients import close_reports
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
 NumberCause = Literal["number_added", "number_changed"]
-"""Changes to the number that single sign-on matches on. The e-mail address is unchanged."""
+"""Causes for which a member's single sign-on number changed, and not their e-mail address."""
 
 NoNoticeCause = Literal["registration", "joining", "details"]
-"""Changes that give no access to an account, but can make a record pass for somebody else's."""
+"""Causes of changes that are not mailed, but could make a record pass for another person's."""
 
 UNSHARED = "unshared"
-"""The cause of a row which records that another member stopped sharing this e-mail address."""
+"""The `AddressChange.cause` for an officer whose e-mail address another member stopped using."""
 
 AUDIT_KIND_OF_CAUSE = {
     "merge": "member_merged",
@@ -61,7 +61,7 @@ APPOINTING = "Appointing to a role"
 
 
 class FormerAddressData(TypedDict):
-    """The e-mail address to notify of a change, with the member's language and unit then."""
+    """A member's former e-mail address, with their language and unit at the time of the change."""
 
     email: str
     language: str | None
@@ -71,9 +71,8 @@ class FormerAddressData(TypedDict):
 class AddressChange(Base):
     """A change of a member's e-mail address, or of the details that say who the member is.
 
-    `who` is the subject of the caller's token, and `appoints_in` the unit in which they could
-    appoint. `former` holds the address to notify, encrypted, while the notice may still need it. An
-    erasure during that time clears `member_id`, but keeps the row.
+    `who` made the change, and could appoint officers in the unit `appoints_in`. `former` is the old
+    e-mail address, encrypted. It is kept for RETENTION, so that a notice can be mailed to it.
     """
 
     __tablename__ = "address_change"
@@ -101,7 +100,10 @@ class AddressRequest(MailedCode):
 
 @dataclass(frozen=True, kw_only=True)
 class RecordWarning:
-    """A change in the last 90 days by somebody who could not appoint in the caller's unit."""
+    """A warning about a change to a member's record in the last 90 days.
+
+    The change was made by somebody who could not appoint officers in the caller's unit.
+    """
 
     cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))]
     at: datetime
@@ -110,13 +112,13 @@ class RecordWarning:
 
 @dataclass(frozen=True, kw_only=True)
 class AddressResponse:
-    """A member's e-mail address, and who last set it. Merged records count too.
+    """A member's e-mail address and who last set it, to be checked before inviting an officer.
 
-    `is_shared` says that another current member whom the caller can see has the address too.
-    `was_shared` says that somebody in an officer's unit used to share it, and may still read it.
-    `set_in` is `registration` if the address has never changed, and `set_at` is then null. `set_by`
-    is the `member` themselves, another `person`, or a `system`, which includes the operator.
-    `set_by_name` is null for a system, and for a person who is erased.
+    `is_shared` is true if another member whom the caller can see has the same address. `was_shared`
+    is true if another member used to have it, and so may still read the mailbox. `set_in` is
+    `registration`, and `set_at` null, if the address has never changed. `set_by` is the `member`,
+    another `person`, or a `system` such as the operator. `set_by_name` is null for a system or an
+    erased person.
     """
 
     email: str | None
@@ -134,9 +136,9 @@ class AddressResponse:
 class AddressChanged(MembershipFact, subject="member/{member_id}"):
     """A member's e-mail address was added, replaced or removed after the registration.
 
-    A merge and its undoing publish this for both records. `had_address` says that there is an
-    address to notify. The causes `number_added` and `number_changed` leave the address as it is:
-    they concern the number that single sign-on matches on.
+    A merge, or undoing one, publishes this event for both records. `had_address` is true if there
+    is a former address to notify. If `cause` is `number_added` or `number_changed`, only the number
+    that identifies the member in single sign-on has changed.
     """
 
     change_id: UUID
@@ -165,7 +167,7 @@ def record_change(
     notified: PersonalData,
     cause: Cause | NumberCause,
 ) -> None:
-    """Store, audit and publish a change, so that a notice is mailed to the person in `notified`.
+    """Record a change of e-mail address or sign-on number, and have `notified` told by mail.
 
     A person who changes somebody else's record must have confirmed their identity recently.
     """
@@ -190,7 +192,7 @@ def record_change(
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
-    """Flag the officers who still use the member's former e-mail address, which both may read.
+    """Flag the officers who have the member's `former` e-mail address, as the member may read it.
 
     Only the member's unit is searched, or an invented member could reveal who owns an address.
     """
@@ -217,7 +219,7 @@ def record_merge(
 def record_change_without_notice(
     session: Session, member_ids: Collection[UUID], cause: NoNoticeCause
 ) -> None:
-    """Record a change without a notice, so that a chair is warned when appointing the member."""
+    """Record a change that is not mailed to the members. A chair sees it when appointing them."""
     if _appoints_in(cause) != ROOT:
         insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])
 
@@ -292,7 +294,7 @@ def erase_address_changes(session: Session, member_id: UUID) -> None:
 
 
 def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
-    """Describe the e-mail address, and log the access to the member and to whoever set it."""
+    """Return the member's e-mail address and who set it, and write to both people's access logs."""
     is_theirs = AddressChange.member_id.in_(merged_ids_of(session, member.id))
     query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
     changes = session.scalars(query).all()
@@ -321,7 +323,7 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
 def _warnings(
     session: Session, vault: Vault, changes: Collection[AddressChange]
 ) -> list[RecordWarning]:
-    """Return each author's latest change of each kind, so that a later change cannot hide it."""
+    """Return warnings about recent changes by people who cannot appoint in the caller's unit."""
     peers = load_tree(session).path(context.current().unit or ROOT)
     latest = {
         (each.cause, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at

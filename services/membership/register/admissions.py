@@ -51,7 +51,7 @@ from services.membership.register.updates import update_member
 def confirm_form(
     session: Session, tree: Tree, vault: Vault, application_id: UUID, token: str
 ) -> Application:
-    """Confirm the form that `try_joining_code` returned. Only this token can then sign in.
+    """Confirm an application whose mailed code was correct. Only `token` can then sign in with it.
 
     The applicant joins at once, but waits for a registrar if the party requires approval, if the
     e-mail address is or was another record's, or if many have joined from the same IP address.
@@ -98,7 +98,7 @@ def approve(
 def _admit(
     session: Session, tree: Tree, vault: Vault, application: Application, *, by_officer: bool
 ) -> None:
-    """Register a new member. Their record is the same with and without a likely match."""
+    """Register the applicant as a new member, and record any existing members who may be them."""
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
     source, recruiter = _origin(session, vault, details, prospects)
@@ -138,7 +138,7 @@ def _admit(
 def _origin(
     session: Session, vault: Vault, details: Details, prospects: list[Prospect]
 ) -> tuple[str, str | None]:
-    """Return the applicant's source, and the member whose link they followed first."""
+    """Return how the applicant came to the party, and who recruited them by a personal link."""
     own = find_recruiter(session, vault, details["via"])
     if not prospects:
         return "recruiter" if own else details["source"], own

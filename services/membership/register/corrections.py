@@ -81,7 +81,7 @@ class VoidDepartureRequest(Revised):
 
 @dataclass(frozen=True, kw_only=True)
 class EndedResponse:
-    """A role or mentorship that could not be reopened, with the reason."""
+    """A role or mentorship that stays ended although the member's departure was undone, and why."""
 
     id: UUID
     reason: str

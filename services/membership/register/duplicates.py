@@ -110,7 +110,7 @@ def _open_pairs(tree: Tree, unit: str) -> Select[Any]:
     are_different = exists().where(
         DifferentMembers.first == pairs.c.first, DifferentMembers.second == pairs.c.second
     )
-    # Skip likely matches. Their own list keeps its readers hidden from the person who joined.
+    # Skip likely matches: they have their own list, whose readers the new member cannot see.
     are_matched = exists().where(LikelyMatch.member_id.in_(key), LikelyMatch.earlier_id.in_(key))
     return select(*key, *reasons).where(~are_different, ~are_matched).group_by(*key)
 

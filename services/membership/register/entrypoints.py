@@ -147,9 +147,9 @@ class RegisterEntrypoints(EntrypointsBase):
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
-        """Confirm a member who joined by themselves. A payment or a welcome call does the same.
+        """Mark a member who joined through the public form as verified, as a payment also does.
 
-        While a likely match is undecided, the response is 409 with the code `undecided_match`.
+        The response is 409 `undecided_match` until a registrar has decided if they are a duplicate.
         """
         check_matches_decided(session, member)
         if confirm_member(session, member):
@@ -319,7 +319,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def merge_match(
         self, session: Session, tree: Tree, vault: Vault, match_id: UUID, body: EmptyRequest
     ) -> likely_matches.MatchDecision:
-        """Decide that a likely match is one person, and merge the two records.
+        """Decide that a new member is the person in an earlier record, and merge the two records.
 
         The earlier record remains, with the new contact details. A former member rejoins.
         """
@@ -336,7 +336,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def dismiss_match(
         self, session: Session, tree: Tree, match_id: UUID, body: EmptyRequest
     ) -> likely_matches.MatchDecision:
-        """Decide that a likely match is two people. A postponed confirmation takes effect."""
+        """Decide that a new member is not the person in the earlier record that they resemble."""
         lock_identities(session)
         match = get_row(session, LikelyMatch, match_id, lock=True)
         return likely_matches.dismiss_match(session, match, partial(self.caller.must_reach, tree))

@@ -1,4 +1,4 @@
-"""A registrar decides whether somebody who joined by themselves is already in the register.
+"""Lets a registrar decide whether somebody who joined by the public form is already registered.
 
 Only a registrar with access to both records sees the match. Otherwise a registrar could use the
 public form to find out who is a member of another unit.
@@ -55,7 +55,7 @@ class MatchedRecord:
 
 @dataclass(frozen=True, kw_only=True)
 class MatchResponse:
-    """A likely match between a new `member` and an `earlier` record. Both need `X-Purpose`."""
+    """A new `member` and an `earlier` record that may be one person. Null without `X-Purpose`."""
 
     id: UUID
     reasons: list[Reason]
@@ -128,7 +128,7 @@ def _lock_pair(
 
 
 def dismiss_match(session: Session, match: LikelyMatch, must_reach: CheckReach) -> MatchDecision:
-    """Record that a likely match is two people, and carry out any postponed confirmation."""
+    """Record that the two are different people. Confirm the new member if that was on hold."""
     member, earlier = _lock_pair(session, match, must_reach)
     if "merged" in (member.status, earlier.status):
         raise Conflict("member_merged", "One of the records has been merged. Read the list again.")

@@ -120,13 +120,13 @@ REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
 
 
 class MemberSnapshot(TypedDict):
-    """A member before a merge. It also has a key for each column of `mergeable_values`."""
+    """A member's data before a merge. The dict also has the keys from `mergeable_values`."""
 
     personal: PersonalData
 
 
 class MergeSnapshot(TypedDict):
-    """What undoing a merge needs. It also has the moved rows' ids, under the keys of REFERENCES."""
+    """The data needed to undo a merge. The dict also has the moved rows' ids, by REFERENCES key."""
 
     rejoined_after: str | None
     courses: list[tuple[str, str, int]]
@@ -166,13 +166,11 @@ def merge_members(
     revisions: tuple[str | None, str | None] = (None, None),
     rejoined_after: date | None = None,
 ) -> tuple[Member, bool]:
-    """Merge a duplicate member into the target member `into_id`.
+    """Merge a duplicate member into the target member `into_id`. Return (duplicate, changed).
 
-    Returns (duplicate member, changed). `changed` is False if the merge was already done. Personal
-    data that the target lacks is copied from the duplicate. Raises Duplicate if the target would
-    then match a third member. `revisions` are the revisions of the duplicate and the target that
-    the caller read. If the target rejoined for this merge, `rejoined_after` is the day on which
-    they had left, and undoing the merge also undoes the rejoining.
+    Personal data that the target lacks is copied from the duplicate. Raises Duplicate if the target
+    would then match a third member. `revisions` are the two members' revisions as the caller read
+    them. If the target rejoined for this merge, `rejoined_after` is the day on which they had left.
     """
     lock_identities(session)
     members = lock_members(session, member_id, into_id)
@@ -240,8 +238,8 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     for each in (member, target):
         check_holder_keeps_number(session, vault, each, personal)
     record_number_change(session, vault, target, before, personal)
-    # The identifying blind indexes stay, so that importing an old file does not recreate the
-    # duplicate.
+    # Keep the blind indexes that identify a person for certain, such as the member number, so that
+    # importing an old file does not recreate the duplicate.
     erase_identity_indexes(session, member.id, LIKELY_INDEXES)
     erase_name(session, member.id)
     update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
@@ -258,7 +256,7 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
 
 
 def _merged_personal(target: Mapping[str, object], own: Mapping[str, object]) -> PersonalData:
-    """Return the target's personal data, completed from the duplicate's `own`."""
+    """Return the target's personal data, with gaps filled from `own`, the duplicate's data."""
     personal = dict(target)
     # Copy the postal address whole or not at all, so that two addresses are never mixed.
     skipped = POSTAL_ADDRESS if any(target.get(name) for name in POSTAL_ADDRESS) else ()
@@ -369,7 +367,7 @@ def _restore_details(
 def _unmerged_personal(
     current: Mapping[str, object], before: Mapping[str, object], own: Mapping[str, object]
 ) -> PersonalData:
-    """Return the target's `current` personal data without what came from the duplicate's `own`."""
+    """Return the target's personal data without the values copied from the duplicate (`own`)."""
     personal = dict(current)
     address = [own.get(name) for name in POSTAL_ADDRESS]
     if any(address) and address == [personal.get(name) for name in POSTAL_ADDRESS]:
@@ -436,7 +434,7 @@ def store_details(
 
 
 def has_voidable_merge(session: Session, into_id: UUID) -> bool:
-    """Return whether a merge into this member can still be undone, as it may be a mistake."""
+    """Return whether a duplicate was merged into this member recently enough to be undone."""
     return bool(session.scalar(select(exists().where(MergeDetails.into_id == into_id))))
 
 

@@ -35,9 +35,9 @@ class Mover:
 
 
 def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[Mover]:
-    """Return the nearest registrars above both units, or their chairs where there is none.
+    """Return the nearest officers who may transfer the member from their unit to the unit `to`.
 
-    Only chairs can transfer an officer.
+    These are registrars, or chairs if the unit has no registrar or the member is an officer.
     """
     tree.check_known(to, "to")
     registrars = () if has_roles(view.session, member) else PROGRAMME.roles_with("register")

@@ -63,7 +63,7 @@ RECENT_DAYS = 30
 
 
 class NewMembership(NamedTuple):
-    """A request, and the unsaved member that it describes."""
+    """A request to register a member, and the unsaved `Member` that was built from it."""
 
     request: MemberRequest
     member: Member
@@ -249,9 +249,9 @@ def id_of_new_member(vault: Vault, request: MemberRequest) -> UUID:
 
 
 def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:
-    """Derive the id from a request that identifies the person, so a replay gets the same id.
+    """Return a new member's id. It is derived from the request if that identifies the person.
 
-    Name and join date are not enough, because two people can share both.
+    A replay then gets the same id. Name and join date are not enough, as two people can share both.
     """
     if any((request.personal_number, request.member_number, request.email, request.phone)):
         return UUID(bytes=vault.index("member.id", digest.hex())[:16], version=4)

@@ -25,9 +25,9 @@ from services.membership.roles.holders import has_roles
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMatching:
-    """How well single sign-on can identify members, by the `field` that it matches on.
+    """Statistics on the member `field` by which single sign-on accounts are matched to members.
 
-    `missing` counts current members without a value, and `repeated` the values that several share.
+    `missing` counts current members with no value in it, and `repeated` counts non-unique values.
     """
 
     field: Annotated[str, Word(*SINGLE_SIGN_ON_FIELDS)]
@@ -36,7 +36,7 @@ class SingleSignOnMatching:
 
 
 def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> SingleSignOnMember:
-    """Find the current member whom the provider's claim names.
+    """Find the current member whose id or number is `claim`, as stated by the identity provider.
 
     A branch could give an invented member somebody else's number, so a record that head office
     entered is preferred. A tie is refused, because a guess could give access to a stranger's pages.

@@ -266,7 +266,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def match_nominee(
         self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
     ) -> Nomination:
-        """Match somebody else's nomination to the member whom it names. This is final."""
+        """Link a nomination to the member it names. This is final. The nominator cannot do it."""
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
         return nomination
 

@@ -13,7 +13,7 @@ ROLES = (ELECTED_OFFICE, *PROGRAMME.roles, *TASK_ROLES)
 """The roles that a member can be given."""
 
 SPHERES = ("party", "off_board", "public")
-"""Where an elected office belongs: on the unit's board, outside it (an auditor), or in public."""
+"""The kinds of elected office: on the unit's board, outside it (an auditor), or public office."""
 
 Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_OFFICE, "mentor"]})]
 """A role as stored, which may come from an earlier programme."""

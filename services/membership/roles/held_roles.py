@@ -172,8 +172,7 @@ def check_role(request: RoleRequest) -> None:
 def single_role_of(request: RoleRequest) -> str | None:
     """Return a key for a position that only one member can hold, or None for other roles.
 
-    An elected office is identified by its title, ignoring case and spacing. Only head office has
-    several holders of a `single` role.
+    An elected office is identified by its title, ignoring case and spacing.
     """
     role = PROGRAMME.roles.get(request.role)
     if role and role.single and request.unit != ROOT:

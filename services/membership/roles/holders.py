@@ -35,14 +35,12 @@ IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id) | receives_
 def check_may_change(
     session: Session, member: Member, *, moves_roles: bool = False, left_on: date | None = None
 ) -> None:
-    """Raise Forbidden unless the caller could appoint all the member's roles, or is the holder.
+    """Raise Forbidden if the member is an officer whose record the caller may not change.
 
-    The holder needs a passkey that is valid for all the roles. That is not enough for a change that
-    `moves_roles` to another record or reopens them, because nobody appoints themselves. A person
-    must have confirmed their identity recently, since the change can hand over a chair's role.
-
-    Roles that ended with the member's latest departure, or the departure on `left_on`, count too,
-    since voiding a departure reopens them. The caller must hold the row lock on the member.
+    The caller must be allowed to appoint all the member's roles, including those that voiding a
+    departure would reopen. Officers may also change their own record with a passkey, unless the
+    change `moves_roles`, because nobody may appoint themselves. A person must have confirmed their
+    identity recently. The member must be locked.
     """
     about = context.current()
     if about.unit is None or not (units := _role_units(session, member, left_on)):
@@ -105,7 +103,7 @@ def _role_units(session: Session, member: Member, left_on: date | None) -> set[s
         ~HeldRole.voided,
         or_(HeldRole.ended_on.is_(None), HeldRole.ended_by_departure.in_(days)),
     )
-    # Report recipients count as officers of the party, which names them even for a district.
+    # Recipients of harassment reports count as party officers, because the party appoints them.
     named = select(literal(ROOT)).where(receives_reports(member.id))
     return set(session.scalars(union(roles, named)))
 

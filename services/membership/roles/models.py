@@ -46,12 +46,10 @@ class Period:
 class HeldRole(Period, Replayable):
     """A role or a task that a member holds in a unit.
 
-    `single_role` names a position that only one member can hold at a time, and is None for other
-    roles. `first` marks the member's first role. `days_since_joined` is the number of days from the
-    member's join date to `started_on`. `grade` and `experience` are an evaluation of the role.
-    `voided` marks a role that was entered by mistake. `revision` increases with each correction.
-    Unless `is_start_known`, `started_on` is the day of an import. `veteran` marks an imported role
-    that is not known to have begun in the six months before its import.
+    `single_role` is set for a position that only one member can hold at a time. `first` marks the
+    member's first role. `grade` and `experience` are an evaluation of the role. If `is_start_known`
+    is false, `started_on` is the day on which the role was imported. `veteran` marks an imported
+    role that may have begun more than six months before the import.
     """
 
     __tablename__ = "held_role"

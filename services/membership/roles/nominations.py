@@ -58,12 +58,11 @@ class Candidates:
 
 @dataclass(frozen=True, kw_only=True)
 class Holders:
-    """The number of elected officials, with demographic statistics.
+    """The number of elected officials, with demographic statistics for a district or the party.
 
     `young` and `women` are fractions of the officials whose age or gender is known. `age_unknown`
-    and `gender_unknown` count the others, and are null if there are none. `union` is the fraction
-    who stated a union, and the rest is unknown. All are null below district level. A fraction is
-    also null if the group is too small to publish.
+    and `gender_unknown` count the other officials, or are null if there are none. `union` is the
+    fraction who have stated a union. A fraction is null if the group is too small to publish.
     """
 
     members: int

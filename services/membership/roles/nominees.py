@@ -65,10 +65,10 @@ class NominationContent(TypedDict):
 
 
 class Nomination(Base):
-    """A member's nomination of somebody by name. `nominee_id` is None until it is matched.
+    """A member's nomination of somebody by name. `nominee_id` is set once they are identified.
 
-    `content` has the name, role and reason, encrypted. An erasure finds the row by the blind
-    indexes of the first and the last name.
+    `content` has the name, role and reason, encrypted. The blind indexes of the first and last name
+    let an erasure find the nomination.
     """
 
     __tablename__ = "nomination"
@@ -118,7 +118,7 @@ class DiscardNominationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedNomination:
-    """A nomination, with `name` as written. `contact` is the matched member's, if in the unit."""
+    """A nomination in a list. `contact` is set if the nominee is a known member of the unit."""
 
     id: UUID
     made_on: date
@@ -232,7 +232,7 @@ def _is_named(member_id: UUID) -> ColumnElement[bool]:
 def export_nominations(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
-    """Return the nominations by and of the member, without the nominator or the match."""
+    """Export the nominations that the member made or is named in, without any member ids."""
     query = select(Nomination).where(_is_named(member_id) | _may_name(session, member_id))
     return [
         {
@@ -248,7 +248,7 @@ def export_nominations(
 
 
 def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
-    """SQL condition: an unmatched nomination in the member's units may have the member's name."""
+    """SQL condition: the nomination is not linked to anybody yet, but may name this member."""
     words = select(NameWord.blind_index).where(NameWord.member_id == member_id)
     return (
         Nomination.nominee_id.is_(None)
@@ -278,7 +278,7 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
 
 
 def erase_nominations(session: Session, member_id: UUID) -> None:
-    """Delete the nominations by, of or possibly of the member. Call this before `erase_name`."""
+    """Delete the nominations that the member made or may be named in. Call before `erase_name`."""
     session.execute(delete(Nomination).where(_is_named(member_id) | _may_name(session, member_id)))
 
 

@@ -39,9 +39,9 @@ def report_export(session: Session, tree: Tree, caller: Caller, unit: str) -> No
 def find_overseers(
     session: Session, tree: Tree, reader_id: UUID | None, used_units: Iterable[str]
 ) -> tuple[str, list[UUID]]:
-    """Return the lowest unit that contains all the reader's roles, and the chairs to notify.
+    """Choose the chairs to tell that `reader_id` read many people's details. Return (unit, chairs).
 
-    Roles that the reader did not use count too, so that they cannot choose which chair is told.
+    The unit is the lowest that contains all the reader's roles, so they cannot choose who is told.
     """
     held = select(HeldRole.unit).where(IS_HELD, HeldRole.member_id == reader_id)
     unit = _unit_above_all(tree, [*used_units, *session.scalars(held)])
@@ -49,7 +49,7 @@ def find_overseers(
 
 
 def _unit_above_all(tree: Tree, units: Collection[str]) -> str:
-    """Return the lowest unit that has all of these within it."""
+    """Return the lowest unit whose subtree contains all of `units`."""
     path = tree.path(next(iter(units), ROOT))
     return next((top for top in path if all(tree.within(each, top) for each in units)), ROOT)
 
@@ -65,9 +65,9 @@ def _chairs(session: Session, units: Collection[str]) -> dict[str, set[UUID]]:
 
 
 def _chairs_to_notify(chairs: Mapping[str, set[UUID]], reader_id: UUID | None) -> list[UUID]:
-    """Choose the nearest chairs above the reader. `chairs` begins with the reader's unit.
+    """Choose the nearest chairs to tell about a reader. `chairs` is by unit, from the reader's up.
 
-    A chair with nobody above is reported to the unit's other chairs, or else to themselves.
+    If the reader is a chair, the chairs above are preferred, then fellow chairs, then the reader.
     """
     own, *above = chairs.values()
     choices = [*above, own - {reader_id}, own] if reader_id in own else [own, *above]

@@ -31,7 +31,7 @@ class HarassmentContacts(Base):
 class ReportRecipient(Base):
     """A member who is or was named as a recipient of harassment reports.
 
-    Former recipients are kept even without reports, or the table would reveal who has received any.
+    All former recipients are kept, so that the table does not reveal who has received a report.
     """
 
     __tablename__ = "report_recipient"
@@ -75,10 +75,11 @@ class HarassmentReport(Base):
             self.second_closure = closure
 
     def waiting_for(self, member_id: UUID) -> UUID | None:
-        """Return the other recipient, if their access is suspended and `member_id` can restore it.
+        """Return the report's other recipient, if `member_id` can restore their suspended access.
 
-        A passkey reset does not stop `member_id` from restoring it, because the invitation went to
-        their own mailbox. The report therefore survives even if both lose their passkeys.
+        A recipient whose passkeys were reset can still do so, because their new invitation went to
+        their own mailbox. The report therefore survives even if both recipients lose their
+        passkeys.
         """
         other = self.second if member_id == self.first else self.first
         is_trusted = self.closure_of(member_id) != "address"

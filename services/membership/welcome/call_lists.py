@@ -70,7 +70,7 @@ from services.membership.welcome.trials.random_assignments import arms_of
 ListName = Literal["all", "newcomers", "prospects", "offers", "fees", "leaving", "done", "requests"]
 
 DUE_LISTS: tuple[ListName, ...] = ("newcomers", "prospects", "offers", "fees")
-"""The lists that make up `all`, in order. Each person is on at most one of them."""
+"""The call lists that make up the list `all`, in order. A person is on at most one of them."""
 
 DONE_DAYS = 30
 WELCOME_DAYS = max(30, 2 * WELCOME_WITHIN.days)
@@ -111,10 +111,9 @@ class CallCounts:
 
 @dataclass(frozen=True, kw_only=True)
 class LatestCall:
-    """The latest call to a person. For a prospect, `id` identifies the request to join (the ask).
+    """The latest call to a person. For a prospect, `id` is the record of asking them to join.
 
-    `caller_name` needs a purpose. It is null if a system recorded the call, or if the officer has
-    been erased.
+    `caller_name` needs `X-Purpose`, and is null if the caller was a system or has been erased.
     """
 
     id: UUID
@@ -173,9 +172,9 @@ class MemberToCall:
 class PersonToCall:
     """A person on a call list. Either `prospect` or `member` is set, and the other is null.
 
-    `branch_name` names the branch that contains the person's unit, or else that unit.
-    `email_bounced` means that the e-mail address does not work, so ask for a new one. `do_not_call`
-    is the person's own choice, and keeps them off the lists that are due for a call.
+    `branch_name` is the name of the person's branch, or of their unit if it is in no branch.
+    `email_bounced` means that their e-mail address does not work. `do_not_call` means that they
+    have declined calls, so they are never listed as due for one.
     """
 
     id: UUID
@@ -300,7 +299,7 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
 
 
 def _calls(next_call: ColumnElement[bool], *members: ColumnElement[bool]) -> Statement:
-    """Select (day, member id) of each latest call that meets `next_call` and `members`."""
+    """Select (day, member id) of members' latest calls, filtered by the given SQL conditions."""
     # A join would make SQLite start with all members, instead of these few calls.
     of_member = exists().where(Member.id == MemberCall.member_id, is_latest_call(), *members)
     calls = select(MemberCall.called_on.label("day"), MemberCall.member_id.label("id"))
@@ -321,10 +320,10 @@ def _is_paused() -> ColumnElement[bool]:
 
 
 def _urgency() -> list[ColumnElement[Any]]:
-    """Return the prospects' sort key, with the ranks between `newcomers` and `offers`.
+    """Return the SQL sort key that puts the most urgent prospects first on the call list.
 
-    An unanswered wish to join comes first, the newest on top. Then come other wishes to join or to
-    come, and then the rest. In those two groups, the longest wait is on top.
+    Prospects with an unanswered request to join come first, newest first. Next are the others who
+    want to join or to visit, and then the rest, both with the longest wait first.
     """
     unanswered = or_(Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on)
     wants_to_join = and_(Prospect.wish == "join", unanswered)
@@ -378,9 +377,9 @@ def _done(members: ColumnElement[bool], prospects: ColumnElement[bool]) -> State
 def describe_people(
     view: MemberView, tree: Tree, unit: str, ids: Sequence[UUID], what: str
 ) -> list[PersonToCall]:
-    """Describe a unit's members and prospects in the order of `ids`, and log it as `what`.
+    """Return the call list entries of these people, in order, and log the access as `what`.
 
-    Callers choose ids, so a prospect can have the id of a member whom the caller may not see.
+    Only `unit` is searched, because a prospect can have the same id as a member elsewhere.
     """
     view.log(ids, what)
     entries = (

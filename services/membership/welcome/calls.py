@@ -69,11 +69,9 @@ WELCOME_WITHIN = timedelta(days=_OBLIGATION.within_days or 0 if _OBLIGATION else
 class MemberCall(Acted, Replayable):
     """A phone call to welcome a member, or to remind them of the fee.
 
-    `paid_until` is the fee's expiry date at the time of the call. The lists ignore the row once the
-    member has paid again. `voided` marks a call that was recorded by mistake.
-
-    `within_days` is the programme's deadline for a welcome when the call was recorded, if it had
-    one. A later deadline must not change what the call was counted as.
+    `paid_until` is the fee's expiry date at the time of the call, so that the call lists can ignore
+    the call once the member pays again. `within_days` is the welcome deadline that applied at the
+    time, so that changing the deadline does not affect earlier calls.
     """
 
     __tablename__ = "member_call"
@@ -127,7 +125,7 @@ class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeVoided(MembershipFact, subject="member/{member_id}"):
-    """A welcome no longer counts: its call was voided, or its membership corrected or merged.
+    """A welcome call no longer counts, as it was voided or the membership was corrected or merged.
 
     Subscribers should undo one `member_welcomed` with the same fields.
     """
@@ -201,7 +199,7 @@ def reassign_calls(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 @contextmanager
 def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
-    """Publish the welcomes that the `with` block adds, and void those that it removes.
+    """Publish MemberWelcomed and WelcomeVoided for the changes made in the `with` block.
 
     Use it around every change to a member's calls or memberships, except erasure, which keeps the
     counts. The caller must hold the row locks on the members.

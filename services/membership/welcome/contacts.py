@@ -54,7 +54,7 @@ class Visibility:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContact:
-    """A member's contact, with the details that they show. Only an officer has a `role`."""
+    """A member's mentor, mentee or local officer, with the details that this person shares."""
 
     relation: Relation
     role: str | None = None
@@ -99,7 +99,7 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
 def officers_to_ask(
     session: Session, vault: Vault, tree: Tree, units: Sequence[str]
 ) -> list[OwnContact]:
-    """Return the welcome officers and the chair, each from the first unit that has one visible."""
+    """Return the nearest welcome officers and chair in `units` who have chosen to be visible."""
     query = select(HeldRole).where(
         HeldRole.unit.in_(units),
         HeldRole.role.in_(CONTACT_ROLES),

@@ -154,7 +154,7 @@ class WelcomeEntrypoints(EntrypointsBase):
 
     @route("GET", "/path", "membership:read")
     def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:
-        """Count a year's path from prospect to active, in a unit and the units below it."""
+        """Count how many took each step from prospect to active member, for one unit and year."""
         return describe_path(session, tree, query.unit, query.year or clock.today().year)
 
     @route("GET", "/retention", "membership:read")

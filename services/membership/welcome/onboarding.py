@@ -103,7 +103,7 @@ COMPLETION_COLUMNS = {
 
 
 def is_new_member() -> ColumnElement[bool]:
-    """SQL condition: the member is new or still owed an offer. Outer-join `Journey` first."""
+    """SQL condition: the member is new or owed a training offer. Outer-join `Journey` first."""
     since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
     owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
     return and_(
@@ -114,7 +114,7 @@ def is_new_member() -> ColumnElement[bool]:
 
 
 def has_unknown_past() -> ColumnElement[bool]:
-    """SQL condition: the member was no longer new when Samtal first heard of them.
+    """SQL condition: the member was imported long after joining, or their join date is unknown.
 
     An imported register does not say who was called, took a course or came to an activity.
     """
@@ -184,7 +184,7 @@ class WelcomeCall:
 
 @dataclass(frozen=True, kw_only=True)
 class JourneyResponse(Steps):
-    """A member's first steps. With `has_unknown_past`, an undated step may predate Samtal."""
+    """A member's onboarding steps. If `has_unknown_past`, steps may have gone unrecorded."""
 
     member_id: UUID
     unit: UnitCode

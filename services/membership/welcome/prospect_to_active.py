@@ -1,4 +1,4 @@
-"""Counts a year's path from prospect to active. `docs/goals.md` says what each number counts."""
+"""Counts how many people took each step from prospect to active member. See `docs/goals.md`."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -28,9 +28,9 @@ class PathQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class PathSteps:
-    """How many people took each step. `prospects` counts the year's new members and prospects.
+    """How many of a year's people took each step from prospect to active member.
 
-    The steps after `joined` count those new members who took the step in their first twelve months.
+    `prospects` includes all new members. Steps after `joined` count only within a year of joining.
     """
 
     prospects: int
@@ -43,7 +43,7 @@ class PathSteps:
 
 @dataclass(frozen=True, kw_only=True)
 class PathResponse:
-    """A year's path from prospect to active. `imported` counts the new members that it omits."""
+    """A year's counts from prospect to active member. `steps` omits the `imported` new members."""
 
     unit: UnitCode
     year: int

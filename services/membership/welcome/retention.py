@@ -20,7 +20,7 @@ MONTHS = (3, 6, 12, 18, 24, 36, 48, 60, 84, 120)
 """The lengths of membership at which a curve can have a point."""
 
 MIN_AT_RISK = 20
-"""The fewest members at risk for a point. A curve ends before the first month with fewer."""
+"""The fewest members who must still be observed in a month for a retention curve to continue."""
 
 Grouping = Literal["unit", "year", "source"]
 
@@ -28,7 +28,7 @@ Grouping = Literal["unit", "year", "source"]
 @dataclass(frozen=True, kw_only=True)
 class RetentionQuery(UnitQuery):
     by: Grouping = "unit"
-    """How to group the curves. `unit` gives the child units. `year` and `source` need the party."""
+    """What to draw one curve for: each child `unit`, or (party only) each `year` or `source`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -104,7 +104,7 @@ def describe_retention(session: Session, tree: Tree, unit: str, by: Grouping) ->
     curves: list[Curve] = []
     months: Collection[int] = MONTHS
     path, rows = tree.path(unit)[::-1], _count(session, tree, unit, by, as_of)
-    # Show only the points that the parent shows for the unit, so comparing levels reveals nothing.
+    # Show only the points that the parent unit shows, so that comparing levels reveals nothing.
     for parent, child in zip(path, (*path[1:], None), strict=True):
         whole, groups = _tables(rows, tree, parent, by)
         own = _publish({parent: whole}, months)[parent]
@@ -130,8 +130,8 @@ def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str
     """Return each group's retention at `months`, without points that could reveal a member."""
     shares = {key: table.estimate() for key, table in groups.items()}
     published: dict[str, dict[int, float]] = {key: {} for key in groups}
-    # Groups suppressed to protect a small group. They stay suppressed, or subtraction would reveal
-    # it.
+    # Groups that are hidden so that a small group cannot be found by subtraction. They stay hidden
+    # in later months.
     covers: set[str] = set()
     for month in months:
         steps = {
@@ -165,7 +165,7 @@ def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -
     spells = _spells(by, as_of).c
     part = _sql_part(spells.part, tree, ROOT, tree.path(unit)) if by == "unit" else spells.part
     followed = (_position(as_of) - spells.joined) // 31
-    # Imports within a month count as observed from the start, or no curve could begin.
+    # A member imported within a month of joining counts from the start, or no curve could begin.
     wait = spells.imported - spells.joined
     # The division truncates, so that leaving on the day of joining falls in the first month.
     ended = (spells.ended - spells.joined - 1) // 31 + 1
@@ -183,7 +183,7 @@ def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -
 def _tables(
     rows: Sequence[Any], tree: Tree, unit: str, by: Grouping
 ) -> tuple[LifeTable, dict[str, LifeTable]]:
-    """Return the life table of the memberships that began in the unit, and those of its groups."""
+    """Return a life table for all memberships that began in the unit, and one for each group."""
     keys = {code: child for child in tree.children(unit) for code in tree.subtree(child)}
     keys[unit] = unit
     whole, groups = LifeTable(), defaultdict[str, LifeTable](LifeTable)

@@ -19,8 +19,8 @@ from services.membership.welcome.mentorships import MentorshipsQuery, select_men
 class TaskCounts:
     """The length of each list of tasks, mentors and nominations.
 
-    `willing` members agreed to tasks, and `candidates` to elected offices. `ending_mandates` end
-    within twelve months.
+    `willing` counts the members who are open to tasks, and `candidates` those open to elected
+    offices. `ending_mandates` counts the elected offices that end within twelve months.
     """
 
     open_tasks: int

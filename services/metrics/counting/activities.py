@@ -43,7 +43,7 @@ class CountedActivity(LatestState):
         )
 
     def increments(self, sign: int) -> Iterator[Increment]:
-        """Yield increments by kind of activity. Queries leave out decision meetings later."""
+        """Yield the counter increments for this activity and its attendance, if it was held."""
         if self.held:
             amounts = {ACTIVITIES: 1, PARTICIPANTS: self.members, GUESTS: self.guests}
             for family, amount in amounts.items():

@@ -17,13 +17,13 @@ _claimed: set[str] = set()
 
 
 def claim_measure(name: str) -> Measure:
-    """Record that a rule writes this measure, and return it. Raises LookupError if undeclared."""
+    """Register that a counting rule writes this measure. Raises LookupError if it is undeclared."""
     _claim(name, {name} & DECLARED if name == name.strip(".") else set())
     return Measure(name)
 
 
 class MeasureFamily:
-    """Claims all measures with a prefix or suffix, such as `conversations.` or `.due`."""
+    """The measures that a rule writes under one prefix or suffix, such as `conversations.`."""
 
     def __init__(self, name: str) -> None:
         if name.endswith("."):
@@ -37,7 +37,7 @@ class MeasureFamily:
 
 
 def check_all_claimed() -> None:
-    """Raise LookupError if no rule writes a declared measure, whose goals would always show 0."""
+    """Raise LookupError if a declared measure has no counting rule, as it would always be 0."""
     if unclaimed := sorted(DECLARED - _claimed):
         raise LookupError(f"No rule writes {unclaimed}. Add one in services/metrics/counting/.")
 

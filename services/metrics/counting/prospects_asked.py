@@ -20,7 +20,7 @@ VOIDED = "membership.prospect_ask_voided.v1"
 
 
 class CountedAsk(Base):
-    """When and where a prospect was asked to join. `asks` maps "DAY UNIT" to a net count."""
+    """The times a prospect was asked to join. `asks` maps "DAY UNIT" to asks minus voided asks."""
 
     __tablename__ = "counted_ask"
 

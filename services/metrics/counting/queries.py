@@ -25,7 +25,7 @@ DECIDING_KINDS = [
 OF_DECISION_MEETINGS = frozenset(
     f"{name}.{kind}" for name in ("activities", "participants", "guests") for kind in DECIDING_KINDS
 )
-"""The measures of decision meetings. Prefixes skip them, as they do not count towards goals."""
+"""The measures of decision meetings. They count towards no goal, so prefix matching skips them."""
 
 
 def matches(measure: str, names: Collection[str]) -> bool:
@@ -122,7 +122,7 @@ def _changes_after() -> Select[Any]:
 
 
 def _match(measure: str) -> ColumnElement[bool]:
-    """Return the filter that does what `matches` does for one name."""
+    """Return the SQL condition for a measure's name, or for a prefix if it ends with a dot."""
     if not measure.endswith("."):
         return YEAR.measure == measure
     excluded = [each for each in OF_DECISION_MEETINGS if each.startswith(measure)]

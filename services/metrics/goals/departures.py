@@ -14,7 +14,7 @@ from infra.security.caller import Caller
 COUNTER = "left"
 
 ANY_UNIT = ("unit",)
-"""A `checks_itself` value for routes on which any unit may read all figures except departures."""
+"""A route's `checks_itself` value that lets a caller read other units' goals, except departures."""
 
 
 def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:

@@ -70,9 +70,9 @@ TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
 
 UNITS_PER_STATUS_BATCH = 4
-"""The units whose goal statuses are checked in one batch, at about 4 ms each.
+"""How many units have their goal statuses checked in one batch, at about 4 ms each.
 
-The batch is small because it blocks requests, of which one screen makes many.
+The batch is small because requests must wait while it runs.
 """
 
 
@@ -227,7 +227,7 @@ class GoalEntrypoints(WithLag):
     def set_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:
-        """Replace the targets of all child units at once, such as with an edited preview."""
+        """Replace the targets of all of a unit's child units with the given values."""
         goal, by = get_goal(key), self._author()
         return breakdown.set_parts(_year_reader(session, tree, year), goal, unit, body, by=by)
 
@@ -348,7 +348,7 @@ class GoalEntrypoints(WithLag):
         return read
 
     def _author(self) -> str:
-        """Return the author for the target history: an officer's unit and session, or a system."""
+        """Return who to record as changing a target: an officer's unit and session, or a system."""
         caller = self.caller
         return f"officer:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 

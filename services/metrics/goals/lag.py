@@ -35,7 +35,7 @@ class LagWatch:
         self._seconds: dict[str, float] = {}
 
     def may_be_behind(self) -> bool:
-        """Return whether the counters may lag, measuring again if the cached result says so."""
+        """Return whether events may be waiting to be counted. A cached lag is measured again."""
         return not (self.lag.current or self.look().current)
 
     def look(self) -> LagSummary:

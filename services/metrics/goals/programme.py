@@ -47,7 +47,7 @@ class Goal(model.Goal):
 
     @cached_property
     def part(self) -> str:
-        """The part of the counter, such as an arena or a role. Empty for a whole counter."""
+        """The category that the goal counts, such as `door` in `conversations.door`, if any."""
         return self.counts.partition(".")[2]
 
     @cached_property
@@ -69,7 +69,7 @@ class Goal(model.Goal):
 
     @cached_property
     def per_unit(self) -> Mapping[str, int]:
-        """What each unit with members adds to a target that counts units, by level."""
+        """For a goal that counts units, how much one unit of each level adds to the target."""
         if self.counter == "commitments":
             return COMMITMENTS_OF_KIND
         levels = ("district", "branch") if self.counter == "conference" else self.levels
@@ -77,7 +77,7 @@ class Goal(model.Goal):
 
     @property
     def unit_target(self) -> float | None:
-        """The target of a goal that is a share, which is the same for every unit, or else None."""
+        """The target that all units have if the goal is a percentage, or None for other goals."""
         if self.kind not in SHARES:
             return None
         return 1 if self.target is None and self.part in TRAINING_OBLIGATIONS else self.target

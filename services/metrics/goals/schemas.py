@@ -52,11 +52,11 @@ class BreakdownQuery(BoardQuery):
 class GoalResponse:
     key: Annotated[str, Word(*GOALS)]
     counts: str
-    """The goal's counter, or a part of one, such as `conversations.workplace`."""
+    """The name of what the goal counts, such as `conversations` or `conversations.workplace`."""
     main: bool
     """Whether it is one of the programme's main goals."""
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
-    """`flow` and `ceiling` are yearly sums, `stock` a running total, and the others shares."""
+    """`flow` and `ceiling` are yearly sums, and `stock` is a running total. Others are ratios."""
     value: Number
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
@@ -66,8 +66,7 @@ class GoalResponse:
     status: Status
     """How the value compares with the target and with what is expected by now.
 
-    It is `not_started` for a unit that has neither members nor a result, if the unit has a target
-    or would get one once it has members.
+    It is `not_started` if the goal would have a target, but the unit has no members or result yet.
     """
     expected: Number
     """How much of the target should be reached by now."""
@@ -105,7 +104,7 @@ class Board(UnitResponse):
     counters: dict[str, Number]
     """Figures without a target, by name. Null means suppressed or unknown."""
     counter_splits: dict[str, CountsByName]
-    """Some of the `counters` by category."""
+    """Some of the figures in `counters`, each broken down by category."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,7 +136,7 @@ class OneGoalResponse(GoalResponse):
     forecast_line: Number
     """The linear forecast, as on the goal board."""
     forecast_by: Annotated[str | None, Word("line", "shape")]
-    """`shape` follows the seasonal pattern of earlier years, and `line` this year's pace."""
+    """The forecast method: `shape` uses earlier years' seasonal pattern, and `line` is linear."""
     forecast_low: Number
     """The lower end of the forecast's range."""
     forecast_high: Number
@@ -176,9 +175,9 @@ class RemainderResponse:
     """The part of a unit's value and target that the listed sub-units do not account for."""
 
     value: Number
-    """The result outside the listed units."""
+    """The goal's value for the part of the unit that is outside the listed sub-units."""
     target: Number
-    """The target minus those of the listed units. Null for a share, or without a target."""
+    """The unit's target minus the listed sub-units' targets. Null for a ratio or if it has none."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -15,7 +15,7 @@ DUE, ON_TIME, WAITING = (f"{WELCOME_CALL}.{name}" for name in ("due", "on_time",
 
 
 def count_waiting(session: Session, units: Sequence[str], first: date, last: date) -> Counter[str]:
-    """Count by unit who joined from `first` to `last` and can still be called on time."""
+    """Count by unit the members who joined in the period and can still be welcomed on time."""
     waiting = Counter[str]()
     obligation = PROGRAMME.obligations.get(WELCOME_CALL)
     if obligation is None or obligation.within_days is None:

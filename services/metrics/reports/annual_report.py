@@ -38,7 +38,7 @@ def write_annual_report(
     since: int | None = None,
     lagging: bool = False,
 ) -> schemas.AnnualReport:
-    """Build a unit's annual report. With `since`, it includes each year's goals from that year."""
+    """Build a unit's annual report. With `since`, add the goals of each year from then on."""
     since = since or period.year
     if since > period.year:
         raise invalid("first_year", "The year is after `year`. Use that year or an earlier one.")
@@ -69,9 +69,9 @@ def write_annual_report(
 
 
 def first_year(session: Session) -> int:
-    """Return the year of the installation, or the first earlier year with a target or any data.
+    """Return the first year with a target or reported data, or at latest the year of installation.
 
-    Imported members' joining dates are ignored, by counting only members due a welcome call.
+    Imported members' join dates do not count as data.
     """
     measures = [*subtree.REPORTED_MEASURES.values(), f"{WELCOME_CALL}.due"]
     years = [

@@ -64,7 +64,7 @@ class LessonTrial:
 
 @dataclass(frozen=True, kw_only=True)
 class LessonTemplate:
-    """A template from campaign's `GET /templates`."""
+    """An activity template and its usage, from the campaign service's `GET /templates`."""
 
     title: Annotated[str, Text()]
     activities: Annotated[int, Count(1)]
@@ -75,7 +75,7 @@ class LessonTemplate:
 
 @dataclass(frozen=True, kw_only=True)
 class Lessons:
-    """A report's figures from other services. The retention curves end on `curves_as_of`."""
+    """The retention curves, trials and activity templates that are included in a frozen report."""
 
     curves_as_of: date
     curves: Annotated[list[LessonCurve], Length(max=500)]

@@ -54,11 +54,11 @@ class FrozenReportsQuery(Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReportGoal:
-    """A goal's result, with a copy of its definition, as a frozen report outlives the programme.
+    """A goal's result in an annual report, with a copy of its definition, which may change later.
 
-    `part_names` has the programme's names for the keys of `split`. For a goal that the member panel
-    measures, `wave` is the latest wave. `parts_exceed_target` is true if the child units' targets
-    add up to more than `target`.
+    `part_names` has the display names of the categories in `split`. For a survey goal, `wave` is
+    the latest survey's result. `parts_exceed_target` is true if the child units' targets add up to
+    more than `target`.
     """
 
     key: str
@@ -82,14 +82,14 @@ class AnnualReportGoal:
 
 @dataclass(frozen=True, kw_only=True)
 class KeyFigures:
-    """The values of the report's `key_figures`, by goal. Null means not reported."""
+    """The values of an annual report's main goals and member count. Null means not reported."""
 
     values: dict[str, Number]
 
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReportPeriod(KeyFigures):
-    """A month or a year, up to and including `last_day`."""
+    """An annual report's key figures for one month or year, which ends on `last_day`."""
 
     last_day: date
 
@@ -102,7 +102,7 @@ class AnnualReportUnit(KeyFigures):
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReportCoverage:
-    """How many branches the unit has, and how many of them reported something of each kind."""
+    """How many branches a unit has, and how many reported conversations, activities or courses."""
 
     branches: int
     anything: int
@@ -138,9 +138,9 @@ class AnnualReportMove(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class FrozenBy:
-    """The roles of the person who froze a report, and the name of their unit.
+    """The roles of the person who froze a report (none for a system), and the name of their unit.
 
-    The person is not named, because a frozen report cannot be erased. Another system has no roles.
+    The person is not named, because a frozen report cannot be erased.
     """
 
     roles: list[str]

@@ -36,7 +36,7 @@ def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
 def moves(
     tree: Tree, history: UnitHistory, unit: str, period: Period
 ) -> list[schemas.AnnualReportMove]:
-    """Return the year's moves of the unit, of its branches, and of units into or out of it."""
+    """Return the year's reorganisations: moves of the unit, its branches, or units in and out."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
         old, new = history.path(code, day - timedelta(days=1)), history.path(code, day)

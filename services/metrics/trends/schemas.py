@@ -52,19 +52,19 @@ class PointResponse:
     label: str
     """The day, ISO week or month, such as `2026-W09`."""
     first: Annotated[date, Day(data_key="from")]
-    """The step's first day."""
+    """The first day of the period that the point covers."""
     last: Annotated[date, Day(data_key="to")]
-    """The step's last day."""
+    """The last day of the period that the point covers."""
     value: schemas.Number
-    """The step's sum or share, or a running total at its end."""
+    """The goal's sum or share in the point's period, or its running total when the period ends."""
     total: schemas.Number
-    """For a yearly sum, the total from 1 January to the step's end."""
+    """For a goal that is summed over the year, the total from 1 January to the point's last day."""
     due: int | None
-    """The denominator of a share."""
+    """If the goal is a share, its denominator, such as the number of welcome calls due."""
     on_time: int | None
-    """The numerator of a share."""
+    """If the goal is a share, its numerator, such as the number of welcome calls made on time."""
     expected: schemas.Number
-    """How much of the year's target should be reached by the step's end."""
+    """How much of the year's target should be reached by the point's last day."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -152,6 +152,6 @@ class WavesResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PanelResultsResponse:
-    """One item for each of the panel's measures, with the measure as its `key`."""
+    """The member survey's results, with one item for each measure. `key` names the measure."""
 
     items: list[WavesResponse]

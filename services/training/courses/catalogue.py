@@ -72,9 +72,9 @@ class CourseRequest:
     required: Prerequisites = field(default_factory=list)
     """The ids of the courses that a member must complete first."""
     always_open: bool = False
-    """Whether it is self-paced. It then has one session, with the id of the course."""
+    """Whether the course is self-paced. If so, it has a single session with the course's id."""
     link: Link | None = None
-    """Where members take a course that is always open."""
+    """The URL where members take the course, if it is self-paced (`always_open`)."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -96,7 +96,7 @@ class CourseResponse(CourseRequest):
     grade: Annotated[float | None, validate.Range(1, 5)]
     """The participants' mean rating from 1 to 5, or null with too few reviews."""
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
-    """The number of ratings in `grade`."""
+    """The number of ratings that `grade` is the mean of."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -170,7 +170,7 @@ def first_course_id(key: str) -> UUID:
 
 
 def create_first_courses(session: Session) -> None:
-    """Create the programme's courses that do not exist yet, leaving existing courses unchanged."""
+    """Create the courses that the party's programme defines, unless they already exist."""
     courses = [
         Course(
             id=first_course_id(key),

@@ -152,7 +152,7 @@ Point = tuple[float, float]
 def municipalities_within(code: str, max_km: float) -> list[tuple[int, str]]:
     """Return (km, code) for each municipality within `max_km`, nearest first.
 
-    The list includes the given municipality, at 0 km, and only that if it has no coordinates.
+    The municipality `code` itself is always included, at 0 km.
     """
     start = _centres().get(code)
     if start is None:

@@ -25,7 +25,7 @@ Link = Annotated[
 ]
 
 INTRODUCTION_ID = UUID("00000000-0000-4000-8000-000000000001")
-"""The digital introduction that comes with the programme. Members take it on their own pages."""
+"""The id of the built-in introductory course, which members take online on their own pages."""
 
 
 class Course(Replayable):
@@ -72,10 +72,10 @@ class CourseSession(Replayable):
     """A scheduled session of a course, held by a unit.
 
     `place` is the municipality code, and `address` is the venue. If `open` is true, members of
-    other units can attend. `version` increases with every change to the session.
+    other units can attend.
 
-    `seat_changes` increases with the events about enrolments. Mail adds it to `version`, so that a
-    calendar accepts the cancellation of a seat, and then a new enrolment.
+    `version` counts the changes to the session, and `seat_changes` counts the events about its
+    enrolments. The mail service uses their sum as the version of its calendar invitations.
 
     `grades` is the number of ratings received. `shown_grades` is the number of ratings included in
     the published average. That average is updated only after MIN_PEOPLE new ratings have arrived.

@@ -107,20 +107,20 @@ class SessionResponse(SessionRequest):
     completed: int
     """The number of members who completed the course in this session."""
     status: Annotated[str, Word(*STATUSES)]
-    """A session stays `planned` after it was held."""
+    """The session's status. It remains `planned` even after the session has taken place."""
     cancel_reason: Annotated[str | None, Word(*CANCEL_REASONS)]
     """Why the session was cancelled."""
     version: Annotated[int, Count(1)]
     grade: Annotated[float | None, validate.Range(1, 5)]
     """The participants' mean rating from 1 to 5, or null with too few reviews."""
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
-    """The number of ratings in `grade`."""
+    """The number of ratings that `grade` is the mean of."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
     stage: Annotated[str | None, Word("upcoming", "begun")] = None
-    """Only sessions with a date that are at this stage. `begun` lists the latest first."""
+    """Only dated sessions that are `upcoming`, or that have `begun` (listed latest first)."""
     course_id: UUID | None = None
     """Only sessions of this course."""
     from_: Annotated[date | None, Day(data_key="from")] = None

@@ -70,7 +70,7 @@ class CompletionsBatch(Batch):
 
 
 class EnrolmentEntrypoints(Service):
-    """The routes that write load the course session themselves, to lock it after the members."""
+    """Routes for enrolments. Routes that write must lock the members before the course session."""
 
     @route(
         "POST",
@@ -307,14 +307,14 @@ class EnrolmentEntrypoints(Service):
 
     @internal("training:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
-        """List the planned course sessions of a day in which somebody has a seat."""
+        """List the course sessions planned for a given day that have at least one participant."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return OccasionIds(ids=invitations.ids_with_participants(session, body.day))
 
     @internal("training:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
-        """Get the digital introduction for a new member of a unit."""
+        """Get the self-paced introductory course to offer in a new member's welcome mail."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             introduction = invitations.digital_introduction(session, tree, body.unit)
@@ -326,14 +326,14 @@ class EnrolmentEntrypoints(Service):
 
     @internal("training:mail")
     def internal_get_week(self, body: WeekRequest) -> NearestSeats:
-        """Get the nearest session of member education that has room for a unit's members."""
+        """Get the member education session closest to a unit that still has a free seat."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return NearestSeats(seats=invitations.nearest_seats(session, tree, body.unit))
 
     @job(60)
     def create_first_courses(self) -> bool:
-        """Create the programme's courses at startup, so that welcome mails can offer them."""
+        """Create the predefined courses at startup, so that welcome mails can offer them."""
         with self.database.transaction() as session:
             create_introduction(session)
             create_first_courses(session)

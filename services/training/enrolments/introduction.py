@@ -41,7 +41,7 @@ class IntroductionText(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class IntroductionRequest:
-    """The text in each language. Null selects the programme's text.
+    """The introductory course's text in each language. Null restores the default text.
 
     An empty line ends a paragraph. A line that starts with `# ` is a heading, and one that starts
     with `- ` is an item of a list.
@@ -52,14 +52,14 @@ class IntroductionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class IntroductionResponse:
-    """The text that members read, by language."""
+    """The text of the digital introduction (a course for new members), by language."""
 
     texts: Texts
 
 
 @dataclass(frozen=True, kw_only=True)
 class OwnIntroduction(IntroductionResponse):
-    """The introduction, with the day on which the member first completed any such course.
+    """The introductory course's text, and the day the member first completed an introduction.
 
     `is_open` is false if head office has closed the course, so that nobody can complete it.
     """
@@ -70,7 +70,7 @@ class OwnIntroduction(IntroductionResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class OwnIntroductionRequest:
-    """True records the introduction as completed today. False voids the member's completion."""
+    """Marks the introductory course as completed today (true), or undoes that (false)."""
 
     is_completed: bool
 
@@ -82,7 +82,7 @@ def _programme_texts() -> Mapping[str, str]:
 
 
 def create_introduction(session: Session) -> None:
-    """Create the party's always-open course, unless it exists."""
+    """Create the party's self-paced introductory course, unless it exists."""
     if PROGRAMME.introduction is None or session.get(Course, INTRODUCTION_ID) is not None:
         return
     course = Course(
@@ -134,7 +134,7 @@ def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
 
 
 def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnIntroduction:
-    """Complete the introduction once, or void the member's completions of it."""
+    """Record that the member completed the introductory course, or void their completions of it."""
     create_introduction(session)
     member_id = lock_known_members(session, [member_id])[member_id]
     own = read_own(session, member_id)
@@ -152,5 +152,5 @@ def set_completed(session: Session, member_id: UUID, is_completed: bool) -> OwnI
 
 
 def _reaches_all(unit: str) -> bool:
-    """Allow every unit, because a member who acts for themselves needs no access to a unit."""
+    """An access check that allows every unit, for members who act on their own behalf."""
     return True

@@ -35,10 +35,10 @@ from services.training.obligations.deadlines import INTRODUCTION
 
 @dataclass(frozen=True, kw_only=True)
 class UpcomingSession:
-    """A session that members can be invited to. A course that is always open has no `starts_on`.
+    """A course session that members can be invited to. A self-paced course has no `starts_on`.
 
-    `free_seats` is null without a limit. `km` is the distance from the unit's branch, if the
-    session has a place nearby.
+    `free_seats` is null if seats are unlimited. `km` is the distance from the queried unit's
+    branch, and is null unless the session is held nearby.
     """
 
     id: UUID
@@ -114,7 +114,7 @@ def select_upcoming() -> Select[CourseSession]:
 
 
 def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
-    """Return the SQL condition for open sessions nearby, in the unit's district or party-wide."""
+    """Build a SQL filter for open sessions held near the unit, in its district or by the party."""
     district = tree.path(unit)[-2:][0]
     is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))
     return CourseSession.open & (is_related(CourseSession.unit, tree, district) | is_near)
@@ -169,7 +169,7 @@ def participants_of(session: Session, course_session: CourseSession) -> Particip
 
 
 def ids_with_participants(session: Session, day: date) -> list[UUID]:
-    """Return the planned sessions that start on the day, and in which somebody has a seat."""
+    """Return the ids of the day's planned course sessions that have at least one participant."""
     query = select(CourseSession.id).where(
         CourseSession.starts_on == day,
         CourseSession.status == "planned",

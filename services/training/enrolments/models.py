@@ -18,8 +18,8 @@ class Enrolment(Base):
     `offer_id` identifies the training offer that this enrolment created, if any. `member_id` is
     None after the member is erased.
 
-    Cancelling a session withdraws its enrolments. `state_at_cancellation` says who must be told.
-    It is also set on a duplicate that a merge withdraws, in case the merge is voided.
+    `state_at_cancellation` is the state that the enrolment had before a cancelled session or a
+    member merge withdrew it. It decides who is notified.
     """
 
     __tablename__ = "enrolment"

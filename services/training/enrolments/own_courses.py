@@ -58,9 +58,9 @@ class OwnCompletion:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCoursesResponse:
-    """A member's courses. `next_session_id` suggests member education, until they complete it.
+    """A member's upcoming and completed courses.
 
-    It is the session that the member has enrolled in, or else the nearest with a free seat.
+    `next_session_id` is the member education session to suggest, unless they completed that course.
     """
 
     sessions: list[OwnSession]

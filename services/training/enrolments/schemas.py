@@ -35,7 +35,7 @@ class EnrolmentResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedEnrolment(EnrolmentResponse):
-    """An enrolment, with the completion that followed it."""
+    """An enrolment in a course session, with the member's completion of the course, if any."""
 
     completion_id: UUID | None
     """The completion's id, if the member has completed the course in this session."""
@@ -52,7 +52,7 @@ class MemberCourse:
     title: str
     """The course's title."""
     day: date
-    """The day of completion, or else the session's first day."""
+    """The day the member completed the course, or the session's first day if they have not."""
     state: Annotated[str, Word("completed", "enrolled", "waiting")]
     """Whether the member has completed the course, has a seat or waits for one."""
 
@@ -74,7 +74,7 @@ class WithdrawEnrolmentRequest:
     """A request to withdraw an enrolment."""
 
     mistake: bool = False
-    """If true, the offer of training that the enrolment recorded is withdrawn too."""
+    """Whether the enrolment was a mistake. If so, it no longer counts as an offer of training."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -136,10 +136,9 @@ def publish_release(
 def find_obstacles(
     session: Session, course_session: CourseSession, members: Collection[UUID]
 ) -> dict[UUID, Conflict]:
-    """Map each member who cannot attend the course session to the reason.
+    """Map each member who cannot attend the course session to the error that explains why.
 
-    A late event can remove either reason: a former member may have rejoined, and a merge may bring
-    the missing course.
+    Either they are not a current member, or they have not completed a prerequisite course.
     """
     ends = last_membership_ends(session, members)
     required = required_courses(session, [course_session.course_id])[course_session.course_id]
@@ -186,8 +185,8 @@ def fill_free_places(
 ) -> None:
     """Fill free seats from the waiting list, in order of enrolment.
 
-    The `restored` enrolments are published as recorded, whether they get a seat or not. The course
-    session must already be locked.
+    `restored` are enrolments whose withdrawal was just undone, and each gets an EnrolmentRecorded
+    event. The course session must already be locked.
     """
     session.flush()
     waiting = (

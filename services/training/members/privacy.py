@@ -1,4 +1,4 @@
-"""A person's export and history, and whose names the organisers of a session may read."""
+"""Exports a person's training data, and decides which participants' names organisers may see."""
 
 from collections.abc import Collection
 from datetime import timedelta

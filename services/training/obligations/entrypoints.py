@@ -22,11 +22,11 @@ from services.training.obligations.models import Obligation
 from services.training.obligations.records import Offer
 
 OPENING_BATCH_SIZE = 500
-"""Obligations per transaction. Short transactions reduce the wait for other requests."""
+"""How many obligations one transaction creates. Short transactions keep other requests fast."""
 
 
 OVERDUE_BATCH_SIZE = 1000
-"""Obligations per transaction. A batch takes about 30 ms of PostgreSQL CPU time."""
+"""How many obligations one transaction marks as overdue, which takes about 30 ms in PostgreSQL."""
 
 SQLITE_OVERDUE_BATCH_SIZE = 500
 
@@ -71,10 +71,10 @@ class ObligationEntrypoints(Service):
     def open_introductions(
         self, tree: Tree, body: schemas.OpeningRequest
     ) -> schemas.OpeningResponse:
-        """Require a digital introduction for members who joined before a given day.
+        """Record that members who joined before a given day must be offered the introduction.
 
-        The programme's deadline for offering it counts from today. Each batch is committed
-        separately, so repeating an interrupted request resumes the work.
+        The deadline for offering this introductory course counts from today. Each batch is
+        committed separately, so repeating an interrupted request resumes the work.
         """
         opened, limit = 0, body.most or sys.maxsize
         while True:

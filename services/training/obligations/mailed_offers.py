@@ -28,10 +28,10 @@ class MailedOfferData:
 def store_mailed_offers(
     session: Session, events: Sequence[Event[MailedOfferData]], *, bounced: bool = False
 ) -> None:
-    """Store mailed invitations as training offers, which are withdrawn if the mail `bounced`.
+    """Store mailed course invitations as training offers, or withdraw them if they `bounced`.
 
-    An offer is stored even if the member has no obligation, because `member_joined` may arrive
-    later. It takes effect only if it is dated within the membership or office that is owed it.
+    An offer is stored even if the member is not yet owed any training, because the `member_joined`
+    event may arrive later.
     """
     kinds = _owed_kinds(session, {event.data.session_id for event in events})
     events = [event for event in events if event.data.session_id in kinds]

@@ -99,7 +99,7 @@ class Obligation(Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     counted_in: Mapped[str | None] = mapped_column(String(64))
-    """The member's unit at the end of the year of the deadline, if they have moved since.
+    """The member's unit at the end of the deadline's year, if they have changed unit since.
 
     Events name this unit, so that a transfer or a merge does not change an earlier year's counts.
     """

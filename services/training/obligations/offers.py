@@ -75,7 +75,10 @@ class KindWithdrawalRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class KindWithdrawalResponse(KindWithdrawalRequest):
-    """The obligation afterwards. `offered_on` is null unless a completed course fulfils it."""
+    """A training obligation after its offers were withdrawn.
+
+    `offered_on` is null unless the member has completed a course that fulfils the obligation.
+    """
 
     offered_on: date | None
 
@@ -173,7 +176,7 @@ def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: s
     obligations = _lock_unless_erased(session, {member_id})[member_id]
     owed = [each for each in obligations if each.kind == kind]
     if not owed or not any(reaches(each.unit) for each in obligations):
-        # One error for both, so that another unit learns nothing about the member.
+        # Both cases get the same error, so that other units learn nothing about the member.
         raise based_on_copy(NotFound("This kind of training is not owed in the token's units."))
     latest = owed[-1]
     check_reach(reaches, [latest])
@@ -194,7 +197,7 @@ def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
 
 
 def _lock_unless_erased(session: Session, members: set[UUID]) -> dict[UUID, list[Obligation]]:
-    """Lock the members' obligations, skipping erased members so that no response shows a unit."""
+    """Lock and return the members' obligations. Skips erased members, to keep their unit secret."""
     return lock_obligations(session, members - erased_members(session, members))
 
 
@@ -259,9 +262,8 @@ def _choose_obligation(
 def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> list[Obligation]:
     """Return the obligations that this training offer could have fulfilled.
 
-    Normally this is only the obligation that the offer refers to. After a member merge, that
-    obligation may not be in the list. All obligations for the same kind of training are then
-    returned. A mailed offer refers to no obligation, and counts for all that had opened by its day.
+    Normally this is the obligation that the offer refers to. If that is missing, as it is for a
+    mailed offer or after a member merge, the obligations are matched by kind of training.
     """
     of_kind = [each for each in obligations if each.kind == offer.kind]
     if offer.obligation_id is None:

@@ -53,7 +53,7 @@ HAS_LEFT = exists().where(
     | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
 )
 IS_ERASED = exists().where(KnownMember.member_id == Obligation.member_id, KnownMember.is_erased)
-"""Matches erased members' obligations. They count for goals, but a list would show the unit."""
+"""Matches the obligations of erased members, which lists omit so as not to reveal their unit."""
 
 IS_AT_STAGE = {
     "owed": Obligation.status.in_(OPEN_STATUSES),

@@ -29,15 +29,15 @@ class ObligationResponse:
     If only the month or the year of joining is known, this is its first day.
     """
     due_on: date | None
-    """The last day for the offer. Leader education has none."""
+    """The deadline for offering the training, or null if it has none, as for leader education."""
     offered_on: date | None
-    """The day of the offer, or of the completed course, that met the obligation."""
+    """The day the obligation was met, by an offer of training or by a completed course."""
     completed_on: date | None
     """The day on which the member first completed a course of this kind."""
     on_time: bool | None
     """Whether the offer was made by the deadline, or null without an offer."""
     status: Annotated[str, Word(*STATUSES)]
-    """`open` or `overdue` until the offer, then `met` or `met_late`, unless `cancelled`."""
+    """`open` or `overdue` before training is offered, `met` or `met_late` after, or `cancelled`."""
     version: Annotated[int, Count(1)]
     completed_in: UnitCode | None
     """The unit that held the course, if a completed course met the obligation."""
@@ -52,7 +52,7 @@ class SummaryQuery(UnitQuery):
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
     stage: Annotated[str | None, Word("owed", "offered")] = None
-    """`owed` until the offer, and `offered` until the member has taken part or left."""
+    """Selects members who are still `owed` an offer, or were `offered` a course not yet taken."""
     status: Annotated[str | None, Word(*STATUSES)] = None
     """Only obligations with this status."""
 

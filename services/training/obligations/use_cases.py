@@ -43,7 +43,7 @@ from services.training.obligations.schemas import JoinedSourceData, OpeningReque
 
 
 class BatchResult(NamedTuple):
-    """How many obligations a batch selected, and how many of them it changed."""
+    """How many training obligations one batch processed, and how many of them it changed."""
 
     selected: int
     changed: int
@@ -200,7 +200,7 @@ def open_introductions(
 def _memberships_without_introduction(
     tree: Tree, request: OpeningRequest
 ) -> Select[MembershipStart]:
-    """Select the unit's current memberships before `joined_before` that lack the obligation."""
+    """Select current memberships that match the request and have no introduction obligation."""
     moves = select(Transfer.to_unit).where(
         Transfer.member_id == MembershipStart.member_id,
         Transfer.moved_on >= MembershipStart.joined_on,

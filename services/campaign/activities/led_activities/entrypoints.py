@@ -34,14 +34,14 @@ class LeaderEntrypoints(Service):
 
     @route("PUT", "/me/leader-offer", "me")
     def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
-        """Offer to lead any unit's activities, which needs a public office, or withdraw that."""
+        """Offer to lead activities in any unit (needs a public office), or withdraw the offer."""
         member_id = self._lock_member(session)
         leaders.set_offer(session, member_id, body)
         return leaders.get_offer(session, member_id)
 
     @route("GET", "/me/led-activities", "me")
     def list_led_activities(self, session: Session, tree: Tree, query: Paging) -> Page[LedActivity]:
-        """List the activities that the caller was asked to lead, until a week after each."""
+        """List the activities that the caller was asked to lead, except those over a week old."""
         member = signed_in_member(session, self.caller)
         return use_cases.list_led(session, tree, member.id, query)
 
@@ -69,7 +69,7 @@ class LeaderEntrypoints(Service):
 
     @internal("person:export")
     def internal_list_leaders(self, body: LeadersRequest) -> Leaders:
-        """List the leaders of some activities whose names a reader may see."""
+        """List the leaders of the given activities, if the reader may see their names."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return Leaders(items=leaders.list_leaders(session, tree, body))
@@ -83,7 +83,7 @@ class LeaderEntrypoints(Service):
 
     @internal("person:export")
     def internal_get_leader_sheet(self, body: SheetRequest) -> Sheet:
-        """Get an activity's attendance sheet: the people whose names its leader may read now."""
+        """Get the attendance sheet on which an activity's leader ticks off who came."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return use_cases.get_sheet(session, body)

@@ -1,4 +1,4 @@
-"""The activities that a member is asked to lead: their answer, and the attendance sheet."""
+"""Lets a member accept or decline to lead an activity, and record who attended it."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -30,7 +30,7 @@ SHEET_PERIOD = timedelta(days=7)
 
 @dataclass(frozen=True, kw_only=True)
 class LeaderAnswerRequest:
-    """A leader's answer. With `series`, it also applies to later dates with the same old answer."""
+    """Accepts or declines to lead an activity, and with `series` also its later dates."""
 
     accepts: bool
     is_public: bool = False
@@ -39,9 +39,10 @@ class LeaderAnswerRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SheetReport:
-    """A leader's attendance report. `present` is who on the sheet came; `guests` counts others.
+    """An activity's attendance, as its leader reports it.
 
-    To change a recorded attendance, send the activity's current `version`.
+    `present` lists the people on the attendance sheet who came, and `guests` counts everyone else
+    who came. To change a recorded attendance, send the activity's current `version`.
     """
 
     present: Annotated[list[UUID], Length(max=MAX_MEMBERS)]
@@ -155,7 +156,7 @@ def get_sheet(session: Session, request: SheetRequest) -> Sheet:
 def report_sheet(
     session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
 ) -> Activity:
-    """Record who on the sheet came, without removing attendees whom an officer has added."""
+    """Record the attendance that a leader reports. Attendees not on the leader's sheet are kept."""
     activity = _get_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
         raise Conflict(

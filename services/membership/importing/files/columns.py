@@ -28,7 +28,7 @@ HEADERS: dict[str, list[str]] = {
 """Alternative column headers for each field. The field's own name always matches."""
 
 REPEATABLE = ("email", "phone", "paid_until", "roles", "reason")
-"""Fields that several columns may map to. The first value is used, or for fees the latest date."""
+"""The fields that several columns may map to, such as two columns of phone numbers."""
 
 MIN_LIKENESS = 85
 MIN_ABBREVIATION = 4
@@ -57,7 +57,7 @@ def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Col
     known = _fields_by_header(fields)
     columns = {name: chosen[name] for name in headers if name in chosen}
     guesses = {name: guess for name in headers if (guess := _guess(name, known))}
-    # Match the name parts first. With them, a "Member" column is unlikely to be the name.
+    # Match first and last names first, so that a "Member" column is not taken for the full name.
     for name in sorted(
         guesses, key=lambda name: (guesses[name][1] not in NAME_PARTS, guesses[name])
     ):

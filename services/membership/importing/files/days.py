@@ -33,7 +33,7 @@ SHORT_YEAR = re.compile(r"[-'](\d\d)")
 
 
 class Day(NamedTuple):
-    """A day, or the first day of a month or a year."""
+    """A parsed date. If only its month or year is known, `first` is that period's first day."""
 
     first: date
     precision: Literal["day", "month", "year"] = "day"
@@ -69,7 +69,10 @@ class Days:
                 self._questions[shape] = question
 
     def read(self, text: str, findings: list[Finding], years_ahead: int = 0) -> Day:
-        """Parse a date, or raise ValueError. Two-digit years end `years_ahead` years from now."""
+        """Parse a date, or raise ValueError.
+
+        A two-digit year is read as a year that is at most `years_ahead` years in the future.
+        """
         if self._lacks_zeros and re.fullmatch(r"\d{5}", text):
             text = f"0{text}"
         if ISO_DAY.fullmatch(text) and not text.endswith("-00"):

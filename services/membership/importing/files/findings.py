@@ -13,10 +13,10 @@ MAX_DETAIL_CHARACTERS = 60
 
 @dataclass(frozen=True)
 class Finding:
-    """A warning, a reason to reject the row or, with `choices`, a question.
+    """A remark on an imported row: a warning, a rejection or, if it has `choices`, a question.
 
-    `cause` is the key of the finding's translated texts. A question with a `subject`, such as a
-    misspelt name, is asked once for each subject. `detail` is an example to show.
+    `cause` selects the translated message, and `detail` is an example to show. `subject` is what a
+    question is about, such as a misspelt unit name.
     """
 
     cause: str

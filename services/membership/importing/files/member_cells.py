@@ -123,7 +123,7 @@ class Cells:
         self.read_plain(field, f"{first} {last}" if is_turned else name.strip(" ,"))
 
     def read_number(self, field: str, text: str) -> None:
-        # Refuse a word such as "new", which would match all rows that have it to one member.
+        # Refuse a word such as "new", or all rows with that word would match the same member.
         if not re.search("[1-9]", text):
             raise ValueError("no number")
         self._store(field, text)

@@ -41,7 +41,7 @@ PARSERS: dict[str, Callable[[Any], Any]] = {
     "union": partial(load, UnionRequest),
     "roles": lambda roles: [RowRole(**role) for role in roles],
 }
-"""Restores the values that JSON has no type for."""
+"""Functions that convert a field's JSON value back to its Python type, such as a date."""
 
 
 class MemberRows:
@@ -64,12 +64,12 @@ class MemberRows:
         self._people = People()
         self._claims: dict[tuple[str, str | None], set[str]] = defaultdict(set)
         self._last_rows: dict[str, tuple[int, str]] = {}
-        """The number and the joining day of the last row with each personal number."""
+        """Maps each personal number to the row number and joining date of its last row."""
         self._days, holders = self._survey()
         self._count_claims(holders)
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
-        """Yield each row's number and content, its person, and the association that it needs."""
+        """Validate each row, and yield it as a dict with its values, findings and new units."""
         for row in self._records():
             content: dict[str, Any] = {"texts": row.texts, "fields": [], "problem": None}
             try:
@@ -103,7 +103,7 @@ class MemberRows:
             yield row
 
     def _survey(self) -> tuple[Days, list[Row]]:
-        """Plan the units, and return the file's date parser and the rows that name roles."""
+        """Scan the file and resolve its units. Returns a date parser and the rows with roles."""
         dated = [header for header, field in self._plain if field in DATE_FIELDS]
         pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
         for row in self._records():
@@ -150,7 +150,7 @@ class MemberRows:
         return cells
 
     def _check_not_returned(self, row: Row, left_on: date) -> None:
-        """Reject an ended membership if a later row has the person's next one."""
+        """Reject a former member's row if a later row shows that the person has rejoined."""
         last, joined_on = self._last_rows.get(self._text(row, "personal_number"), (0, ""))
         later = Cells(self._days, self._answers)
         later.read("joined_on", joined_on, "")
@@ -222,7 +222,7 @@ class Person(NamedTuple):
 
 
 class People:
-    """Detects repeated people in a file. If two people share a number, the first row keeps it."""
+    """Detects rows that repeat the person, or an identifying value, of an earlier row in a file."""
 
     def __init__(self) -> None:
         self._first: dict[tuple[str, str], Person] = {}

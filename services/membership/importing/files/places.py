@@ -1,4 +1,4 @@
-"""Finds a row's unit from its two columns, and plans the associations that do not exist yet."""
+"""Resolves a row's unit and association cells to a unit, and plans any new associations."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
@@ -34,7 +34,10 @@ FEW_ASSOCIATIONS = 20
 
 
 class Place(NamedTuple):
-    """A row's unit. `is_guess` is set if a name was corrected, and `is_lost` if it was ignored."""
+    """The unit that an imported row was resolved to.
+
+    `is_guess` means that a misspelt name was corrected, and `is_lost` that a name was ignored.
+    """
 
     unit: str | None
     findings: tuple[Finding, ...] = ()

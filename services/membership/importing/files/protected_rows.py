@@ -55,7 +55,7 @@ def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
     for number, cells in enumerate(sheet.read_rows(), start=1):
         texts = [clean(cell).lower() for cell in cells]
         line = ";".join(texts)
-        # The real header can be below a guessed one. A member's row has a number or a date.
+        # A guessed header row may be too high up, so rows without digits may be headers too.
         if number <= header.row or (is_guess and not marking and not re.search(r"\d", line)):
             # A title is alone in its row, and is no header.
             if sum(map(bool, texts)) > 1:

@@ -42,10 +42,10 @@ LOOKS: dict[str, Callable[[str], bool]] = {
     "email": lambda text: "@" in text,
     "personal_number": PERSONAL_NUMBERS.is_in,
 }
-"""Recognises a column with an unknown header by its values."""
+"""For each field, a test of whether a cell looks like it. Used for columns with unknown headers."""
 
 CHUNK_ROWS = 500
-"""The rows in one message from the reader, which is also the most that one transaction gets."""
+"""The maximum number of rows that the reader process sends to the service in one message."""
 
 
 NO_TABLE: dict[str, Any] = {
@@ -72,7 +72,7 @@ class Task(TypedDict):
 
 
 def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
-    """Yield `{"table", "problem", "copy"}`, or a `{"rows"}` for each chunk of rows."""
+    """Read the file, and yield either a description of its table or batches of validated rows."""
     file, layout = MemoryFile("The file", content), Layout(**task["layout"])
     is_header = header_test(task["fields"], {})
     empty = NO_TABLE | {"sheet": layout.sheet}
@@ -82,7 +82,7 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
             sheets = read_copy(content, layout.encoding)
         else:
             sheets = read_sheets(file, is_header, layout)
-            # A preview needs no screening, because the earlier reading found no protected row.
+            # Remove protected people's rows at the first reading. A preview need not repeat that.
             if "columns" not in task and (
                 copy := screened_copy(sheets, is_header, layout.encoding)
             ):

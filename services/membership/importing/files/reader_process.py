@@ -33,7 +33,7 @@ def run_reader(
 
     If the reader exceeds its limits, the last message is a `{"problem"}`.
     """
-    # The reader gets no secret, but needs the programme's headings.
+    # Keep secrets from the reader process. It only needs the programme, for the column headers.
     env = {name: value for name, value in os.environ.items() if not name.startswith("SAMTAL_")}
     env["SAMTAL_PROGRAMME"] = str(PROGRAMME.folder.resolve())
     process = subprocess.Popen(  # noqa: S603

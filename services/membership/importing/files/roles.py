@@ -1,4 +1,4 @@
-"""Parses a cell that lists roles. Only an exact name grants permissions without a question."""
+"""Parses a cell that lists a member's roles. The uploader is asked about inexact role names."""
 
 import re
 from collections.abc import Mapping
@@ -92,7 +92,7 @@ def _read_role(
 
 
 def _read_where(words: str, place: Place, places: Places) -> dict[str, str] | None:
-    """Return the level or unit that the words name, if it is in the row's branch."""
+    """Return the level, or the unit in the row's branch, that the words name, or else None."""
     words = WORDS["before_unit"].sub("", words)
     if words in LEVELS:
         return {"level": LEVELS[words]}

@@ -153,7 +153,7 @@ class UnitNames:
     def _similar(self, text: str, within: str | None) -> dict[str, float]:
         """Return the likeness, from 0 to 100, of the most similar units, by code."""
         folded = _fold(text)
-        # The word after the name may be the misspelt one.
+        # Also try without the last word, which may be a misspelt suffix such as "kommun".
         stems = {*_stems(text), _without_accents(folded.rpartition(" ")[0]).removesuffix("s")}
         keys = [key for key in self._by_stem if key[0] in self._kinds]
         scores: dict[str, float] = {}

@@ -71,7 +71,7 @@ def is_rejoin(member: Member, row: RegisterRow) -> bool:
 def check_applicable(
     member: Member, personal: PersonalData, row: RegisterRow, *, is_identified: bool
 ) -> None:
-    """Raise Rejected if the row is outdated or another person's, and Invalid for a wrong cell."""
+    """Check that the imported row may update the member, or raise Rejected or Invalid."""
     if row.id not in (None, member.id):
         text = "This person is registered with another id. Correct or remove the id."
         raise Rejected("other_person", "id", text)

@@ -39,7 +39,7 @@ class FeesImport(RegisterImport):
             Member.member_number_index.in_(blind_indexes) | Member.id.in_(ids)
         )
         members: dict[object, Member] = {}
-        # A current member comes last, and so wins over a former one with the same number.
+        # Sort current members last, so that they replace former members with the same number.
         for member, blind_index in self.session.execute(query.order_by(Member.is_current())):
             if self.reaches(member.unit):
                 members[member.id] = members[blind_index] = member

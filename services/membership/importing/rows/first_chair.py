@@ -1,6 +1,6 @@
-"""Recognises the member whom `samtal setup` registered before the register was imported.
+"""Matches an imported row to the first chair, whom `samtal setup` registered before any import.
 
-Setup stores only a name, an e-mail address and a branch, which the first imported row replaces.
+Setup stores only a name, an e-mail address and a branch, which the matching row replaces.
 """
 
 import re
@@ -17,7 +17,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 SETUP = "samtal setup"
-"""The `recruited_by` value that identifies this member until an import has matched them."""
+"""The `recruited_by` value that marks the member created by setup, until an import matches them."""
 
 
 SAME_SOUNDS = (
@@ -41,7 +41,7 @@ def find_awaiting(session: Session, people: Sequence[Indexes]) -> list[Member]:
 
 
 def is_first_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
-    """Return whether the member awaits an import, and this row describes them as a member."""
+    """Return whether the row matches the member whom `samtal setup` created before any import."""
     if not (awaits_import(member) and row.email and row.name) or row.left_on:
         return False
     personal = vault.decrypt(member.personal)

@@ -82,7 +82,7 @@ def find_members(
 
 
 def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
-    """Derive a stable id for a row without numbers or contact details, so later files match it."""
+    """Derive a stable member id from the row's branch, name, birth date and street."""
     branch = tree.branch_units(row.unit or "")[0]
     parts = (branch, row.name, row.birth_date, row.street)
     text = fold_name("/".join(str(part or "") for part in parts))
@@ -92,7 +92,7 @@ def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
 def find_namesakes(
     session: Session, tree: Tree, vault: Vault, reaches: Reaches, row: RegisterRow
 ) -> set[UUID]:
-    """Return the members in the row's branch whom a row with only a name may mean."""
+    """Return the members in the row's branch whose name and birth date fit the row."""
     blind_indexes = blind_indexes_of_name(vault, row.name)
     named = (
         select(NameWord.member_id)

@@ -33,7 +33,7 @@ Outcomes = dict[int, Outcome[Member]]
 
 @dataclass(frozen=True)
 class NewMembers:
-    """Registers new members. Requests and outcomes are keyed by the row's index in `lookup`."""
+    """Registers the imported rows that match no member. Dicts are keyed by the row's index."""
 
     session: Session
     tree: Tree
@@ -47,14 +47,14 @@ class NewMembers:
         return outcomes
 
     def preview(self, requests: Requests, holders: Collection[int]) -> Outcomes:
-        """Simulate `store`; the caller must roll back. `holders` are the rows that have roles."""
+        """Simulate `store`. The caller must roll back. `holders` are the rows that list roles."""
         outcomes = self._accept_strangers({n: requests[n] for n in requests if n not in holders})
         rules, others = self._judge({n: requests[n] for n in requests if n not in outcomes})
         insert_ignore(self.session, Member, [member for _, member in rules.accepted])
         return outcomes | others
 
     def _accept_strangers(self, requests: Requests) -> Outcomes:
-        """Preview the requests that match no stored record, without building Member objects."""
+        """Quickly preview the new members who match no stored record, and skip the others."""
         if self.lookup is None:
             return {}
         people, ids = self.lookup.people, {}

@@ -52,8 +52,8 @@ def is_for_one(role: str, unit: str) -> bool:
 class RegisterRow(MemberPatch):
     """An imported row, with the same fields as a member registration request.
 
-    Null and omitted fields are ignored. If `is_name_partial`, the name is used only for a new
-    member. `has_left` records a departure whose date and reason are unknown.
+    Null and omitted fields are ignored. An incomplete name (`is_name_partial`) never replaces a
+    stored name. `has_left` records a departure whose date and reason are unknown.
     """
 
     id: UUID | None = None
@@ -84,7 +84,7 @@ class RegisterRow(MemberPatch):
         }
 
     def as_member_request(self) -> MemberRequest:
-        """Convert the row to a MemberRequest. Raises Rejected without a name or a unit."""
+        """Convert the row to a MemberRequest. Raises Rejected if it lacks a name or a unit."""
         text = "No member matches this row, and a new one needs this field."
         if not self.name:
             raise Rejected("no_member", "name", text)
@@ -108,7 +108,7 @@ FIELD_TYPES = {
     for name, kind in (types_of(schema_of(RegisterRow)) | OTHER_COLUMNS).items()
     if IS_USED.get(name.partition(".")[0], True)
 }
-"""The fields that the columns of a file of members can have."""
+"""Maps each field that can be imported from a file of members to its type."""
 
 FEE_FIELDS = ("id", "member_number", "paid_until", "name", "unit", "joined_on")
-"""The fields of a file that may only change fees."""
+"""The fields that are read from a treasurer's file, which only updates fees."""

@@ -82,7 +82,7 @@ class StaleCells:
     def _current_membership(
         self, member: Member, row: RegisterRow, replaced: Replaced
     ) -> dict[str, Any]:
-        """Return current values for the row's outdated unit, joining date and departure."""
+        """Return replacements for the row's unit, joining date and departure, where outdated."""
         cells: dict[str, Any] = {}
         former_units = replaced.get("unit", ())
         if any(self.tree.within(unit, row.unit or "") for unit in former_units):
@@ -101,9 +101,9 @@ class StaleCells:
 
 
 def _is_stale_departure(member: Member, row: RegisterRow, formers: Collection[str]) -> bool:
-    """Return whether the row's departure, or lack of one, is a value that Samtal has replaced.
+    """Return whether the row's information about leaving has since been changed in Samtal.
 
-    `formers` has the replaced departure dates, where an empty string means "had not left".
+    `formers` has the member's earlier values of `left_on`. An empty string means "had not left".
     """
     if row.left_on:
         return str(row.left_on) in formers

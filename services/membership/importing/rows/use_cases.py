@@ -49,7 +49,7 @@ from services.membership.register.updates import GUARDED_FIELDS
 
 MEMBERSHIP_FIELDS = ("unit", "joined_on", "source", "left_on", "reason")
 LEAVING = ("departures", "no_leaving_day", "no_reason")
-"""The causes of the findings about a departure."""
+"""The kinds of question and warning that concern a member's departure from the party."""
 
 GUESSED_REASONS = ("own_request", "unpaid")
 
@@ -74,10 +74,10 @@ class RegisterImport:
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended."""
     revealed: set[UUID] = field(default_factory=set)
-    """The members whom a refusal reveals through a likely match, for the access log."""
+    """The ids of possible duplicates that a rejected row reveals, which go in the access log."""
 
     people: list[Indexes] = field(default_factory=list)
-    """The blind indexes of the stored rows."""
+    """The blind indexes of each row that was passed to `store`, in order."""
 
     @cached_property
     def stale_cells(self) -> StaleCells:

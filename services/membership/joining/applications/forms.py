@@ -41,19 +41,19 @@ from services.membership.member_details.vault import Vault
 
 MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 3
-"""Per mailbox, so that one client can neither exhaust its limit nor count other clients' mails."""
+"""The daily limit on mails that one client (IP address) can trigger to one mailbox."""
 
 MAX_UNCONFIRMED_PER_CLIENT = 100
-"""Only unconfirmed forms count, so everybody at a meeting can join from one IP address."""
+"""The daily limit on unconfirmed forms from one IP address. Confirmed forms do not count."""
 
 
 MAX_UNCONFIRMED_PER_UNIT = 500
 MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""The limit per client once a unit has reached its own limit, so a bot cannot block everybody."""
+"""The forms that each client may still send to a unit that has reached its daily limit."""
 
 
 MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
-"""Further applicants from one IP address need approval, since a bot can have many mailboxes."""
+"""After this many new members from one IP address in a day, further applicants need approval."""
 
 
 RETRY_SECONDS = 3600
@@ -207,10 +207,10 @@ def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
 def try_joining_code(
     session: Session, vault: Vault, request: ConfirmationRequest
 ) -> Application | None:
-    """Return the form that the code confirms, or None. Always commit, so that guesses count.
+    """Check a mailed code, and return the joining form that it confirms, or None.
 
-    The browser's own form is preferred to the form that the code was mailed for. The latest form
-    with the e-mail address is never used, because a stranger could have sent it.
+    The caller must always commit, so that wrong guesses are counted. The form that this browser
+    sent is preferred, because a stranger could have sent another with the same e-mail address.
     """
     is_own = Application.token_digest == digest(request.token)
     own = session.scalar(select(Application).where(is_own))
@@ -235,7 +235,7 @@ def use_up_codes(session: Session, application: Application) -> None:
 
 
 def use_sign_in(session: Session, token: str) -> UUID:
-    """Use up the form's one sign-in, and return the id of the member whom the form just created."""
+    """Return the id of the member whom this form token just created. A token works only once."""
     application = lock_by_token(session, token)
     if application and application.sign_in_index:
         blind_index, application.sign_in_index = application.sign_in_index, None

@@ -46,7 +46,7 @@ def find_member(
 ) -> KnownMember | None:
     """Return the best match among the visible members who have the applicant's e-mail address.
 
-    A namesake whom an unrelated unit entered could be invented, so counts only as `same_address`.
+    A current member's record from an unrelated unit could be fake, so it never counts as `member`.
     """
     details = details_of(vault, application)
     query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
@@ -71,11 +71,11 @@ def find_member(
 
 
 def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
-    """Lock and return the prospects with the applicant's e-mail address or token, earliest first.
+    """Lock and return the applicant's own prospect records, earliest first.
 
-    Anybody who knows a prospect's details can add a form to their record. So a token counts only if
-    the record has nothing from another form, or from an officer's registration. People share
-    browsers, so the first name must then be the same too.
+    A record matches by e-mail address, or by the token of an interest form plus the first name. The
+    token counts only if that form is the record's sole source, because anybody who knows a
+    prospect's details can add a form to their record.
     """
     email_index = blind_index_of_email(vault, details)
     is_same = Prospect.email_index == email_index
@@ -123,9 +123,9 @@ def find_likely_members(
 
 
 def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElement[bool]:
-    """SQL condition: the member's name shares a word prefix in the branch, or two elsewhere.
+    """SQL condition: a word in the member's name begins like a word in `name`.
 
-    This keeps the number of members to decrypt small.
+    Members outside `branch` need two such words. This keeps the number of members to decrypt small.
     """
     blind_indexes = {vault.index("name_word", word[:LONG_PREFIX]) for word in words_of_name(name)}
     one = select(NameWord.member_id).where(NameWord.blind_index.in_(blind_indexes))

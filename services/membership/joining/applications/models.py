@@ -22,7 +22,7 @@ RETENTION = {
     "joined": timedelta(days=1),
     "declined": timedelta(days=7),
 }
-"""How long an application is kept in each status. The limits count the forms of the last day."""
+"""How long an application is kept in each status. Rate limits need it for at least a day."""
 
 
 class Details(TypedDict):
@@ -46,14 +46,12 @@ class Details(TypedDict):
 class Application(MailedCode):
     """A form from somebody who wants to join. The new member inherits its id and its access log.
 
-    `token_digest` is the hash of the token of the browser that sent or confirmed it. `personal`
-    holds the Details until the applicant has joined. `mailbox_index` is a blind index of the
-    mailbox that got the code, and None if no mail was sent. `client_index` is a blind index of the
-    sender's IP address, kept for a day. An erasure finds the form by `email_index` and
-    `first_name_index`.
+    `token_digest` is the hash of the browser's token. `personal` holds the encrypted Details until
+    the applicant has joined.
 
-    `sign_in_index` is the confirmed e-mail address's blind index, while the token can still sign
-    in.
+    The `_index` columns are blind indexes. Rate limits use `mailbox_index` (None if no mail was
+    sent) and `client_index` (the IP address). Erasure uses `email_index` and `first_name_index`.
+    `sign_in_index` indexes the confirmed e-mail address while the token can still sign in.
     """
 
     __tablename__ = "application"

@@ -33,7 +33,7 @@ from services.membership.member_details.vault import Vault
 
 
 def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
-    """Return what is needed to mail an applicant. Members and declined applicants get no code."""
+    """Return an applicant's e-mail address and, if they need one, their confirmation code."""
     application = get_row(session, Application, application_id)
     has_code = session.scalar(select(Application.is_open()).where(Application.id == application_id))
     is_open = application.status == "unconfirmed" and has_code

@@ -22,8 +22,8 @@ EARLIEST_BIRTH = date(1900, 1, 1)
 class JoiningRequest:
     """A person's own request to join. The page generates `token`, and confirms the form with it.
 
-    `interest_token` is the token of an earlier `POST /interest`, and links the applicant to that
-    prospect if it was the prospect's only form. `via` is the token in a member's personal link.
+    `interest_token` is the token of an earlier `POST /interest`, and links the applicant to the
+    prospect who sent only that request. `via` is the token in a recruiting member's personal link.
     """
 
     token: LinkToken
@@ -67,7 +67,7 @@ class JoiningResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
-    """Confirms a joining form. Send the form's `token`, or a new token from another browser."""
+    """Confirms a joining form with a mailed code. `token` is the form's, or else a new one."""
 
     token: LinkToken
     email: PastedEmail

@@ -21,11 +21,11 @@ MAX_PAPER = 1_000_000
 
 
 class Petition(Replayable):
-    """A demand to a `recipient`, who gets the list of names. `revision` rises when it is reworded.
+    """A public demand to a `recipient`, which people can sign. `revision` rises with rewording.
 
-    `online` counts the confirmed signatures, also after their details are deleted. `paper` counts
-    those on paper. Goals credit them to `paper_on` and `paper_unit`, which the first entry sets, so
-    that a correction applies to the same day and unit.
+    `online` counts the confirmed signatures, even after their details are deleted, and `paper` the
+    signatures on paper. Paper signatures count towards goals on the day `paper_on` in the unit
+    `paper_unit`. Both are set once, so that a correction applies to the same day and unit.
     """
 
     __tablename__ = "petition"
@@ -102,9 +102,9 @@ class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SignaturesCounted(MembershipFact, subject="unit/{unit}"):
-    """The number of signatures on a unit's petitions changed. A negative `change` corrects a day.
+    """A unit's count of petition signatures on the day `counted_on` changed by `change`.
 
-    The event names no petition, since a signer can become a prospect in the same commit.
+    The event names no petition, because that could reveal what a new prospect has signed.
     """
 
     unit: UnitCode

@@ -71,9 +71,9 @@ class OpenPetitions:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureRequest:
-    """A request to sign. The page generates `token`, and `revision` is the version that was read.
+    """A request to sign a petition, in the `revision` that the signer has read.
 
-    With `may_contact`, the signer becomes a prospect when the e-mail address is confirmed.
+    The page generates `token`. With `may_contact`, a confirmed signer also becomes a prospect.
     """
 
     token: LinkToken
@@ -115,7 +115,7 @@ class ListedSignature:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnSignature:
-    """Everything that is stored about a signer. `read_on` has the days when an officer read it."""
+    """All stored data about a signer. `read_on` lists the days on which officers viewed it."""
 
     name: str
     email: str

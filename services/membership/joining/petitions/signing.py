@@ -36,13 +36,13 @@ MAX_DAILY_FORMS_PER_CLIENT = 100
 
 MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 4
-"""The limit per mailbox, over all petitions, so that one client cannot exhaust its daily mails."""
+"""The daily limit on mails that one client can trigger to one mailbox, over all petitions."""
 
 
 def submit_form(
     session: Session, tree: Tree, vault: Vault, request: SignatureRequest, client: str
 ) -> None:
-    """Store a form, and have a code mailed within the mailbox's limits. The call is idempotent."""
+    """Store an unconfirmed signature, and have a code mailed for it. The call is idempotent."""
     petition = get_row(session, Petition, request.petition_id, lock=True)
     details = SignerData(
         name=request.name,

@@ -84,7 +84,7 @@ def close_petition(petition: Petition) -> None:
 
 
 def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str) -> None:
-    """Publish the outcome, and have it mailed. Signers agreed to one such mail, and no more."""
+    """Publish a closed petition's outcome, and have it mailed to the signers, only once."""
     if petition.outcome == outcome:
         return
     if petition.is_open(tree):

@@ -22,13 +22,13 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import has_word
 
 WITHDRAWAL_PERIOD = timedelta(days=365)
-"""How long after a withdrawal the public form cannot subscribe the same mailbox again."""
+"""How long the public form refuses to subscribe a mailbox whose owner has withdrawn consent."""
 
 _IS_CONFIRMED = ~Prospect.from_public_form | Prospect.confirmed
 
 
 def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> ColumnElement[bool]:
-    """SQL condition: the prospect is in the audience, and is the one chosen for their mailbox."""
+    """SQL condition: the prospect should get the mailing. Only one prospect per mailbox does."""
     units = {code for unit in request.units for code in tree.subtree(unit)}
     has_agreed = exists().where(InterestToken.prospect_id == Prospect.id, InterestToken.wants_mail)
     order = (_IS_CONFIRMED.desc(), Prospect.registered_on, Prospect.id)

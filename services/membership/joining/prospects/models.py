@@ -75,7 +75,7 @@ class Prospect(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64))
     counted_in: Mapped[str | None] = mapped_column(String(64))
-    """The unit that registered the prospect, if that has been merged into `unit`."""
+    """The prospect's original unit, if that unit has since been merged into `unit`."""
     status: Mapped[str] = mapped_column(String(10))
     source: Mapped[str] = mapped_column(String(20))
     registered_on: Mapped[date]

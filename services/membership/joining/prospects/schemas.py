@@ -88,7 +88,7 @@ class ProspectResponse:
 class ProspectPatch(Revised):
     """Changes to a prospect. Null removes a value, and omitted fields stay unchanged.
 
-    `revision` is that of the prospect's profile.
+    Send the `revision` that you read in the prospect's profile, to detect concurrent changes.
     """
 
     name: str | None = UNSET

@@ -107,7 +107,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
-        """Count the people who wait for a call or a course, or want a task, and the vacancies."""
+        """Count each unit's vacancies, and its people who wait for a call, a course or a task."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return count_people(session, tree, body)
@@ -129,7 +129,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
-        """Return the current members among the ids, and their names if requested."""
+        """Return which of the ids belong to current members, with their names if requested."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)

@@ -16,7 +16,7 @@ from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import PersonalData, Vault
 
 MAX_NAMES = 4
-"""The most names on one envelope. More people at one address are neighbours, and get one each."""
+"""The most names on one envelope. If more members share a postal address, each gets a letter."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,11 +31,10 @@ class Letter:
 
 @dataclass(frozen=True, kw_only=True)
 class LettersResponse:
-    """The paper letters to print for a message.
+    """The paper letters to print for the recipients of a message who have no e-mail address.
 
-    `details` has an invitation's time and place, and is empty for a mailing. `without_address`
-    names the members who lack a postal address too. `is_formal` marks the notice of a decision
-    meeting.
+    If the message is an invitation, `details` has its time and place. `is_formal` is true if it is
+    the notice of a decision meeting. `without_address` names the members with no postal address.
     """
 
     details: str

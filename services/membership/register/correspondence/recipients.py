@@ -151,9 +151,9 @@ def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes |
 def find_people(
     session: Session, ids: Collection[UUID], *, despite_departure: bool, despite_death: bool = False
 ) -> dict[UUID, Person]:
-    """Return the current members and prospects. A prospect who joined maps to the member.
+    """Look up current members and prospects by id. A prospect who has joined maps to the member.
 
-    Callers choose ids, so a prospect can have the id of a member. The id then means the member.
+    API clients choose ids, so a prospect and a member can have the same id. The member then wins.
     """
     members = select(
         Member.id,
@@ -218,7 +218,7 @@ def first_name(name: str) -> str | None:
 def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> FormerAddress:
     """Return the e-mail address that a change replaced. Raises NotFound if none is stored.
 
-    The recipient has the change's id, so that no later merge or erasure stops the notice.
+    The result carries the change's id, not the member's, so no merge or erasure stops the notice.
     """
     change = session.get(AddressChange, change_id)
     if change is None or change.former is None:
@@ -282,7 +282,7 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
 
 
 def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
-    """Set bounce flags, unless the e-mail address was changed or the flag removed since then."""
+    """Flag the e-mail addresses that bounced, unless they were replaced or unflagged afterwards."""
     for bounce in sorted(bounces, key=lambda each: each.person_id):
         if owner := _lock_owner(session, bounce.person_id, bounce.address_id):
             row = session.get(BouncedAddress, (owner.id, owner.email_index))
@@ -302,7 +302,7 @@ def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]
 def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -> None:
     """Erase the prospects who withdrew their consent, unless their e-mail address has changed.
 
-    Otherwise an officer could get a link, enter another's address, and withdraw in their name.
+    Otherwise an officer could use a withdrawal link that was sent to their own address for anybody.
     """
     for each in sorted(withdrawals, key=lambda each: each.prospect_id):
         owner = _lock_owner(session, each.prospect_id, each.address_id)
@@ -319,7 +319,7 @@ def _lock_owner(session: Session, person_id: UUID, address: UUID) -> Member | Pr
 
 
 def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> None:
-    """Keep the choice with the highest version for each id."""
+    """Store whether each person declines phone calls. The choice with the highest version wins."""
     for choice in sorted(choices, key=lambda each: each.person_id):
         if _lock_person(session, choice.person_id) is None:
             continue

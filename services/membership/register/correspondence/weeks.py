@@ -82,7 +82,7 @@ def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
 
 
 def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, Any]]:
-    """Return a query for each waiting group, which selects (unit, count, earliest date)."""
+    """Return a query for each kind of waiting person. Each selects (unit, count, earliest date)."""
 
     def members(day: Any) -> Select[str, int, Any]:
         return (
@@ -111,7 +111,7 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
         .join(OwedTraining, OwedTraining.member_id == Member.id)
         .where(OwedTraining.kind == "member_education", is_owed)
         .where(OwedTraining.kind.in_(PROGRAMME.obligations))
-        # Lets SQLite start with the few who wait, instead of all members.
+        # This redundant filter lets SQLite start with the few members who are owed training.
         .where(Member.id.in_(select(OwedTraining.member_id).where(is_owed).correlate(None))),
         "willing": members(TaskConsent.consent_at)
         .join(TaskConsent, TaskConsent.member_id == Member.id)

@@ -29,19 +29,18 @@ PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
 
 FORMER_IDENTITY = "name_email_index"
 RETIRED_NUMBERS = "retired_numbers"
-"""The pseudo-field for a merged duplicate's member number. `former` is the duplicate's id."""
+"""The `UnsentChange.field` for a member number that went out of use in a merge."""
 
 Replaced = Mapping[str, Collection[str]]
-"""One member's replaced values by field, each as `blind_index_of` returns it."""
+"""One member's old values that the fee system may still have, as blind indexes by field."""
 
 
 class UnsentChange(Base):
-    """A value that was replaced in Samtal. `former` is a blind index, except in PLAIN_FIELDS.
+    """An old value of a member's field, which was changed in Samtal but not yet in the fee system.
 
-    `status` is `sent` after a download. It is `assumed` once a later file has the member but no
-    column for the field. An assumed change is no longer listed, but a file still cannot undo it.
-    For a member without a number, a row also indexes the former name and e-mail address, so that an
-    import can still match them.
+    `former` is the old value's blind index, or the value itself for PLAIN_FIELDS. `status` becomes
+    `sent` when the change is downloaded, and `assumed` when a later import has the member but not
+    the field. An assumed change is no longer listed, but an import still cannot undo it.
     """
 
     __tablename__ = "unsent_change"
@@ -58,7 +57,7 @@ class RetiredNumberContent(TypedDict):
 
 
 class RetiredNumber(Base):
-    """The encrypted member number of a merged duplicate, if the remaining member has another."""
+    """A member number, encrypted, that went out of use when its record was merged into another."""
 
     __tablename__ = "retired_number"
 
@@ -81,7 +80,7 @@ def details_of(member: Member, personal: PersonalData) -> dict[str, Any]:
 
 @contextmanager
 def note_update(session: Session, vault: Vault, member: Member) -> Iterator[None]:
-    """Record the `with` block's changes to the member's details as unsent changes."""
+    """Record the member's details that change in the `with` block, to tell the fee system later."""
     before = details_of(member, vault.decrypt(member.personal))
     yield
     after = details_of(member, vault.decrypt(member.personal))
@@ -95,7 +94,7 @@ def note_details(
     before: Mapping[str, Any],
     after: Mapping[str, Any],
 ) -> None:
-    """Record the differences between two results of `details_of` as unsent changes."""
+    """Record the details that differ between `before` and `after`, to tell the fee system later."""
     formers = {
         name: blind_index_of(vault, member_id, name, value)
         for name, value in before.items()
@@ -110,7 +109,7 @@ def note_details(
 
 @contextmanager
 def note_membership(session: Session, member: Member) -> Iterator[None]:
-    """Record the `with` block's changes to the member's PLAIN_FIELDS as unsent changes."""
+    """Record the PLAIN_FIELDS that change in the `with` block, to tell the fee system later."""
     before = {name: getattr(member, name) for name in PLAIN_FIELDS}
     yield
     formers = {
@@ -148,7 +147,7 @@ def _retired_ids(session: Session, member_id: UUID) -> list[str]:
 
 
 def read_retired_numbers(session: Session, vault: Vault, member_id: UUID) -> list[str]:
-    """Return the number that went out of use when this record was merged, if any."""
+    """Return the member number that went out of use when this duplicate was merged, if any."""
     contents = session.scalars(select(RetiredNumber.content).filter_by(id=member_id))
     return [vault.decrypt_as(RetiredNumberContent, each)["member_number"] for each in contents]
 
@@ -160,7 +159,7 @@ def _store(session: Session, member_id: UUID, formers: Mapping[str, str]) -> Non
 
 
 def read_replaced(session: Session, member_ids: Collection[UUID]) -> dict[UUID, Replaced]:
-    """Return the replaced values of those members who have any."""
+    """Return, by member, the old values that were changed in Samtal but not in the fee system."""
     replaced: dict[UUID, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
     query = select(UnsentChange.member_id, UnsentChange.field, UnsentChange.former)
     for member_id, field, former in session.execute(

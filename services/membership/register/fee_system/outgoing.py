@@ -117,7 +117,7 @@ def count_lacking(session: Session, tree: Tree, unit: str, scopes: Collection[st
 
 
 def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> None:
-    """Raise Invalid before anything is marked as sent, if the download would be too large."""
+    """Raise Invalid if the download of changes for the fee system would have too many members."""
     if count_lacking(session, tree, unit, scopes) > MAX_EXPORTED_MEMBERS:
         remedy = "Import the fee system's file first, or choose a smaller unit."
         raise invalid("unit", f"An export has at most {MAX_EXPORTED_MEMBERS:,} members. {remedy}")
@@ -126,7 +126,7 @@ def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str])
 def send_changes(
     session: Session, tree: Tree, vault: Vault, query: FeeSystemQuery, scopes: Collection[str]
 ) -> Page[FeeSystemChange]:
-    """Return a page, and mark its changes as sent. The route logs the access."""
+    """Return a page of changes for the fee system, and mark them as sent. The route logs access."""
     fields = fields_for(scopes)
     statement = select(Member).where(_is_lacking(tree, query, fields))
     members = page(session, statement, (Member.id,), query, ascending=True)
@@ -158,7 +158,7 @@ def send_changes(
 
 
 def columns_of(fields: Sequence[str]) -> list[str]:
-    """Return the download's columns. An import recognises their headings."""
+    """Return the columns of the Excel file of changes for the fee system."""
     columns = ["change", "member_number", *fields, *(["reason"] if "left_on" in fields else [])]
     columns.insert(columns.index("unit"), "unit_name")
     if PROGRAMME.country.personal_number is None and "personal_number" in columns:

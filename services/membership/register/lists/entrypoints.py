@@ -53,7 +53,7 @@ class ListEntrypoints(EntrypointsBase):
     def get_member_list(
         self, tree: Tree, vault: Vault, query: named_lists.MemberListQuery, headers: RequiredPurpose
     ) -> Page[named_lists.ListedMember]:
-        """List the members on a named list. Each one is recorded in the access log.
+        """List the members on a predefined list, such as `unpaid`. The access log records each one.
 
         Contact details and the list `left` need the scope `membership:contacts`.
         """
@@ -77,7 +77,7 @@ class ListEntrypoints(EntrypointsBase):
     def search_member_lists(
         self, tree: Tree, vault: Vault, body: SearchRequest, headers: RequiredPurpose
     ) -> named_lists.FoundListedMembers:
-        """Search all lists, and describe the members as a list does. Each hit is logged.
+        """Search for members, and return them as rows of a member list. Each access is logged.
 
         With only `membership:names`, a caller finds current members, and only by name.
         """
@@ -218,11 +218,11 @@ class ListEntrypoints(EntrypointsBase):
     def list_fee_system_changes(
         self, tree: Tree, vault: Vault, query: FeeSystemQuery, headers: RequiredPurpose
     ) -> Page[outgoing.FeeSystemChange]:
-        """List the new members and changes that the fee system lacks.
+        """List the new members and changes that the party's fee system does not know about yet.
 
-        A new member is listed until they have a member number, and a change until an imported file
-        has it. This needs `membership:personal`, and is audited and reported to a chair as an
-        export.
+        A new member is listed until they have a member number, and a change until it appears in an
+        imported file. The request needs `membership:personal`, and is audited and reported to a
+        chair.
         """
         self.caller.require(PERSONAL_SCOPE)
         self.caller.require_confirmation()
@@ -286,7 +286,7 @@ class ListEntrypoints(EntrypointsBase):
                 log_access(session, who=who, members=chunk, purpose=purpose, what=what)
 
     def _find_seated(self, session_id: UUID, members: list[UUID]) -> set[UUID]:
-        """Ask training which of the members have a seat in a session that the caller reaches."""
+        """Ask the training service which of the members have a seat in the course session."""
         self.caller.require("training:read")
         request = SeatsRequest(session_id=session_id, members=members)
         seats = self.ask_services(["training"], "find_seats", request, Seats).get("training")

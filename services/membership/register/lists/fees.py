@@ -39,12 +39,12 @@ class FeesQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class FeeCounts:
-    """The number of members on each fee list.
+    """The number of members in each state of paying the membership fee.
 
-    `unpaid` members have a fee that has expired. `never_paid` members have no payment, and joined
-    in Samtal or had no fee in an imported fee file. `unknown` members were imported without any fee
-    data. `missing` members were not in the latest complete file. `lacking` is the number of rows in
-    the caller's download for the fee system.
+    `unpaid` members have a fee that has expired, and `never_paid` members have no payment.
+    `unknown` members were imported without fee data. `missing` members were absent from the latest
+    complete import. `lacking` counts the members whom the fee system lacks or has outdated details
+    for.
     """
 
     unpaid: int
@@ -126,7 +126,7 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
 
 
 def set_fee(session: Session, vault: Vault, member: Member, fee: Fee) -> None:
-    """Record a locked member's payment, which confirms them even if it is later removed."""
+    """Record a locked member's payment. This also marks the member as verified, permanently."""
     if member.status != "member":
         raise Conflict(
             "not_current_member", "The membership has ended. The person must join again first."

@@ -1,4 +1,4 @@
-"""The named lists of members: who is on them, their counts, their order and their export.
+"""Predefined lists of members, such as `new` and `unpaid`, with their counts, order and export.
 
 Screens, exports and mail all select with these lists. An export has no personal number or union.
 """
@@ -116,7 +116,7 @@ class MemberListCounts:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedDetails:
-    """What a list shows only with the scope `membership:contacts`."""
+    """The details of a listed member that need the scope `membership:contacts`."""
 
     phone: str | None
     email: str | None
@@ -127,7 +127,7 @@ class ListedDetails:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedMember:
-    """A member in a list. `next_step` is an expired fee, or else a step of their first year."""
+    """A member in a list. `next_step` is `fee` if theirs has expired, or an onboarding step."""
 
     id: UUID
     name: str
@@ -148,7 +148,7 @@ class FoundListedMembers:
 
 
 def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
-    """Return each list's condition. The caller adds that the member is a current one."""
+    """Return each member list's SQL condition. The caller must also exclude former members."""
     today = clock.today()
     return {
         "all": true(),
@@ -289,7 +289,7 @@ def describe_members(
 
 
 def _next_step() -> Case[str | None]:
-    """SQL for the member's first unfinished step, which is the same as on the member's page."""
+    """Build SQL for the member's next step: an expired fee, or their next onboarding step."""
     owed = {
         "welcome_call": ((Member.joined_precision == "day") & ~has_talked(), "welcome_call"),
         "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),

@@ -37,10 +37,10 @@ MAX_NAMES = 500
 
 @dataclass(frozen=True, kw_only=True)
 class NamesRequest:
-    """The people to name. They are looked up in `unit` and below, by default the caller's unit.
+    """A request for the names of members and prospects in `unit`, by default the caller's unit.
 
-    `session_id` is a course session of the caller's units, and needs the scope `training:read`.
-    Members with a seat there are found in any unit, until 90 days after the session.
+    With `session_id`, the members who have a seat in that course session are found in any unit,
+    until 90 days after it. This needs `training:read` for the unit that holds the course session.
     """
 
     unit: UnitCode | None = None
@@ -57,7 +57,7 @@ class NamedPerson:
 
 @dataclass(frozen=True, kw_only=True)
 class NamesResponse:
-    """The names that were found. Unknown and erased people, and other units', are left out."""
+    """The names that were found. People who are unknown, erased or in other units are omitted."""
 
     items: list[NamedPerson]
 
@@ -81,11 +81,10 @@ class RelatedMember:
 
 @dataclass(frozen=True, kw_only=True)
 class MemberProfile:
-    """A member, as far as the caller's scopes allow. The other fields are null.
+    """A member's profile. Fields for which the caller lacks the scope are null.
 
     `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
-    `membership:personal`. `held_roles`, `mentor` and `recruiter` are limited to the caller's
-    units.
+    `membership:personal`. `held_roles`, `mentor` and `recruiter` are limited to the caller's units.
     """
 
     id: UUID
@@ -127,7 +126,7 @@ class ProspectProfile(ProspectResponse):
 def describe_member_profile(
     view: MemberView, vault: Vault, tree: Tree, caller: Caller, member: Member
 ) -> MemberProfile:
-    """Describe a member whom the caller reaches, and log the reading."""
+    """Return the profile of a member in the caller's units, and record it in the access log."""
     details = decrypt_member(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
     mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
@@ -155,7 +154,7 @@ def describe_member_profile(
 def describe_prospect_profile(
     view: MemberView, vault: Vault, tree: Tree, caller: Caller, prospect: Prospect
 ) -> ProspectProfile:
-    """Describe a prospect whom the caller reaches, and log the reading."""
+    """Return the profile of a prospect in the caller's units, and record it in the access log."""
     member = view.session.get(Member, prospect.member_id) if prospect.member_id else None
     is_seen = member is not None and caller.reaches(tree, member.unit)
     return from_attributes(
@@ -171,12 +170,12 @@ def describe_prospect_profile(
 def _read_contacts(
     view: MemberView, tree: Tree, caller: Caller, person: Member | Prospect
 ) -> PersonToCall | None:
-    """Log the reading. Return what the call list knows, if the caller may see contact details."""
+    """Log the access, and return the person's call list entry if the caller may see contacts."""
     if CONTACTS_SCOPE not in caller.scopes:
         view.log([person.id], "read")
         return None
     people = describe_people(view, tree, person.unit, [person.id], "read")
-    # Callers choose ids, so a prospect and a member can have the same one.
+    # API clients choose ids, so a prospect and a member can have the same id.
     is_member = isinstance(person, Member)
     return next((each for each in people if (each.member is not None) == is_member), None)
 
@@ -199,9 +198,9 @@ def _named(
 def read_names(
     view: MemberView, vault: Vault, reaches: Reaches, request: NamesRequest, seated: Set[UUID]
 ) -> NamesResponse:
-    """Return the names that the caller may see, and log each reading.
+    """Return the requested names that the caller may see, and record each in the access log.
 
-    A prospect who has joined has the member's name. The `seated` members may be in any unit.
+    `seated` are the members in the caller's course session, who are named whatever their unit.
     """
     query = select(Prospect).where(
         Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))

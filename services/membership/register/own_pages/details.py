@@ -31,7 +31,7 @@ OWN_FIELDS: Final = (
 
 @dataclass(frozen=True, kw_only=True)
 class MeResponse:
-    """The signed-in member. With `email_bounced`, they get only codes and security notices."""
+    """The signed-in member's details. `email_bounced` stops all but codes and security mail."""
 
     id: UUID
     name: str | None

@@ -44,7 +44,7 @@ from services.membership.roles.willingness import TaskConsent, WillingnessReques
 from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
-"""The purpose that is logged for a member whom another member's own change would duplicate."""
+"""The access log's purpose when a member edits their own details to match another member's."""
 
 
 class OwnPageEntrypoints(EntrypointsBase):
@@ -70,9 +70,9 @@ class OwnPageEntrypoints(EntrypointsBase):
     ) -> details.EmptyRequest:
         """Mail a code to the e-mail address that the signed-in member wants to change to.
 
-        A member with a bounce flag can give their current address, and the code then removes the
-        flag. A member can ask five times a day, and a mailbox gets ten codes. More get status 429.
-        An officer must have just used their passkey.
+        If the current address has bounced, the member can give it again to verify that it works.
+        The daily limit is five requests per member and ten per mailbox, after which the status is
+        429. An officer must have just used their passkey.
         """
         with acting_for_self(session) as member:
             new_address.request_address(session, vault, member, body.email)
@@ -82,7 +82,10 @@ class OwnPageEntrypoints(EntrypointsBase):
     def confirm_new_address(
         self, vault: Vault, body: new_address.AddressConfirmation
     ) -> details.MeResponse:
-        """Confirm the new e-mail address. This revokes sessions that began with a mailed code."""
+        """Confirm the signed-in member's new e-mail address with the code that was mailed to it.
+
+        This revokes the sessions in which the member signed in with a mailed code.
+        """
         with self.log_refusal(OWN_CHANGE), self.database.transaction() as session:
             lock_identities(session)
             with acting_for_self(session) as member:
@@ -146,7 +149,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     def take_task(
         self, session: Session, tree: Tree, vault: Vault, body: tasks.TakeTaskRequest
     ) -> tasks.OwnTasks:
-        """Take an open task from today. Responds with 409 if another member was first."""
+        """Take an unassigned task, starting today. Responds with 409 if it is already taken."""
         with acting_for_self(session) as member:
             tasks.take_task(session, tree, member, body.task_id)
             return tasks.list_tasks(session, vault, tree, member)
@@ -199,7 +202,7 @@ class LeaderEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_byline(self, body: BylineRequest) -> Byline:
-        """Get an activity leader's name and titles. Campaign has checked that they agreed."""
+        """Get an activity leader's name and titles. The calling service checks their consent."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)

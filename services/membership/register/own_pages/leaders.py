@@ -69,7 +69,7 @@ class NamedOffer(Offer):
 
 @dataclass(frozen=True, kw_only=True)
 class NamedEntry(SheetEntry):
-    """A person on the attendance sheet. `name` is null for the leader and other units' people."""
+    """A person on an attendance sheet. `name` is null for the leader and people in other units."""
 
     name: str | None
 
@@ -154,9 +154,10 @@ def name_offers(
 
 
 def name_sheet(view: MemberView, vault: Vault, units: Collection[str], sheet: Sheet) -> NamedSheet:
-    """Name the people who belong to the organiser's `units`, and log each reading."""
+    """Add names to an attendance sheet, for the people in `units`, and log the access to each."""
     others = sheet.entries[1:]
-    # Hide reused prospects, or a leader could submit an e-mail address and see who owns it.
+    # Hide prospects that several people's requests share, or a leader could submit an e-mail
+    # address and see who owns it.
     reused = reused_prospects(view.session, [each.id for each in others])
     request = NamesRequest(
         members=[each.id for each in others if each.is_member],

@@ -65,7 +65,7 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
 
 
 def confirm_address(session: Session, vault: Vault, member: Member, code: str) -> bool:
-    """Change a locked member's e-mail address to the one that got the code, if it is right.
+    """Change a locked member's e-mail address to the requested one, if `code` is correct.
 
     The caller must commit even if the code is wrong, so that the failed attempt is counted.
     """

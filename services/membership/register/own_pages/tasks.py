@@ -126,7 +126,7 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
 
 
 def hand_back(session: Session, member: Member, role_id: UUID) -> None:
-    """End the member's task. A task begun today is voided, so it is not counted as their first."""
+    """End the member's task. A task taken today is voided instead, so statistics ignore it."""
     query = select(HeldRole).filter_by(id=role_id, member_id=member.id, role=ROLE)
     held_role = session.scalar(query.with_for_update())
     if held_role is None:

@@ -178,7 +178,7 @@ class Publication:
                     self._update_splits(group, cell, current)
 
     def _update_splits(self, group: str, everybody: Cell, current: NumbersByCell) -> None:
-        """Update the count of the base cell `everybody`, and of the segments within it."""
+        """Update the published size of the cell `everybody`, and of the segments within it."""
         before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
         now = sum(total(self._of_group(group, current[everybody]).values()))
         # Callers can already see how many members joined, left or lack a value, so the timing of

@@ -49,7 +49,7 @@ def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False)
 
 
 def note_payments(session: Session) -> None:
-    """Record the outcome for the members who have paid during their observation period."""
+    """In trials that measure payment, mark the members who paid during their observation period."""
     is_new = (
         Trial.outcome == "paid",
         ~RandomAssignment.has_outcome,
@@ -90,7 +90,7 @@ def erase_random_assignments(session: Session, member_id: UUID) -> None:
 def _read_people(
     session: Session, outcome: ColumnElement[bool], *conditions: ColumnElement[bool]
 ) -> Sequence[Person]:
-    """Return FLAGS for each person's first random assignment, or the one they opted out of."""
+    """Return one row per enrolled person, with their trial arm, calls and outcome."""
     call = (MemberCall.member_id, MemberCall.called_on, ~MemberCall.voided)
     has_address = Member.email_index.is_not(None) & ~has_bounced(Member.id, Member.email_index)
     query = select_assignments(

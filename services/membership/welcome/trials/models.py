@@ -13,10 +13,9 @@ RUNNING: tuple[Status, ...] = ("enrolling", "waiting")
 
 
 class Trial(Replayable):
-    """A trial, which enrols `size` new members and then observes each of them for `days` days.
+    """A randomised trial, which enrols `size` new members and observes each for `days` days.
 
-    `ends_on` is set by the last enrolment, or by a stop. `groups` has the counts, frozen at the
-    end.
+    `ends_on` is set once the trial is full or stopped. `groups` holds each arm's final counts.
     """
 
     __tablename__ = "trial"
@@ -35,11 +34,10 @@ class Trial(Replayable):
 
 
 class RandomAssignment(Base):
-    """A member's random assignment to a trial arm, by index. It is deleted when the trial ends.
+    """Records which trial arm a member was randomly assigned to. It is deleted when the trial ends.
 
-    A merge leaves the row with the duplicate, so undoing the merge needs no change here. An erasure
-    keeps only the arm and the flags. Until then, `has_outcome` is stored only for a payment, which
-    has no date of its own.
+    The boolean columns preserve an erased member's results. `has_outcome` is also stored when a
+    member pays, because payments have no date. A merge leaves the row with the duplicate.
     """
 
     __tablename__ = "random_assignment"

@@ -24,8 +24,7 @@ MIN_RATE_DAYS, MAX_RATE_DAYS = 14, 90
 def enrol_in_trial(session: Session, members: Sequence[Member]) -> None:
     """Enrol newly created members in the current trial. The caller must hold `lock_identities`.
 
-    A record is created once, so no replay, correction or rejoining enrols it again. Each assignment
-    is an independent coin toss, because blocks or a hash of the id would make it predictable.
+    Each member's trial arm is an independent coin toss, so that nobody can predict it.
     """
     today = clock.today()
     joiners = [
@@ -55,7 +54,7 @@ def enrol_in_trial(session: Session, members: Sequence[Member]) -> None:
 
 
 def measure_joining_rate(session: Session) -> JoiningRate:
-    """Count the new members of the last 14 to 90 days, depending on how long Samtal was used."""
+    """Count recent new members, over 14 to 90 days depending on how long Samtal has been in use."""
     today = clock.today()
     is_joiner = (
         Member.imported_on.is_(None),
@@ -111,7 +110,7 @@ def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
 def _counted_assignments(
     session: Session, member_ids: Collection[UUID]
 ) -> list[tuple[UUID, RandomAssignment, Trial]]:
-    """Return each member's first random assignment per trial, or the one they opted out of."""
+    """Return one random assignment per member and trial: an opted-out one, or else the first."""
     counted: dict[tuple[UUID, UUID], tuple[UUID, RandomAssignment, Trial]] = {}
     query = select_assignments(Member.id, RandomAssignment, Trial).where(Member.id.in_(member_ids))
     for member_id, assignment, trial in session.execute(query):

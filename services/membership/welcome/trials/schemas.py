@@ -28,7 +28,7 @@ class TrialArm:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialRequest:
-    """A new trial of `size` members in all. Outcomes count for `days` days after enrolment."""
+    """A request to start a trial that enrols `size` members and observes each for `days` days."""
 
     id: NewId = field(default_factory=new_id)
     name: str
@@ -47,11 +47,11 @@ class TrialRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Group:
-    """The counts for one trial arm. Somebody with two merged records counts once.
+    """The number of members in one trial arm, and what happened to them.
 
-    `counted` excludes members who opted out, and `called`, `reached` and `with_address` are parts
-    of it. Erased members count with what they had done by then. `erased` is null while the trial
-    runs, since it reveals who left. `with_outcome` is null unless the trial has a result.
+    `counted` is the enrolled members who have not opted out. `called`, `reached` and `with_address`
+    are subsets of `counted`. Erased members still count, but `erased` is null while the trial runs,
+    since it reveals who left. `with_outcome` is null unless the trial has a result.
     """
 
     enrolled: int
@@ -66,9 +66,9 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialResponse:
-    """A trial, with one item in `groups` for each arm. `ends_on` is null until it is full.
+    """A trial, with each arm's counts in `groups`. `ends_on` is null while it still enrols members.
 
-    Only a finished trial has a `difference`, and only if each group counts at least five people.
+    `difference` compares the arms. It needs a finished trial with at least five people in each arm.
     """
 
     id: UUID

@@ -59,7 +59,7 @@ class PartRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownRequest:
-    """How to divide a target. Units in `fixed` get the given targets, and others share the rest."""
+    """A request to divide a target among child units. Those not in `fixed` share what is left."""
 
     by: Annotated[str, Word(*BREAKDOWN_KEYS)]
     fixed: Annotated[list[PartRequest], Length(max=MAX_PARTS)] = field(default_factory=list)
@@ -79,7 +79,7 @@ class PartsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangesQuery(UnitPageQuery):
-    """With `children`, the changes of the units one level down are listed too."""
+    """Filters for a unit's history of targets. `children` includes its child units' changes."""
 
     year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
     goal: Annotated[str | None, Word(*GOALS)] = None
@@ -104,7 +104,7 @@ class GoalChange:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangedGoals:
-    """The goals that a request changed. Values are omitted, as reading needs `metrics:read`."""
+    """The keys of the changed goals. Values are omitted, as reading them needs `metrics:read`."""
 
     keys: list[str]
 
@@ -129,7 +129,7 @@ class TargetResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PartResponse(UnitResponse):
-    """A child unit's part of a target. A closed unit is listed only while it has a part."""
+    """A child unit's share of its parent's target. A closed unit is listed only if it has one."""
 
     open: bool
     members: int
@@ -140,7 +140,7 @@ class PartResponse(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownResponse:
-    """A unit's target and its parts. `remainder` is negative if they add up to more."""
+    """A unit's target and its child units' targets. `remainder` is the target minus their sum."""
 
     key: str
     year: int
@@ -177,11 +177,11 @@ class ListedTarget:
 
     key: str
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
-    """`flow` and `ceiling` are yearly sums, `stock` a running total, and the others shares."""
+    """`flow` and `ceiling` are yearly sums, and `stock` is a running total. Others are ratios."""
     target: Number
     """The target that applies, if any."""
     target_from: Annotated[str | None, Word(*ORIGINS)]
-    """`set` for an assigned target, or else what the default is derived from."""
+    """Where the target comes from: `set` if it was assigned, or else the source of the default."""
     local_target: Number
     """The target that the unit has set for itself."""
     baseline: Number

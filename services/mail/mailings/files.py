@@ -69,7 +69,7 @@ class _PackageFile(BytesIO):
 
 
 def read_files(requests: Sequence[FileRequest]) -> list[File]:
-    """Decode the files, or raise Invalid. The problem's `file` has the `index` and the `cause`."""
+    """Decode and check the attachments. Raises Invalid, saying which file is refused and why."""
     files: list[File] = []
     for index, request in enumerate(requests):
         give_way()
@@ -125,7 +125,7 @@ def _contains(text: str, pattern: re.Pattern[str]) -> bool:
 
 
 def _read_package(content: bytes) -> tuple[str, str]:
-    """Return an office document's part names, one per line, and the text of its type manifest."""
+    """Return the file names in a zipped office document, and the text that declares its type."""
     try:
         with ZipFile(_PackageFile(content)) as package:
             names = package.namelist()

@@ -109,14 +109,17 @@ def render(page: Page) -> bytes:
     return b'{"items":[' + items + b"]," + orjson.dumps(others)[1:]
 
 
-def lines(database: Database, after: int, end: int) -> tuple[bytes, tuple[int, int] | None]:
+def lines(
+    database: Database, after: int, end: int, names: Collection[str] | None = None
+) -> tuple[bytes, tuple[int, int] | None]:
     """Return a batch of events as JSON lines, and the next `(after, end)`, or None if none remain.
 
     The first batch fixes `end`, so that a slow reader gets no events that were published after its
     token was revoked.
+    `names` filters the events by routing key.
     """
     with database.read_only() as session:
-        page = feed_table.read(session, after, min(STREAM_BATCH_SIZE, end - after), counting=False)
+        page = feed_table.read(session, after, STREAM_BATCH_SIZE, names, counting=False)
     end = min(end, page.head)
     rest = (page.next, end) if page.next < end else None
-    return b"".join(entry.body + b"\n" for entry in page.entries), rest
+    return b"".join(entry.body + b"\n" for entry in page.entries if entry.position <= end), rest

@@ -7,12 +7,13 @@ declarations need no permission. Topic permissions further restrict the routing 
 
 import os
 from base64 import b64encode
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from hashlib import sha256
 from typing import Any
 
 from infra.config import SERVICES
+from infra.events.event import routing_key
 from infra.rabbitmq.topology import (
     INTERNAL_PREFIX,
     RPC_EXCHANGE,
@@ -37,6 +38,15 @@ CALLING_SERVICES = {
 
 SALT_BYTES = 4
 
+NOTHING = "^$"
+"""The permission pattern that allows no queue or exchange."""
+
+STANDALONE_REPLIES = rf"^rpc\.reply-{STANDALONE}-{REPLY_KEY}$"
+"""The pattern of `ClusterRpcProxy`'s reply queues, which all trusted subscribers may use.
+
+A queue is private because only its owner knows the UUID in its name.
+"""
+
 
 @dataclass(frozen=True, slots=True)
 class Topics:
@@ -55,8 +65,10 @@ class User:
     configure: str
     write: str
     read: str
-    topics: Topics | None = None
+    topics: Sequence[Topics] = ()
     tags: str = ""
+    owns_exchanges: bool = False
+    """Whether the user is an external system with its own exchanges for events and RPC."""
 
 
 def operator() -> User:
@@ -78,32 +90,47 @@ def service(name: str) -> User:
     no_call = rf"^(?!({_any_of(SERVICES)})\.)"
     if name not in CALLING_SERVICES:
         topics = Topics(RPC_EXCHANGE, write=no_call, read=rf"^{name}\.")
-        return User(name, owned, write, read, topics)
+        return User(name, owned, write, read, [topics])
     replies = rf"|^rpc\.reply-{name}-"
     calls = rf"{no_call}|^[a-z]+\.{CALLING_SERVICES[name]}$"
     topics = Topics(RPC_EXCHANGE, write=calls, read=rf"^{name}\.|^{REPLY_KEY}$")
-    return User(name, owned + replies, write + replies, read + replies, topics)
+    return User(name, owned + replies, write + replies, read + replies, [topics])
 
 
-def subscriber(name: str) -> User:
-    """Define the broker user of an external system. Raises ValueError for an invalid name.
+def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = False) -> User:
+    """Define the broker user of an external system that is granted the event types in `events`.
 
-    The user owns the queues and exchanges with its name, and can bind to the services' events.
-    Server-named queues are refused: a pattern for `amq.gen-…` would match those of all users.
+    By default, the user can only consume the queue with its name. A trusted user also owns the
+    queues and exchanges with its name, can bind them to the granted events, and can use RPC.
+    Server-named queues are refused, because a pattern for `amq.gen-…` would match those of all
+    users. Raises ValueError for an invalid name.
     """
     if not NAME.fullmatch(name) or name in RESERVED_NAMES:
         raise ValueError(
             f"{name!r} can't be a user. Use small letters, digits and _, but none of "
             f"{', '.join(sorted(RESERVED_NAMES))}."
         )
-    # All users share the last pattern. The UUID, which only its owner knows, keeps a queue private.
-    own = rf"{owned_by(name)}|^rpc\.reply-{STANDALONE}-{REPLY_KEY}$"
-    topics = Topics(
+    # A default user cannot bind at all, but its topic permissions still record what was granted.
+    topics = []
+    for source in SERVICES:
+        keys = sorted(routing_key(each) for each in events if each.startswith(f"{source}."))
+        if keys:
+            topics.append(Topics(exchange_of(source), write=NOTHING, read=_names(*keys)))
+    if not is_trusted:
+        return User(name, NOTHING, NOTHING, _names(name), topics)
+    own = f"{owned_by(name)}|{STANDALONE_REPLIES}"
+    read = "|".join([own, *(_names(each.exchange) for each in topics)])
+    calls = Topics(
         rpc_exchange_of(name),
         write=rf"^(?!({_any_of(SERVICES)})\.{INTERNAL_PREFIX})",
         read=rf"^{name}[.:-]|^{REPLY_KEY}$",
     )
-    return User(name, own, own, f"{own}|{_names(*map(exchange_of, SERVICES))}", topics)
+    return User(name, own, own, read, [*topics, calls], owns_exchanges=True)
+
+
+def names_in(pattern: str) -> list[str]:
+    """Return the names that a pattern lists, such as a subscriber's granted routing keys."""
+    return pattern.removeprefix("^(").removesuffix(")$").replace(r"\.", ".").split("|")
 
 
 def owned_by(name: str) -> str:
@@ -130,16 +157,16 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
     created = [
         account(user, hashed(passwords[user.name])) for user in users if user.name in passwords
     ]
-    external = [user.name for user in users if user.name not in RESERVED_NAMES]
+    external = [user.name for user in users if user.owns_exchanges]
     exchanges = [*map(exchange_of, [*SERVICES, *external]), *map(rpc_exchange_of, external)]
     return {
         **({"users": created} if created else {}),
         "vhosts": [{"name": vhost}],
         "permissions": [permissions(user, vhost) for user in users],
         "topic_permissions": [
-            {"user": user.name, "vhost": vhost, **asdict(user.topics)}
+            {"user": user.name, "vhost": vhost, **asdict(topics)}
             for user in users
-            if user.topics
+            for topics in user.topics
         ],
         "exchanges": [
             {
@@ -161,7 +188,7 @@ def definitions(vhost: str, users: Sequence[User], passwords: Mapping[str, str])
     }
 
 
-def account(user: User, password_hash: str) -> dict[str, str]:
+def account(user: User, password_hash: str) -> dict[str, Any]:
     return {
         "name": user.name,
         "password_hash": password_hash,

@@ -56,11 +56,13 @@ class Tokens:
         session: LinkSession | None = None,
         resource: str | None = None,
         person: Person | None = None,
+        events: Iterable[str] | None = None,
     ) -> str:
         """Create a signed token.
 
         `scopes` is a space-separated list. `seconds` is the token's lifetime. If `sources` is
-        given, the token is valid only for those services.
+        given, the token is valid only for those services. If `events` is given, the token's feeds
+        contain only those event types.
 
         Raises ConfigError if this process has no signing key.
         """
@@ -84,6 +86,7 @@ class Tokens:
             **({} if session is None else {"session": session.as_claim()}),
             **({} if resource is None else {"resource": resource}),
             **({} if person is None else {"person": person.as_claim()}),
+            **({} if events is None else {"events": " ".join(sorted(events))}),
         }
         return jwt.encode(claims, key, algorithm)
 
@@ -101,11 +104,12 @@ class Tokens:
             unit, scope, sources = claims["unit"], claims["scope"], claims.get("sources")
             resource, issued = claims.get("resource"), float(claims.get("iat", 0))
             session = LinkSession.from_claim(claims["session"]) if "session" in claims else None
-            subject = str(claims["sub"])
+            subject, events = str(claims["sub"]), claims.get("events")
             person = Person.from_claim(subject, claims["person"]) if "person" in claims else None
         except (jwt.PyJWTError, OverflowError, OSError, ValueError, KeyError, TypeError) as error:
             raise Unauthorized("The token is not valid.") from error
-        if not all(isinstance(each, str) for each in (unit, scope, sources or "", resource or "")):
+        texts = (unit, scope, sources or "", resource or "", claims.get("events", ""))
+        if not all(isinstance(each, str) for each in texts):
             raise Unauthorized("The token is not valid.")
         scopes = scope.split()
         return Caller(
@@ -118,6 +122,7 @@ class Tokens:
             resource,
             issued,
             person,
+            None if events is None else frozenset(events.split()),
         )
 
     def _claims(self, token: str) -> dict[str, Any]:

@@ -1,6 +1,6 @@
 """Who makes a request, according to its token."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -9,6 +9,7 @@ from uuid import UUID
 from infra import clock
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden
+from infra.events.event import routing_key
 
 NO_UNIT = ""
 """The unit in a token for a member's own pages. Such a token gives access to no unit."""
@@ -93,6 +94,8 @@ class Caller:
     resource: str | None = None
     issued: float = 0
     person: Person | None = None
+    events: frozenset[str] | None = None
+    """The event types that the caller may read from the feeds. None stands for all of them."""
 
     def __repr__(self) -> str:
         """Return only the logged name, because tracers print a worker's context data."""
@@ -133,6 +136,24 @@ class Caller:
         """Raise Forbidden if the token is limited to a resource that is not in the URL path."""
         if self.resource is not None and self.resource not in map(str, path_values):
             raise Forbidden("The token is for something else. Use another token.")
+
+    def select_events(self, source: str, names: Collection[str] | None) -> Collection[str] | None:
+        """Return the routing keys by which to filter the feed of `source`, or None for no filter.
+
+        `names` are the routing keys that the caller asked for, if any. Raises Forbidden if one of
+        them was not granted, or if no event of `source` was granted.
+        """
+        if self.events is None:
+            return names
+        granted = {routing_key(each) for each in self.events if each.startswith(f"{source}.")}
+        if not granted:
+            raise Forbidden(f"The token grants no event of {source}. Ask the operator for access.")
+        if not granted.issuperset(names or ()):
+            raise Forbidden(
+                "`names` has an event that the token does not grant. Leave out `names`, or choose "
+                f"from: {', '.join(sorted(granted))}."
+            )
+        return names or granted
 
     def reaches(self, tree: Tree, unit: str) -> bool:
         """Whether the caller's token covers `unit`."""

@@ -86,11 +86,12 @@ CONNECTION_SCOPES = {
     "metrics:targets": "set targets",
     "membership:appoint": "register and change units, and change the records of officers",
     "membership:erase": "erase former members",
-    "events:read": "read the feeds of events",
+    "events:read": "read the event types that --events names from the feeds",
+    "broker:trusted": "declare queues and use RPC; set by samtal subscriber add --trusted",
 }
 """The scopes that another system can get, and what each lets it do."""
 
-OPERATOR_SCOPES = ("membership:appoint", "membership:erase", "events:read")
+OPERATOR_SCOPES = ("membership:appoint", "membership:erase", "events:read", "broker:trusted")
 """The scopes that only the operator, and not a chair, can grant to a connection.
 
 A connection has no passkey check, yet could use them to take over an officer's account or to erase

@@ -180,18 +180,23 @@ class Service(DeadLetters, UnitAccess):
 
     @route("GET", "/events", "events:read", response=FeedPage, public=True, polled=True)
     def list_events(self, query: EventsQuery) -> Raw:
-        """List the events that this service has published, in order of position."""
+        """List the events that this service has published, in order of position.
+
+        The list contains only the event types that the token grants.
+        """
+        names = self.caller.select_events(self.name, query.names)
         after = self._start_position(query)
         with self.database.read_only() as session:
-            page = feed_table.read(session, after, query.limit, query.names)
+            page = feed_table.read(session, after, query.limit, names)
         return Raw(feed.render(page), "application/json")
 
     @route("GET", "/events.jsonl", "events:read", public=True)
     def export_event_lines(self, query: FeedQuery) -> Raw:
-        """Stream all events after a position as JSON Lines."""
+        """Stream the events after a position as JSON Lines, if the token grants their type."""
+        names = self.caller.select_events(self.name, None)
         start = self._start_position(query), feed.END_OF_FEED
         return Raw.streamed(
-            lambda rest: feed.lines(self.database, *(rest or start)), "application/x-ndjson"
+            lambda rest: feed.lines(self.database, *(rest or start), names), "application/x-ndjson"
         )
 
     def _start_position(self, query: FeedQuery) -> int:

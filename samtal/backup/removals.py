@@ -59,7 +59,7 @@ class Removals(TypedDict):
     prospects: list[str]
     signatures: list[str]
     valid_keys: list[str]
-    connections: dict[str, tuple[str, str, str]]
+    connections: dict[str, tuple[str, str, str, str]]
 
 
 def save(settings: Config) -> None:
@@ -84,7 +84,7 @@ def _read(settings: Config) -> Removals:
             select(Passkey.id).union(select(CanvassLink.id).where(gives_access()))
         ).all()
         connections = {
-            each.name: (each.scopes, each.unit, each.secret_digest.hex())
+            each.name: (each.scopes, each.events, each.unit, each.secret_digest.hex())
             for each in session.scalars(select(Connection))
         }
     erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
@@ -227,6 +227,7 @@ def _update_connections(session: Session, removals: Removals, known_until: datet
     """Delete the connections that were revoked since the backup, and update the others."""
     for each in session.scalars(select(Connection).where(Connection.created_at <= known_until)):
         if newer := removals["connections"].get(each.name):
-            each.scopes, each.unit, each.secret_digest = *newer[:2], bytes.fromhex(newer[2])
+            each.scopes, each.events, each.unit = newer[:3]
+            each.secret_digest = bytes.fromhex(newer[3])
         else:
             session.delete(each)

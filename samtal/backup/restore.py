@@ -9,6 +9,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import click
+from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
 from infra import clock, config
@@ -32,10 +33,12 @@ from samtal.backup import (
 from samtal.backup.archive import Manifest
 from samtal.backup.catch_up import catch_up
 from samtal.broker.management_api import ManagementApi
+from samtal.broker.rabbitmq_subscribers import Grant
 from samtal.demo.server_process import Stopped
 from samtal.feeds.begin_epoch import begin_epoch
 from samtal.installation.migrate import first_line, open_database
 from samtal.installation.preflight import UNFINISHED_RESTORE
+from services.access.connections.models import Connection
 
 
 @click.command("restore")
@@ -173,7 +176,18 @@ def _restore_subscribers(settings: Config, file: ZipFile) -> None:
             "This backup has no subscribers, because it is from embedded mode or RabbitMQ did not "
             "answer when it was taken: choose another backup."
         )
-    subscribers.restore(ManagementApi(settings), json.loads(file.read(archive.SUBSCRIBERS)))
+    with open_database(settings, "access") as database, database.read_only() as session:
+        allowed = {
+            each.name: Grant.of_connection(each.scopes.split(), each.events.split())
+            for each in session.scalars(select(Connection))
+        }
+    saved = json.loads(file.read(archive.SUBSCRIBERS))
+    for name in subscribers.restore(ManagementApi(settings), saved, allowed):
+        click.echo(
+            f"The subscriber {name} was not restored, because its connection has been revoked or "
+            f"narrowed since the backup. If you still need it, run samtal connection revoke "
+            f"{name}, and then samtal subscriber add."
+        )
 
 
 def _catch_up(settings: Config) -> None:

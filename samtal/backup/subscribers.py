@@ -1,11 +1,15 @@
 """Saves and restores what other systems have on the broker: users, queues and bindings."""
 
+import re
+from collections.abc import Mapping
 from typing import Any
 
 from infra.config import SERVICES
-from infra.rabbitmq import topology
+from infra.rabbitmq import topology, users
 from infra.security.system_names import RESERVED_NAMES
+from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
+from samtal.broker.rabbitmq_subscribers import POLICY_PREFIX, Grant
 
 Definitions = dict[str, list[dict[str, Any]]]
 
@@ -33,29 +37,72 @@ def export(management: ManagementApi) -> Definitions:
     for kind in ("permissions", "topic_permissions"):
         own[kind] = [each for each in own[kind] if each["user"] in names]
     own["queues"] = [each for each in own["queues"] if _is_subscriber_queue(each["name"])]
-    queues = {queue["name"] for queue in own["queues"]}
-    own["bindings"] = [
-        each
-        for each in own["bindings"]
-        if each["destination_type"] == "exchange" or each["destination"] in queues
+    own["exchanges"] = [
+        each for each in own["exchanges"] if not re.search(users.STANDALONE_REPLIES, each["name"])
     ]
+    own["bindings"] = _connecting(own)
     return own
 
 
-def restore(management: ManagementApi, saved: Definitions) -> None:
-    """Create what the broker lacks. A user who still exists keeps the current password."""
-    present = {user["name"] for user in management.get("users")}
+def restore(
+    management: ManagementApi, saved: Definitions, allowed: Mapping[str, Grant]
+) -> list[str]:
+    """Create the saved subscribers that the broker lacks, without widening anybody's access.
+
+    A subscriber that the broker still has is left as it is. `allowed` has the grant of each present
+    connection. Saved subscribers that exceed it are not restored, and their names are returned.
+    """
+    present = rabbitmq_subscribers.load_grants(management)
+    outdated = [
+        name
+        for name, grant in rabbitmq_subscribers.read_grants(saved).items()
+        if name not in present and grant.exceeds(allowed.get(name, Grant()))
+    ]
+    for name in [*present, *outdated]:
+        saved = _without(saved, name)
     definitions = {
         kind: [{**each, "vhost": management.vhost} for each in saved[kind]] for kind in IN_VHOST
     }
-    definitions["users"] = [user for user in saved["users"] if user["name"] not in present]
-    management.load(definitions)
+    # A user who still exists keeps the current password.
+    existing = {user["name"] for user in management.get("users")}
+    definitions["users"] = [user for user in saved["users"] if user["name"] not in existing]
+    rabbitmq_subscribers.import_definitions(management, definitions)
+    return outdated
 
 
 def delete_service_queues(management: ManagementApi) -> None:
     """Delete the services' queues, whose messages may be events that the backup does not have."""
     for queue in SERVICE_QUEUES:
         management.delete("queues", management.vhost, queue)
+
+
+def _without(saved: Definitions, name: str) -> Definitions:
+    """Return the definitions without one subscriber and everything that it owns."""
+    rest = {
+        "users": [each for each in saved["users"] if each["name"] != name],
+        "policies": [each for each in saved["policies"] if each["name"] != POLICY_PREFIX + name],
+        "bindings": saved["bindings"],
+    }
+    for kind in ("permissions", "topic_permissions"):
+        rest[kind] = [each for each in saved[kind] if each["user"] != name]
+    for kind in ("queues", "exchanges"):
+        rest[kind] = [
+            each for each in saved[kind] if not re.search(users.owned_by(name), each["name"])
+        ]
+    return rest | {"bindings": _connecting(rest)}
+
+
+def _connecting(definitions: Definitions) -> list[dict[str, Any]]:
+    """Return the bindings whose source and destination are both in the definitions."""
+    names = {
+        kind: {each["name"] for each in definitions[f"{kind}s"]} for kind in ("queue", "exchange")
+    }
+    return [
+        each
+        for each in definitions["bindings"]
+        if each["source"] in names["exchange"]
+        and each["destination"] in names[each["destination_type"]]
+    ]
 
 
 def _is_subscriber_queue(name: str) -> bool:

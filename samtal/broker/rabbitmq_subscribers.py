@@ -1,21 +1,29 @@
 """Manages what external systems have on the broker.
 
-Each has a user, two exchanges, any number of queues, and a policy that limits those queues. The
-policy also marks the user as a subscriber.
+Each has a user, and a policy that limits its queues and marks the user as a subscriber. A default
+subscriber has one prepared queue. A trusted subscriber has two exchanges, and declares its queues.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 import click
 
-from infra.events.event import Fact
+from infra.config import SERVICES
+from infra.events.event import routing_key
 from infra.rabbitmq import topology, users
 from infra.security.system_names import STANDALONE
 from samtal.broker.amqp import queue_counts
 from samtal.broker.management_api import ManagementApi
+
+TRUSTED_SCOPE = "broker:trusted"
+EVENT_EXCHANGES = tuple(map(topology.exchange_of, SERVICES))
+
+DEFAULT_USER_LIMITS = {"max-connections": 10, "max-channels": 20}
+TRUSTED_USER_LIMITS = {"max-connections": 200, "max-channels": 1000}
+"""A nameko service opens a connection for each worker that is publishing."""
 
 POLICY_PREFIX = "subscriber-"
 
@@ -27,6 +35,23 @@ STANDALONE_POLICY = {
     "definition": {"max-length": 10_000, "overflow": "drop-head", "expires": 300_000},
 }
 """Makes standalone RPC clients' reply queues expire, because their owners cannot be identified."""
+
+
+@dataclass(frozen=True)
+class Grant:
+    """The event types that a system may read, and whether it may declare its own queues."""
+
+    events: frozenset[str] = frozenset()
+    is_trusted: bool = False
+
+    @classmethod
+    def of_connection(cls, scopes: Collection[str], events: Collection[str]) -> "Grant":
+        """Return the grant that a connection in the access service records."""
+        return cls(frozenset(events), TRUSTED_SCOPE in scopes)
+
+    def exceeds(self, other: "Grant") -> bool:
+        """Return whether this grant allows anything that `other` does not."""
+        return bool(self.events - other.events) or (self.is_trusted and not other.is_trusted)
 
 
 @dataclass(frozen=True)
@@ -54,26 +79,71 @@ def load_limits(management: ManagementApi) -> dict[str, int]:
 
 
 def find_user(management: ManagementApi, name: str) -> dict[str, Any] | None:
-    """Return the broker's user, or None. Raises ClickException if it is not a subscriber."""
+    """Return the broker's user, or None. Raises ClickException if the name has another use."""
     # The exported definitions are sure to have the password's hash.
     everyone: list[dict[str, Any]] = management.get("definitions")["users"]
     user = next((each for each in everyone if each["name"] == name), None)
     if user and name not in load_limits(management):
         raise click.ClickException(f"{name} is a user with other permissions. Use another name.")
+    if management.get("queues", management.vhost, name) and name not in load_limits(management):
+        raise click.ClickException(f"{name} is the name of another queue. Use another name.")
     return user
 
 
-def save(
-    management: ManagementApi,
-    name: str,
-    password_hash: str,
-    events: Sequence[type[Fact]],
-    max_events: int,
-) -> None:
-    """Create or update the subscriber. With `events`, the queue with its name collects them."""
+def load_grants(management: ManagementApi) -> dict[str, Grant]:
+    """Return what the broker allows each subscriber now, by the subscriber's name."""
     vhost = management.vhost
-    definitions = users.definitions(vhost, [users.subscriber(name)], {})
-    definitions["users"] = [users.account(users.subscriber(name), password_hash)]
+    return read_grants(
+        {
+            "policies": management.get("policies", vhost) or [],
+            "permissions": management.get("vhosts", vhost, "permissions") or [],
+            "topic_permissions": management.get("vhosts", vhost, "topic-permissions") or [],
+        }
+    )
+
+
+def read_grants(definitions: Mapping[str, list[dict[str, Any]]]) -> dict[str, Grant]:
+    """Return each subscriber's grant, according to the definitions of one virtual host."""
+    policies = {policy["name"] for policy in definitions["policies"]}
+    grants = {}
+    for permissions in definitions["permissions"]:
+        name = permissions["user"]
+        events = frozenset(
+            str(topology.event_type_of(topics["exchange"], key))
+            for topics in definitions["topic_permissions"]
+            if topics["user"] == name and topics["exchange"] in EVENT_EXCHANGES
+            for key in users.names_in(topics["read"])
+        )
+        if POLICY_PREFIX + name in policies:
+            grants[name] = Grant(events, is_trusted=permissions["configure"] != users.NOTHING)
+    return grants
+
+
+def needs_clearing(management: ManagementApi, name: str, grant: Grant) -> bool:
+    """Return whether the subscriber's present queues must be deleted before it gets `grant`.
+
+    They must if it loses an event type, or changes between the prepared queue and its own queues.
+    """
+    current = load_grants(management).get(name)
+    if current is None:
+        # A subscriber without permissions was left behind by an interrupted command.
+        return name in load_limits(management)
+    return current.exceeds(grant) or current.is_trusted != grant.is_trusted
+
+
+def save(
+    management: ManagementApi, name: str, password_hash: str, grant: Grant, max_events: int
+) -> None:
+    """Create or update the subscriber, so that it has exactly the access in `grant`."""
+    if needs_clearing(management, name, grant):
+        _clear(management, name)
+    vhost, user = (
+        management.vhost,
+        users.subscriber(name, grant.events, is_trusted=grant.is_trusted),
+    )
+    limits = TRUSTED_USER_LIMITS if grant.is_trusted else DEFAULT_USER_LIMITS
+    definitions = users.definitions(vhost, [user], {})
+    definitions["users"] = [users.account(user, password_hash) | {"limits": limits}]
     definitions["policies"] = [
         {
             "name": POLICY_PREFIX + name,
@@ -86,25 +156,53 @@ def save(
         },
         {**STANDALONE_POLICY, "vhost": vhost},
     ]
-    if events:
+    if not grant.is_trusted:
         queue = {"name": name, "vhost": vhost, "durable": True, "auto_delete": False}
         definitions["queues"] = [queue | {"arguments": topology.subscriber_queue(name).declared()}]
-    for event in events:
-        exchange = topology.exchange_of(event.event_source)
-        definitions["bindings"] += [
-            users.binding(vhost, exchange, event.routing_key(), name, "queue")
-        ]
-    management.load(definitions)
+        for event in sorted(grant.events):
+            exchange = topology.exchange_of(event.partition(".")[0])
+            definitions["bindings"] += [
+                users.binding(vhost, exchange, routing_key(event), name, "queue")
+            ]
+    import_definitions(management, definitions)
+
+
+def import_definitions(management: ManagementApi, definitions: Mapping[str, Any]) -> None:
+    """Import subscribers' definitions, and let the users in only when all else is in place.
+
+    RabbitMQ itself imports permissions early. A trusted user could then bind to every event before
+    its topic permissions exist, and a default user could start before its queue is bound.
+    """
+    management.load({**definitions, "permissions": []})
+    management.load({"permissions": definitions["permissions"]})
 
 
 def remove(management: ManagementApi, name: str) -> None:
-    """Delete the user, which closes its connections, and then everything that it owns."""
+    """Delete the user and everything that it owns."""
+    _clear(management, name)
     management.delete("users", name)
-    for kind in ("queues", "exchanges"):
-        for owned in _list_owned(management, kind, name):
-            management.delete(kind, management.vhost, owned)
     # The policy goes last, so that an interrupted removal can be repeated.
     management.delete("policies", management.vhost, POLICY_PREFIX + name)
+
+
+def _clear(management: ManagementApi, name: str) -> None:
+    """Lock the user out, close its connections, and delete its queues and exchanges.
+
+    New permissions alone would not be enough, because RabbitMQ keeps bindings, waiting messages
+    and consumers that the permissions no longer allow.
+    """
+    vhost = management.vhost
+    management.delete("permissions", vhost, name)
+    management.delete("connections", "username", name)
+    management.delete("topic-permissions", vhost, name)
+    for kind in ("queues", "exchanges"):
+        for owned in _list_owned(management, kind, name):
+            management.delete(kind, vhost, owned)
+    # A reply queue has no owner in its name, but no honest client binds it to events.
+    for binding in management.get("bindings", vhost) or []:
+        target = binding["destination"]
+        if binding["source"] in EVENT_EXCHANGES and re.search(users.STANDALONE_REPLIES, target):
+            management.delete(f"{binding['destination_type']}s", vhost, target)
 
 
 def load_queues(management: ManagementApi, connection: Any) -> list[SubscriberQueue]:

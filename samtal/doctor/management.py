@@ -10,6 +10,7 @@ from infra.rabbitmq.topology import dead_letter_queue_of, exchange_of, queue_of
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.amqp import connect
 from samtal.broker.management_api import ManagementApi
+from samtal.broker.rabbitmq_subscribers import Grant
 from samtal.client import Client
 from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import GB
@@ -52,20 +53,27 @@ def check_overflow(management: ManagementApi) -> str:
 
 
 def check_users(management: ManagementApi, client: Client) -> str:
-    """Find subscribers that still have a broker user although their connection was revoked."""
-    if not (subscribers := rabbitmq_subscribers.load_limits(management)):
+    """Find subscribers that the broker allows more than their connections do.
+
+    Revoking or changing a connection does not change its broker user.
+    """
+    if not (grants := rabbitmq_subscribers.load_grants(management)):
         return "no subscribers"
     try:
         connections = client.get_once("access", "/connections")["items"]
     except click.ClickException:
         return "not checked: access does not answer"
-    # Check the scope too, because a chair can reuse a revoked name but cannot grant this scope.
-    readers = {each["name"] for each in connections if "events:read" in each["scopes"]}
-    if revoked := sorted(subscribers.keys() - readers):
-        commands = "; ".join(f"samtal subscriber remove {name}" for name in revoked)
+    # A chair can reuse a revoked name, but cannot grant any events or trust.
+    allowed = {
+        each["name"]: Grant.of_connection(each["scopes"], each["events"]) for each in connections
+    }
+    if names := [
+        name for name in sorted(grants) if grants[name].exceeds(allowed.get(name, Grant()))
+    ]:
+        commands = "; ".join(f"samtal subscriber remove {name}" for name in names)
         raise click.ClickException(
-            "a system that was revoked, or lost events:read, still gets all events. To keep it, "
-            f"add it again. Otherwise run: {commands}"
+            "a system whose connection was revoked or narrowed still has its earlier access to the "
+            f"broker. To keep the system, add it again. Otherwise run: {commands}"
         )
     return "each has a connection"
 

@@ -1,16 +1,20 @@
 import secrets
 from collections.abc import Sequence
+from datetime import datetime
 from http import HTTPStatus
+from time import sleep
 
 import click
 from rich.table import Table
 
-from infra import config
+from infra import clock, config
 from infra.config import Config
 from infra.domain.tree import ROOT
 from infra.security.scopes import CONNECTION_SCOPES
 from samtal.client import Client, Json, Refused
+from samtal.integrations import event_types
 from samtal.terminal import stdout_console
+from services.access.connections.oauth import CONNECTION_TOKEN_SECONDS
 
 SCOPE = click.option(
     "--scope",
@@ -19,6 +23,7 @@ SCOPE = click.option(
     callback=lambda _ctx, _parameter, values: " ".join(values).split(),
     help="What the system may do, separated by spaces. See: samtal connection --help",
 )
+EVENTS = event_types.option("The events that the scope events:read may read from the feeds.")
 UNIT = click.option("--unit", default=ROOT, help="Grant this unit and all below it.")
 SCOPES_HELP = "\n".join(f"  {scope:22}{text}" for scope, text in CONNECTION_SCOPES.items())
 
@@ -31,11 +36,13 @@ def command() -> None:
 @command.command("add")
 @click.argument("name")
 @SCOPE
+@EVENTS
 @UNIT
-def add(name: str, scopes: list[str], unit: str) -> None:
+def add(name: str, scopes: list[str], events: list[str], unit: str) -> None:
     """Connect a system, and print its OAuth 2 credentials. They are shown only once."""
+    _check_feed_options(scopes, events)
     settings, secret = config.load(), secrets.token_urlsafe(32)
-    body = {"name": name, "scopes": scopes, "unit": unit, "secret": secret}
+    body = {"name": name, "scopes": scopes, "events": events, "unit": unit, "secret": secret}
     _client(settings).post("access", "/connections", body)
     print_credentials(settings, name, secret)
 
@@ -43,19 +50,27 @@ def add(name: str, scopes: list[str], unit: str) -> None:
 @command.command("change")
 @click.argument("name")
 @SCOPE
+@EVENTS
 @click.option("--unit", help="Grant this unit and all below it.")
 @click.option("--new-secret", is_flag=True, help="Replace the secret, and print the new one.")
-def change(name: str, scopes: list[str], unit: str | None, new_secret: bool) -> None:
-    """Replace a system's scopes, unit or secret. Omitted options are unchanged."""
-    if not (scopes or unit or new_secret):
-        raise click.UsageError("Use --scope, --unit or --new-secret.")
+def change(
+    name: str, scopes: list[str], events: list[str], unit: str | None, new_secret: bool
+) -> None:
+    """Replace a system's scopes, events, unit or secret. Omitted options are unchanged."""
+    if not (scopes or events or unit or new_secret):
+        raise click.UsageError("Use --scope, --events, --unit or --new-secret.")
     settings = config.load()
-    if name not in _load_all(settings):
+    stored = find(settings, name)
+    if stored is None:
         raise _unknown(name)
+    if events or "events:read" in scopes:
+        _check_feed_options(scopes or stored["scopes"], events or stored["events"])
     secret = secrets.token_urlsafe(32) if new_secret else None
-    body = {"scopes": scopes or None, "unit": unit, "secret": secret}
+    body = {"scopes": scopes or None, "events": events or None, "unit": unit, "secret": secret}
     _client(settings).call("access", "PATCH", f"/connections/{name}", body)
     click.echo(f"{name} was changed. Its earlier tokens end within a minute.", err=True)
+    if (scopes or events) and "events:read" in stored["scopes"] and not settings.embedded:
+        click.echo(f"If it has a broker user too, also run: samtal subscriber add {name}", err=True)
     if secret:
         print_credentials(settings, name, secret)
 
@@ -63,10 +78,10 @@ def change(name: str, scopes: list[str], unit: str | None, new_secret: bool) -> 
 @command.command("list")
 def list_connections() -> None:
     """List the connected systems, and when each last got a token."""
-    table = Table("Connection", "Unit", "Scopes", "Last used (UTC)")
+    table = Table("Connection", "Unit", "Scopes and events", "Last used (UTC)")
     for name, each in _load_all(config.load()).items():
         used = (each["last_used_at"] or "never")[:16].replace("T", " ")
-        table.add_row(name, each["unit"], "\n".join(each["scopes"]), used)
+        table.add_row(name, each["unit"], "\n".join(each["scopes"] + each["events"]), used)
     stdout_console().print(table)
 
 
@@ -82,9 +97,12 @@ def revoke_command(name: str) -> None:
         click.echo(f"If it has a broker user too, run: samtal subscriber remove {name}")
 
 
-def save(settings: Config, name: str, scopes: Sequence[str], unit: str, secret: str) -> None:
-    """Create the connection, or replace its scopes, unit and secret."""
-    client, body = _client(settings), {"scopes": list(scopes), "unit": unit, "secret": secret}
+def save(
+    settings: Config, name: str, scopes: list[str], events: list[str], unit: str, secret: str
+) -> None:
+    """Create the connection, or replace its scopes, event types, unit and secret."""
+    client = _client(settings)
+    body = {"scopes": scopes, "events": events, "unit": unit, "secret": secret}
     if name in _load_all(settings):
         client.call("access", "PATCH", f"/connections/{name}", body)
     else:
@@ -97,7 +115,7 @@ def find(settings: Config, name: str) -> Json | None:
 
 def has_secret(settings: Config, stored: Json, secret: str) -> bool:
     """Whether `secret` is the connection's secret, tested by replaying the create request."""
-    body = {field: stored[field] for field in ("name", "scopes", "unit")}
+    body = {field: stored[field] for field in ("name", "scopes", "events", "unit")}
     try:
         _client(settings).post("access", "/connections", body | {"secret": secret})
     except Refused as error:
@@ -119,6 +137,24 @@ def print_credentials(settings: Config, name: str, secret: str) -> None:
     click.echo(f"TOKEN_URL={settings.public_url('access')}/oauth/token")
     click.echo(f"CLIENT_ID={name}")
     click.echo(f"CLIENT_SECRET={secret}")
+
+
+def wait_for_token_expiry(settings: Config, name: str) -> None:
+    """Wait until every token that the connection has got so far has expired."""
+    stored = find(settings, name)
+    if stored is None or stored["last_used_at"] is None:
+        return
+    age = clock.now() - datetime.fromisoformat(stored["last_used_at"])
+    # The token is signed just after `last_used_at` is recorded.
+    seconds = CONNECTION_TOKEN_SECONDS + 1 - age.total_seconds()
+    if seconds > 0:
+        click.echo(f"Waiting {seconds:.0f} seconds for its earlier tokens to expire.", err=True)
+        sleep(seconds)
+
+
+def _check_feed_options(scopes: Sequence[str], events: Sequence[str]) -> None:
+    if ("events:read" in scopes) != bool(events):
+        raise click.UsageError("To grant the feeds, use both --scope events:read and --events.")
 
 
 def _load_all(settings: Config) -> dict[str, Json]:

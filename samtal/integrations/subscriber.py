@@ -2,7 +2,6 @@ import hmac
 import os
 import sys
 from base64 import b64decode
-from collections.abc import Sequence
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -17,14 +16,20 @@ from infra.rabbitmq import topology, users
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.amqp import connect
 from samtal.broker.management_api import ManagementApi
-from samtal.feeds.catalogue import facts
-from samtal.integrations import connection
+from samtal.broker.rabbitmq_subscribers import TRUSTED_SCOPE, Grant
+from samtal.integrations import connection, event_types
 from samtal.terminal import stdout_console
 
 LOOPBACK = ("localhost", "127.0.0.1")
 
 MAX_EVENTS = 500_000
 """The default queue limit. At a few hundred bytes per event, it stays under 0.5 GB."""
+
+TRUSTED_ALLOWS = (
+    "A trusted subscriber gets no prepared queue. It can declare its own queues, bind them to its "
+    "granted events, and use RPC. It can therefore also stop everybody's events, with a queue that "
+    "rejects messages or by filling the broker."
+)
 
 
 def _check_name(ctx: click.Context, parameter: click.Parameter, value: str) -> str:
@@ -34,24 +39,6 @@ def _check_name(ctx: click.Context, parameter: click.Parameter, value: str) -> s
         raise click.BadParameter(str(error)) from error
 
 
-def _find_events(
-    ctx: click.Context, parameter: click.Parameter, value: Sequence[str]
-) -> list[type[Fact]]:
-    selected: dict[str, type[Fact]] = {}
-    for name in ",".join(value).split(",") if value else ():
-        matching = {
-            fact.type(): fact
-            for fact in facts()
-            if name in (fact.type(), fact.event_source, f"{fact.event_source}.{fact.routing_key()}")
-        }
-        if not matching:
-            raise click.BadParameter(
-                f"no such event: {name}. List them with: samtal events catalogue"
-            )
-        selected |= matching
-    return list(selected.values())
-
-
 def _check_url(ctx: click.Context, parameter: click.Parameter, value: str | None) -> str | None:
     if value is not None and not urlsplit(value).netloc:
         raise click.BadParameter(f"{value} is not a URL such as {parameter.metavar}")
@@ -59,13 +46,6 @@ def _check_url(ctx: click.Context, parameter: click.Parameter, value: str | None
 
 
 NAME = click.argument("name", callback=_check_name)
-EVENTS = click.option(
-    "--events",
-    required=True,
-    multiple=True,
-    callback=_find_events,
-    help="Events, such as campaign.conversation_logged, or all events of a service: campaign.",
-)
 
 
 @click.group("subscriber")
@@ -75,14 +55,16 @@ def command() -> None:
 
 @command.command("add")
 @NAME
+@event_types.option("The events that the system may read, from the broker and from the feeds.")
 @click.option(
-    "--events",
-    multiple=True,
-    callback=_find_events,
-    help="Prepare a queue for events such as campaign.conversation_logged, or all of: campaign.",
+    "--trusted", is_flag=True, help=f"Needed for RPC and nameko's @event_handler. {TRUSTED_ALLOWS}"
 )
 @connection.SCOPE
-@click.option("--unit", help="Limit calls to this unit and below. Feeds are then closed.")
+@click.option(
+    "--unit",
+    help="Limit calls to this unit and below. The feeds are then refused, but queues still get the "
+    "events of all units.",
+)
 @click.option(
     "--max-events", type=click.IntRange(1), help=f"Limit of each queue. [default: {MAX_EVENTS}]"
 )
@@ -93,19 +75,28 @@ def command() -> None:
     callback=_check_url,
     help="Print this address of the broker, if the system reaches it by another way.",
 )
+@click.option("--yes", is_flag=True, help="Do not ask before deleting the system's queues.")
 def add(
     name: str,
-    events: list[type[Fact]],
+    events: list[str],
+    trusted: bool,
     scopes: list[str],
     unit: str | None,
     max_events: int | None,
     new_password: bool,
     broker: str | None,
+    yes: bool,
 ) -> None:
     """Give a system a broker user and a connection, and print its settings.
 
-    The user may read all events, and have queues, events and RPC methods with its name. Run the
-    command again to print the same settings, or to change some. Omitted options are unchanged.
+    By default, the user can only consume the queue that this command prepares, and the system's
+    tokens can read only the same event types from the feeds.
+
+    Run the command again to print the same settings, or to change the access. --events replaces
+    the granted events. An option that you leave out keeps its value, except --trusted.
+
+    If you take an event away, or add or leave out --trusted, the command closes the system's
+    connections to the broker and deletes its queues. The system then catches up from the feeds.
     """
     settings, management = _connect()
     user = rabbitmq_subscribers.find_user(management, name)
@@ -118,18 +109,36 @@ def add(
     current_salt = None if new_password else _find_salt(settings, user, stored)
     salt = current_salt or os.urandom(users.SALT_BYTES)
     password, secret = _derive_credentials(settings, name, salt)
-    stored = stored or {"scopes": [], "unit": ROOT}
-    scopes = [*(scopes or stored["scopes"]), "events:read"]
-    connection.save(settings, name, scopes, unit or stored["unit"], secret)
+    stored = stored or {"scopes": [], "events": [], "unit": ROOT}
+    grant = Grant(frozenset(events or stored["events"]), trusted)
+    if not (grant.events or trusted):
+        raise click.UsageError("Name the events with --events, or use --trusted for RPC alone.")
+    is_clearing = rabbitmq_subscribers.needs_clearing(management, name, grant)
+    if is_clearing and not yes and sys.stdin.isatty():
+        click.confirm(f"This change deletes the queues of {name}. Continue?", abort=True, err=True)
+    scopes = [each for each in scopes or stored["scopes"] if each != TRUSTED_SCOPE]
+    scopes += ["events:read", TRUSTED_SCOPE] if trusted else ["events:read"]
+    connection.save(settings, name, scopes, sorted(grant.events), unit or stored["unit"], secret)
     max_events = max_events or limits.get(name, MAX_EVENTS)
-    rabbitmq_subscribers.save(management, name, users.hashed(password, salt), events, max_events)
+    rabbitmq_subscribers.save(management, name, users.hashed(password, salt), grant, max_events)
+    if is_clearing:
+        click.echo(f"The queues of {name} were deleted. Their events are in the feeds.", err=True)
+    if trusted:
+        click.echo(f"{name} is trusted. {TRUSTED_ALLOWS}", err=True)
     if user and not current_salt:
         management.delete("connections", "username", name)
         click.echo(f"The earlier settings of {name} no longer work. Give it these.", err=True)
-    click.echo(f"AMQP_URI={_amqp_uri(settings, name, password, broker)}")
-    if management.get("queues", management.vhost, name):
+    _print_settings(settings, name, _amqp_uri(settings, name, password, broker), secret, grant)
+    if not grant.events.issuperset(stored["events"]):
+        connection.wait_for_token_expiry(settings, name)
+
+
+def _print_settings(settings: Config, name: str, uri: str, secret: str, grant: Grant) -> None:
+    click.echo(f"AMQP_URI={uri}")
+    if grant.is_trusted:
+        click.echo(f"RPC_EXCHANGE={topology.rpc_exchange_of(name)}")
+    else:
         click.echo(f"AMQP_QUEUE={name}")
-    click.echo(f"RPC_EXCHANGE={topology.rpc_exchange_of(name)}")
     connection.print_credentials(settings, name, secret)
     for service in config.SERVICES:
         click.echo(f"{service.upper()}_URL={settings.public_url(service)}")
@@ -155,21 +164,23 @@ def remove(name: str, yes: bool) -> None:
 
 @command.command("list")
 def list_subscribers() -> None:
-    """List the subscribers and their queues of events."""
+    """List the subscribers, their queues and their events."""
     settings, management = _connect()
     table = Table()
     for column in ("Subscriber", "Waiting", "Consumers", "Events"):
         table.add_column(column, overflow="fold")
     with connect(settings) as broker:
         queues = rabbitmq_subscribers.load_queues(management, broker)
-    for each in queues:
-        waiting = f"{each.waiting} of {each.max_events}"
-        if each.is_full:
-            waiting += ": full, drops the oldest"
-        table.add_row(each.subscriber, waiting, str(each.consumers), "\n".join(each.events))
-    names = rabbitmq_subscribers.load_limits(management).keys()
-    for name in sorted(names - {each.subscriber for each in queues}):
-        table.add_row(name, "no queue")
+    for name, grant in sorted(rabbitmq_subscribers.load_grants(management).items()):
+        label = f"{name} (trusted)" if grant.is_trusted else name
+        own_queues = [each for each in queues if each.subscriber == name]
+        for each in own_queues:
+            waiting = f"{each.waiting} of {each.max_events}"
+            if each.is_full:
+                waiting += ": full, drops the oldest"
+            table.add_row(label, waiting, str(each.consumers), "\n".join(each.events))
+        if not own_queues:
+            table.add_row(label, "no queue", "", "\n".join(sorted(grant.events)))
     stdout_console().print(table)
 
 

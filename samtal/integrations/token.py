@@ -5,6 +5,7 @@ from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
 from samtal.client import CALLER, TOKEN_LIFE_SECONDS
+from samtal.integrations import event_types
 
 
 def check_scopes(ctx: click.Context, parameter: click.Parameter, value: str) -> str:
@@ -16,9 +17,11 @@ def check_scopes(ctx: click.Context, parameter: click.Parameter, value: str) -> 
 @click.command("token")
 @click.option("--scope", required=True, callback=check_scopes, help="Scopes, separated by spaces.")
 @click.option("--unit", default=ROOT, help="Grant this unit and all below it.")
-def command(scope: str, unit: str) -> None:
+@event_types.option("Limit events:read to these events. Without this option, it reads all events.")
+def command(scope: str, unit: str, events: list[str]) -> None:
     """Print a bearer token for one hour. It cannot be revoked.
 
     For another system, use: samtal connection add
     """
-    click.echo(Tokens(config.load().secrets).sign(CALLER, scope, unit, TOKEN_LIFE_SECONDS))
+    tokens = Tokens(config.load().secrets)
+    click.echo(tokens.sign(CALLER, scope, unit, TOKEN_LIFE_SECONDS, events=events or None))

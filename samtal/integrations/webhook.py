@@ -7,13 +7,14 @@ from rich.table import Table
 
 from infra import clock, config
 from infra.config import SERVICES, Config
-from infra.events.event import Fact
 from samtal.client import Client, Json, Refused
-from samtal.integrations.subscriber import EVENTS
+from samtal.integrations import event_types
 from samtal.terminal import stdout_console
 
 SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 MAX_SECONDS = 366 * 86400
+
+EVENTS = event_types.option("The events to send.", required=True)
 
 
 def parse_duration(ctx: click.Context, parameter: click.Parameter, value: str) -> int:
@@ -37,9 +38,9 @@ def command() -> None:
 @click.argument("url")
 @EVENTS
 @click.option("--from-start", is_flag=True, help="Start with the first event ever published.")
-def add(name: str, url: str, events: list[type[Fact]], from_start: bool) -> None:
+def add(name: str, url: str, events: list[str], from_start: bool) -> None:
     """Send new events to URL, and print the signing secret."""
-    body = {"url": url, "events": [event.type() for event in events], "from_start": from_start}
+    body = {"url": url, "events": events, "from_start": from_start}
     missing = f"There is no connection {name}. First run: samtal connection add {name}"
     click.echo(_call("POST", name, "", body, missing)["secret"])
 
@@ -48,9 +49,9 @@ def add(name: str, url: str, events: list[type[Fact]], from_start: bool) -> None
 @click.argument("name")
 @click.argument("url")
 @EVENTS
-def change(name: str, url: str, events: list[type[Fact]]) -> None:
+def change(name: str, url: str, events: list[str]) -> None:
     """Replace the URL and the events. The secret and the waiting events are kept."""
-    _call("PUT", name, "", {"url": url, "events": [event.type() for event in events]})
+    _call("PUT", name, "", {"url": url, "events": events})
 
 
 @command.command("rotate-secret")

@@ -217,7 +217,8 @@ def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_pa
 def test_stock_nameko_service_joins_and_is_removed(
     stack: Stack, caller: Caller, tmp_path: Path
 ) -> None:
-    settings = add_subscriber(stack, "ticker", "--scope", "membership:read")
+    grant = ("--trusted", "--events", "campaign.conversation_logged", "--scope", "membership:read")
+    settings = add_subscriber(stack, "ticker", *grant)
     check_ticker(tmp_path, settings, lambda: caller.log(report(3)))
     stack.samtal("subscriber", "remove", "ticker")
     assert request_token(settings).status_code == 401

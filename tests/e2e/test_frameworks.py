@@ -1,4 +1,4 @@
-"""Checks a subscriber's broker permissions against what common frameworks declare."""
+"""Checks a trusted subscriber's broker permissions against what common frameworks declare."""
 
 import asyncio
 from collections.abc import Iterator
@@ -43,7 +43,9 @@ REFUSED = {
 
 @pytest.fixture(scope="module")
 def uris(broker: RabbitServer) -> Iterator[dict[str, str]]:
-    everyone = [*map(users.subscriber, [ATLAS, NEIGHBOUR]), users.User(PRODUCER, ".*", ".*", ".*")]
+    granted = [f"campaign.{KEY}.v1"]
+    everyone = [users.subscriber(name, granted, is_trusted=True) for name in (ATLAS, NEIGHBOUR)]
+    everyone.append(users.User(PRODUCER, ".*", ".*", ".*"))
     passwords = {user.name: "sesame" for user in everyone}
     definitions = users.definitions(VHOST, everyone, passwords)
     requests.post(f"{broker.api}/api/definitions", json=definitions, timeout=60).raise_for_status()
@@ -104,14 +106,14 @@ def test_masstransit_endpoint_receives_through_its_own_exchange(uris: dict[str, 
         check_private_delivery(uris, channel, endpoint)
 
 
-def nameko_queue(uri: str, handler_type: str, key: str = KEY) -> kombu.Queue:
+def nameko_queue(uri: str, handler_type: str) -> kombu.Queue:
     """Return the queue that nameko declares for an event handler."""
 
     class Listener:
         name = ATLAS
 
         @event_handler(
-            "campaign", key, handler_type=handler_type, reliable_delivery=handler_type != BROADCAST
+            "campaign", KEY, handler_type=handler_type, reliable_delivery=handler_type != BROADCAST
         )
         def handle(self, event: object) -> None:
             """The tests read the queue themselves."""
@@ -123,11 +125,9 @@ def nameko_queue(uri: str, handler_type: str, key: str = KEY) -> kombu.Queue:
     return handler.queue
 
 
-@pytest.mark.parametrize(
-    ("handler_type", "key"), [(SERVICE_POOL, KEY), (SERVICE_POOL, "#"), (BROADCAST, KEY)]
-)
-def test_nameko_handler_receives_events(uris: dict[str, str], handler_type: str, key: str) -> None:
-    queue = nameko_queue(uris[ATLAS], handler_type, key)
+@pytest.mark.parametrize("handler_type", [SERVICE_POOL, BROADCAST])
+def test_nameko_handler_receives_events(uris: dict[str, str], handler_type: str) -> None:
+    queue = nameko_queue(uris[ATLAS], handler_type)
     with kombu.Connection(uris[ATLAS]) as connection:
         queue(connection).declare()
         check_private_delivery(uris, connection.default_channel, queue.name)

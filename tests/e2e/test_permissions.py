@@ -84,7 +84,9 @@ class RestrictedSystem:
         # The import must be idempotent.
         manage(self.broker, "POST", "definitions", json.loads(file.read_text(encoding="utf-8")))
         others = {name: f"of {name}" for name in (*SUBSCRIBERS, CALLER, NEIGHBOUR)}
-        definitions = users.definitions(VHOST, [*map(users.subscriber, others)], others)
+        granted = [f"campaign.{LOGGED}.v1"]
+        trusted = [users.subscriber(name, granted, is_trusted=True) for name in others]
+        definitions = users.definitions(VHOST, trusted, others)
         manage(self.broker, "POST", "definitions", definitions)
 
     def caller(self, name: str = CALLER) -> closing[PlainCaller]:
@@ -342,6 +344,20 @@ FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
     "copy into our events": (CALLER, "exchange_bind", link(f"{CALLER}.events", "campaign.events")),
     "dead-letter into our calls": (CALLER, "queue_declare", dead_letter("nameko-rpc")),
     "dead-letter to another": (CALLER, "queue_declare", dead_letter("bare_pika.rpc")),
+    "bind another service's event": (
+        CALLER,
+        "queue_bind",
+        listen("member_left", SPY, "membership.events"),
+    ),
+    "bind an exchange to all events": (
+        CALLER,
+        "exchange_bind",
+        link("campaign.events", f"{CALLER}.events"),
+    ),
+    **{
+        f"bind the events {key}": (CALLER, "queue_bind", listen(key, SPY, "campaign.events"))
+        for key in ("#", "*", "area_assigned", f"{LOGGED}.#", f"#.{LOGGED}", f"{LOGGED}.v2")
+    },
     **{
         f"bind {key} on {exchange}": (CALLER, "queue_bind", listen(key, SPY, exchange))
         for exchange in ("nameko-rpc", "bare_pika.rpc", OWN_RPC)

@@ -66,4 +66,7 @@ class ConnectionEntrypoints(Service):
 
 def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:
     scopes, unit = connection.scopes.split(), tree.check_known(connection.unit)
-    return from_attributes(ConnectionResponse, connection, scopes=scopes, unit_name=unit.name)
+    events = connection.events.split()
+    return from_attributes(
+        ConnectionResponse, connection, scopes=scopes, events=events, unit_name=unit.name
+    )

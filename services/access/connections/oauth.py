@@ -44,7 +44,11 @@ def grant_token(
     if not set(scopes.split()) <= set(connection.scopes.split()):
         return _refuse("invalid_scope", f"Leave out scope, or choose from: {connection.scopes}")
     seconds = CONNECTION_TOKEN_SECONDS
-    token = tokens.sign(connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds)
+    # Without the list, even an empty one, the token could read every event type.
+    events = connection.events.split()
+    token = tokens.sign(
+        connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds, events=events
+    )
     return TokenReply(
         {"access_token": token, "token_type": "Bearer", "expires_in": seconds, "scope": scopes}
     )

@@ -1,9 +1,10 @@
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 
 from marshmallow.validate import Length, NoneOf, Regexp
 
+from infra.config import SERVICES
 from infra.security.scopes import CONNECTION_SCOPES
 from infra.security.system_names import NAME, RESERVED_NAMES
 from infra.validation.fields import Text, UnitCode, Word
@@ -14,7 +15,12 @@ IS_NAME = Regexp(
 # "forgotten" is reserved, because the logs of personal data use it for an erased reader.
 IS_FREE = NoneOf((*RESERVED_NAMES, "forgotten"), error="The name is reserved. Use another.")
 IS_SECRET = Regexp(r"^[A-Za-z0-9_-]+\Z", error="Use random letters and digits.")
+IS_EVENT_TYPE = Regexp(
+    rf"^(?:{'|'.join(SERVICES)})\.[a-z_]+\.v[0-9]+\Z",
+    error="Name an event type, such as campaign.conversation_logged.v1.",
+)
 
+EventTypes = Annotated[list[Annotated[str, Text(1, 100), IS_EVENT_TYPE]], Length(max=200)]
 Scopes = Annotated[list[Annotated[str, Word(*CONNECTION_SCOPES)]], Length(max=50)]
 Secret = Annotated[str, Text(32, 200), IS_SECRET]
 
@@ -27,6 +33,8 @@ class ConnectionRequest:
     scopes: Scopes
     unit: UnitCode
     secret: Secret
+    events: EventTypes = field(default_factory=list)
+    """The event types that the system may read. They are stored only with `events:read`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,12 +42,15 @@ class ConnectionPatch:
     scopes: Scopes | None = None
     unit: UnitCode | None = None
     secret: Secret | None = None
+    events: EventTypes | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionResponse:
     name: str
     scopes: Scopes
+    events: list[str]
+    """The event types that the system may read from the feeds."""
     unit: UnitCode
     unit_name: str
     created_at: datetime

@@ -34,6 +34,7 @@ def create_connection(
     check_may_change(session, caller, request.scopes)
     values = {
         "scopes": _join(request.scopes),
+        "events": _join_events(request.scopes, request.events),
         "unit": request.unit,
         "secret_digest": digest(request.secret),
     }
@@ -57,9 +58,10 @@ def change_connection(
     # operator-only scopes by replacing its secret.
     _check_may_grant(caller, connection.scopes.split())
     scopes = connection.scopes if request.scopes is None else _join(request.scopes)
-    rights = scopes, request.unit or connection.unit
-    if rights != (connection.scopes, connection.unit):
-        connection.scopes, connection.unit = rights
+    events = connection.events.split() if request.events is None else request.events
+    rights = scopes, _join_events(scopes.split(), events), request.unit or connection.unit
+    if rights != (connection.scopes, connection.events, connection.unit):
+        connection.scopes, connection.events, connection.unit = rights
         record_change(session, caller, name, "changed")
     if request.secret and digest(request.secret) != connection.secret_digest:
         connection.secret_digest = digest(request.secret)
@@ -97,6 +99,11 @@ def check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) ->
 def _check_may_grant(caller: Caller, scopes: Iterable[str]) -> None:
     if not is_operator(caller) and (reserved := sorted(set(scopes) & set(OPERATOR_SCOPES))):
         raise Forbidden(f"Only the operator manages a connection with {reserved[0]}. Ask them.")
+
+
+def _join_events(scopes: Iterable[str], events: Iterable[str]) -> str:
+    """Keep event types only with the scope for feeds, so that only the operator chooses them."""
+    return _join(events) if "events:read" in scopes else ""
 
 
 def _join(scopes: Iterable[str]) -> str:

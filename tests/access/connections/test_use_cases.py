@@ -60,6 +60,17 @@ def test_token_has_the_rights_and_ends_within_a_minute(
         caller_of(response)
 
 
+def test_event_types_are_granted_only_together_with_the_scope(session: Session) -> None:
+    events = ["membership.member_left.v1"]
+    create_connection(session, MANAGER, replace(FEES, events=events))
+    change_connection(session, OPERATOR, "fees", ConnectionPatch(scopes=["events:read"]))
+    assert caller_of(ask(session)).events == frozenset()
+    change_connection(session, OPERATOR, "fees", ConnectionPatch(events=events))
+    assert caller_of(ask(session, scope="events:read")).events == set(events)
+    with pytest.raises(Forbidden):
+        change_connection(session, MANAGER, "fees", ConnectionPatch(events=[]))
+
+
 def test_client_can_ask_for_fewer_scopes(session: Session) -> None:
     create_connection(session, MANAGER, FEES)
     assert "membership:write" not in caller_of(ask(session, scope="membership:read")).scopes

@@ -32,15 +32,17 @@ def test_service_can_publish_only_to_its_own_exchange() -> None:
     assert reaches(user.read, *exchanges) == [e for e in exchanges if e != "campaign.events"]
 
 
-@pytest.mark.parametrize("user", [users.service("campaign"), users.subscriber("atlas")])
+@pytest.mark.parametrize(
+    "user", [users.service("campaign"), users.subscriber("atlas", is_trusted=True)]
+)
 def test_services_and_subscribers_cannot_write_to_default_exchange(
     user: users.User,
 ) -> None:
     assert reaches(user.write, "", "amq.default", "metrics.subscription") == []
 
 
-def test_subscriber_can_access_only_its_own_queues() -> None:
-    user = users.subscriber("atlas")
+def test_trusted_subscriber_can_access_only_its_own_queues() -> None:
+    user = users.subscriber("atlas", is_trusted=True)
     own = ["atlas", "atlas.door", "evt-campaign-conversation_logged.v2--atlas.heard"]
     others = ["atlas2", "atlasx.door", "an.atlas", "evt-campaign-conversation_logged--at.atlas"]
     assert reaches(user.configure, *own, *others) == own
@@ -72,7 +74,7 @@ def test_reserved_or_malformed_user_name_is_rejected(name: str) -> None:
 
 
 def test_subscriber_has_no_permission_on_our_rpc() -> None:
-    user, key = users.subscriber("atlas"), uuid4()
+    user, key = users.subscriber("atlas", is_trusted=True), uuid4()
     own = ["atlas.rpc", "atlas.events", "rpc-atlas", f"rpc.reply-atlas-{key}"]
     others = ["nameko-rpc", "rpc-metrics", f"rpc.reply-access-{key}", "ticker.rpc", "ticker.events"]
     for pattern in (user.configure, user.write, user.read):
@@ -82,7 +84,7 @@ def test_subscriber_has_no_permission_on_our_rpc() -> None:
 def test_no_name_belongs_to_two_users() -> None:
     names = ["a", "a_b", "b", "events", "reply", "subscription", "standalone"]
     ours = "|".join(users.service(name).configure for name in SERVICES)
-    patterns = [ours, *(users.subscriber(name).configure for name in names)]
+    patterns = [ours, *(users.subscriber(name, is_trusted=True).configure for name in names)]
     words = [*names, "rpc", "evt", "mail", "nameko"]
     parts = [word + separator for word in words for separator in (".", "-", "--")]
     for *beginning, end in product(["", "evt-a-", *parts], ["", *parts], parts, ["a", "rpc"]):

@@ -54,7 +54,8 @@ def callee(
     tmp_path_factory: pytest.TempPathFactory, broker: RabbitServer, databases: PostgresServer
 ) -> Iterator[Callee]:
     passwords = {name: f"of {name}" for name in ("membership", "access", "ombud")}
-    allowed = [user for user in [*own_users(), users.subscriber("ombud")] if user.name in passwords]
+    everyone = [*own_users(), users.subscriber("ombud", is_trusted=True)]
+    allowed = [user for user in everyone if user.name in passwords]
     definitions = users.definitions(VHOST, allowed, passwords)
     requests.post(f"{broker.api}/api/definitions", json=definitions, timeout=60).raise_for_status()
     home, env = tmp_path_factory.mktemp("calls"), own_databases(databases, "calls")

@@ -124,14 +124,18 @@ def test_revoked_connection_and_replaced_secret_stay_ended(
 ) -> None:
     with transaction(samtal, "access") as session:
         values = {"scopes": "", "unit": BRANCH, "secret_digest": b"old", "created_at": clock.now()}
+        values["events"] = "a.b.v1 a.c.v1"
         session.add_all(Connection(name=name, **values) for name in ("fees", "website"))
     samtal.samtal("backup", tmp_path / "later")
     with transaction(samtal, "access") as session:
-        session.get_one(Connection, "fees").secret_digest = b"new"
+        fees = session.get_one(Connection, "fees")
+        fees.secret_digest, fees.events = b"new", "a.b.v1"
         session.delete(session.get_one(Connection, "website"))
     samtal.samtal("restore", "--replace", tmp_path / "later")
     with transaction(samtal, "access") as session:
-        assert session.scalars(select(Connection.secret_digest)).all() == [b"new"]
+        assert session.execute(select(Connection.secret_digest, Connection.events)).all() == [
+            (b"new", "a.b.v1")
+        ]
 
 
 def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Path) -> None:

@@ -16,7 +16,6 @@ from infra.rabbitmq import users
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.doctor.finding import NAME_WIDTH
-from samtal.feeds.catalogue import facts
 from tests.infra.samples import ThingHappened
 from tests.samtal import in_process
 from tests.samtal.broker_admin import manage, virtual_host
@@ -222,8 +221,8 @@ def test_recent_dead_letters_are_reported(site: Site, channel: BlockingChannel) 
 
 def test_half_full_subscriber_queue_is_reported(site: Site, channel: BlockingChannel) -> None:
     management = ManagementApi(Mock(broker_api=site.api, amqp_uri=site.env["SAMTAL_AMQP_URI"]))
-    events = [fact for fact in facts() if fact.routing_key() == "area_assigned"]
-    rabbitmq_subscribers.save(management, "sleeper", users.hashed("secret"), events, 4)
+    grant = rabbitmq_subscribers.Grant(frozenset({"campaign.area_assigned.v1"}))
+    rabbitmq_subscribers.save(management, "sleeper", users.hashed("secret"), grant, 4)
     assert "0 of 4 waiting, 0 consumers" in site.says("subscriber sleeper", ok=True)
     for _ in range(2):
         channel.basic_publish("campaign.events", "area_assigned", b"{}")

@@ -85,7 +85,7 @@ def test_suggested_fix_clears_unexpected_topic_permissions(
 ) -> None:
     allow(management, *own_users())
     limited = users.Topics("metrics.events", "^$", "^$")
-    allow(management, User("campaign", "^$", "^$", "^$", limited))
+    allow(management, User("campaign", "^$", "^$", "^$", [limited]))
     clear = ["clear_topic_permissions", "-p", VHOST, "campaign"]
     assert f"Run: rabbitmqctl {' '.join(clear)}; {HELP}" in said(ok=False)["campaign permissions"]
     broker.ctl(*clear)

@@ -6,6 +6,7 @@ from unittest.mock import Mock
 import click
 import pytest
 
+from infra.rabbitmq import users
 from samtal.doctor.management import check_overflow, check_users
 
 
@@ -13,13 +14,22 @@ def management_with(answers: dict[str, list[dict[str, Any]]]) -> Mock:
     return Mock(vhost="/", get=lambda *path: answers.get(" ".join(path)))
 
 
-def test_broker_user_of_a_revoked_connection_is_named() -> None:
-    names = ("atlas", "reused", "ticker")
-    policies = [{"name": f"subscriber-{name}", "definition": {"max-length": 9}} for name in names]
-    management = management_with({"policies /": policies})
-    connections = [{"name": "atlas", "scopes": ["events:read"]}, {"name": "reused", "scopes": []}]
+def test_broker_user_with_more_access_than_its_connection_is_named() -> None:
+    events = ["campaign.area_assigned.v1", "campaign.conversation_logged.v2"]
+    names = ("atlas", "distrusted", "narrowed", "reused", "revoked")
+    everyone = [users.subscriber(name, events, is_trusted=name == "distrusted") for name in names]
+    definitions = users.definitions("/", everyone, {})
+    management = management_with(
+        {
+            "policies /": [{"name": f"subscriber-{name}"} for name in names],
+            "vhosts / permissions": definitions["permissions"],
+            "vhosts / topic-permissions": definitions["topic_permissions"],
+        }
+    )
+    granted = {"atlas": events, "distrusted": events, "narrowed": events[:1], "reused": []}
+    connections = [{"name": name, "scopes": [], "events": granted[name]} for name in granted]
     client = Mock(get_once=Mock(return_value={"items": connections}))
-    commands = "run: samtal subscriber remove reused; samtal subscriber remove ticker$"
+    commands = f"run: {'; '.join(f'samtal subscriber remove {name}' for name in names[1:])}$"
     with pytest.raises(click.ClickException, match=commands):
         check_users(management, client)
     client.get_once.side_effect = click.ClickException("access does not answer")

@@ -1,9 +1,11 @@
 """The operator manages connections by command."""
 
+import pytest
 import requests
 
+from infra.config import SERVICES
 from tests.samtal.in_process import operate
-from tests.support.process import Running
+from tests.support.process import Running, eventually
 
 
 def fetch_token(output: str) -> requests.Response:
@@ -13,7 +15,7 @@ def fetch_token(output: str) -> requests.Response:
 
 
 def test_connection_is_added_listed_changed_and_revoked(running: Running) -> None:
-    add = ("connection", "add", "atlas", "--scope", "events:read metrics:read")
+    add = ("connection", "add", "atlas", "--scope", "events:read metrics:read", "--events", "mail")
     first = operate(running, *add).stdout
     assert "never" in operate(running, "connection", "list").stdout
     assert "has this name already" in operate(running, *add, ok=False).stderr
@@ -28,6 +30,33 @@ def test_connection_is_added_listed_changed_and_revoked(running: Running) -> Non
     operate(running, "connection", "revoke", "atlas")
     assert fetch_token(second).status_code == 401
     assert "no connection" in operate(running, "connection", "revoke", "atlas", ok=False).stderr
+
+
+@pytest.mark.parametrize("half", [("--scope", "events:read"), ("--events", "campaign")])
+def test_feeds_need_both_the_scope_and_events(running: Running, half: tuple[str, str]) -> None:
+    assert "use both" in operate(running, "connection", "add", "half", *half, ok=False).stderr
+
+
+def test_connection_and_token_read_only_their_events(running: Running) -> None:
+    def read_types(token: str) -> set[str]:
+        response = running.call("GET", "access", "/events", token=token)
+        assert response.status_code in (200, 403)
+        return {event["type"] for event in response.json().get("items", [])}
+
+    changed = "access.connection_changed.v1"
+    grant = ("--scope", "events:read", "--events")
+    printed = operate(running, "connection", "add", "reader", *grant, changed).stdout
+    token = fetch_token(printed).json()["access_token"]
+    assert eventually(lambda: read_types(token), "the change is published") == {changed}
+
+    operate(running, "connection", "change", "reader", "--events", "access.tokens_revoked")
+    assert changed not in read_types(fetch_token(printed).json()["access_token"])
+    assert not read_types(operate(running, "token", *grant, "campaign").stdout.strip())
+
+    # The gateway and the services accept header lines of up to 8 kB.
+    token = operate(running, "token", *grant, ",".join(SERVICES)).stdout.strip()
+    assert changed in read_types(token)
+    operate(running, "connection", "revoke", "reader")
 
 
 def test_misspelt_scope_lists_the_scopes(running: Running) -> None:

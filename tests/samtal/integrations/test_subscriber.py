@@ -1,26 +1,40 @@
 """Tests `samtal subscriber`: queues, limits, tokens and broker permissions."""
 
+import json
 import re
+import time
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
+from typing import Any
+from unittest.mock import Mock
+from urllib.parse import urlsplit
 from uuid import uuid4
 
+import jwt
 import pika
 import pytest
 import requests
 from click.testing import CliRunner, Result
-from pika.exceptions import AMQPConnectionError
+from nameko.exceptions import RemoteError
+from pika.exceptions import AMQPConnectionError, ChannelClosedByBroker
 
+from samtal.backup import subscribers as backup
+from samtal.broker import rabbitmq_subscribers
+from samtal.broker.management_api import ManagementApi
+from samtal.broker.rabbitmq_subscribers import DEFAULT_USER_LIMITS, Grant
 from samtal.integrations import connection as connections
 from samtal.integrations.subscriber import command
 from tests.conftest import System
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
 from tests.support.process import DATA_KEY, TOKEN_KEY, eventually
+from tests.support.rpc import stock_proxy
 from tests.support.ticker import read_settings, request_token
 
 pytestmark = pytest.mark.long
 LOGGED = "campaign.conversation_logged"
+ASSIGNED, RELEASED = "campaign.area_assigned", "campaign.area_released"
 VHOST = "subscribers"
 
 
@@ -34,6 +48,7 @@ class Operator:
 
     def __init__(self, home: Path, broker: RabbitServer, feeds: System) -> None:
         self.uri = f"{broker.uri}{VHOST}"
+        self.management = ManagementApi(Mock(broker_api=broker.api, amqp_uri=self.uri))
         self._env = {
             "SAMTAL_HOME": str(home),
             "SAMTAL_TOKEN_KEY": TOKEN_KEY,
@@ -57,6 +72,11 @@ class Operator:
         result = CliRunner().invoke(connections.command, arguments, env=self._env)
         assert result.exit_code == 0, result.output
         return result.stdout
+
+    def bindings(self, queue: str) -> set[str]:
+        """Return the routing keys of the events that a queue is bound to."""
+        bindings = self.management.get("queues", VHOST, queue, "bindings") or []
+        return {each["routing_key"] for each in bindings if each["source"]}
 
     def publish(self, key: str, count: int) -> None:
         """Publish `count` messages with publisher confirms. Raises if one is not confirmed."""
@@ -112,8 +132,248 @@ def test_subscriber_reads_its_queue_and_the_feed(operator: Operator) -> None:
     assert requests.get(f"{settings['CAMPAIGN_URL']}/events", headers=headers, timeout=60).ok
 
 
+def test_token_reads_only_the_granted_events_from_the_feeds(
+    operator: Operator, real: System
+) -> None:
+    def get(service: str, path: str) -> requests.Response:
+        return real.call("GET", service, path, token=token)
+
+    granted = "access.connection_changed.v1"
+    token = request_token(operator.add("jade", events=granted)).json()["access_token"]
+    page = eventually(lambda: get("access", "/events").json()["items"], "the event is published")
+    assert {event["type"] for event in page} == {granted}
+
+    settings = operator.add("jasper", events="access.tokens_revoked")
+    token = request_token(settings).json()["access_token"]
+    for query in ("", "?limit=1", f"?after=1&epoch={uuid4()}", "?names=tokens_revoked"):
+        assert granted not in {
+            each["type"] for each in get("access", f"/events{query}").json()["items"]
+        }
+    lines = get("access", "/events.jsonl")
+    assert lines.ok
+    assert granted not in {json.loads(line)["type"] for line in lines.text.splitlines()}
+    for names in ("connection_changed", "tokens_revoked,connection_changed", "tokens_revoked.v2"):
+        assert get("access", f"/events?names={names}").status_code == 403
+    assert get("access", "/events?names=").status_code == 422
+    for path in ("/events", "/events.jsonl", "/events?names=tokens_revoked"):
+        assert get("membership", path).status_code == 403
+    for path in ("/freshness", "/dead-letters", "/connections", "/webhooks"):
+        assert get("access", path).status_code == 403
+    webhook = {"url": "https://jasper.invalid", "events": ["membership"]}
+    for method, path, body in [
+        ("POST", "/connections/jasper/webhook", webhook),
+        ("PATCH", "/connections/jasper", {"events": [granted]}),
+    ]:
+        assert real.call(method, "access", path, body, token).status_code == 403
+
+
+def test_token_reads_only_the_granted_events_over_rpc(
+    operator: Operator, broker: RabbitServer
+) -> None:
+    settings = operator.add("jet", events="membership.member_erased")
+    with stock_proxy(broker.uri, request_token(settings).json()["access_token"]) as rpc:
+        page = rpc.membership.list_events(query={})
+        assert page["head"] > 0
+        assert {event["type"] for event in page["items"]} <= {"membership.member_erased.v1"}
+        with pytest.raises(RemoteError, match="Forbidden"):
+            rpc.membership.list_events(query={"names": "unit_registered"})
+        with pytest.raises(RemoteError, match="Forbidden"):
+            rpc.campaign.list_events(query={})
+
+
+@pytest.fixture(scope="module")
+def attacker(operator: Operator) -> dict[str, str]:
+    """The settings of a default subscriber, beside another subscriber called victim."""
+    operator.add("victim", events=f"{LOGGED},{ASSIGNED}")
+    return operator.add("mole", "--max-events", "2")
+
+
+REFUSED_BY_DEFAULT: list[tuple[str, tuple[Any, ...]]] = [
+    ("queue_declare", ("mole",)),
+    ("queue_declare", ("mole.spy",)),
+    ("queue_declare", ("",)),
+    ("queue_declare", (f"rpc.reply-standalone_rpc_proxy-{uuid4()}",)),
+    ("queue_delete", ("mole",)),
+    ("queue_bind", ("mole", "campaign.events", "area_assigned")),
+    ("queue_bind", ("mole", "campaign.events", "conversation_logged")),
+    ("queue_bind", ("mole", "membership.events", "#")),
+    ("queue_unbind", ("victim", "campaign.events", "area_assigned")),
+    ("queue_purge", ("victim",)),
+    ("queue_delete", ("victim",)),
+    ("basic_get", ("victim",)),
+    ("basic_consume", ("victim", print)),
+    ("exchange_declare", ("mole",)),
+    ("exchange_declare", ("mole.rpc",)),
+    ("exchange_delete", ("campaign.events",)),
+    ("exchange_bind", ("amq.fanout", "campaign.events", "#")),
+    ("basic_publish", ("", "victim", b"{}")),
+    ("basic_publish", ("amq.topic", "mole", b"{}")),
+    ("basic_publish", ("campaign.events", "conversation_logged", b"{}")),
+    ("basic_publish", ("nameko-rpc", "membership.list_events", b"{}")),
+]
+
+
+@pytest.mark.parametrize(
+    ("method", "arguments"), REFUSED_BY_DEFAULT, ids=lambda each: str(each)[:30]
+)
+def test_default_user_can_only_consume_its_queue(
+    attacker: dict[str, str], method: str, arguments: tuple[Any, ...]
+) -> None:
+    with connect(attacker) as connection:
+        channel = connection.channel()
+        channel.confirm_delivery()
+        with pytest.raises(ChannelClosedByBroker, match="ACCESS_REFUSED"):
+            getattr(channel, method)(*arguments)
+
+
+def test_default_user_cannot_bind_or_use_direct_reply_to(attacker: dict[str, str]) -> None:
+    replies = "amq.rabbitmq.reply-to"
+    for method, arguments in [
+        ("queue_bind", (replies, "campaign.events", "#")),
+        ("basic_publish", ("nameko-rpc", "a.b", b"{}", pika.BasicProperties(reply_to=replies))),
+    ]:
+        with connect(attacker) as connection:
+            channel = connection.channel()
+            channel.confirm_delivery()
+            channel.basic_consume(replies, print, auto_ack=True)
+            with pytest.raises(ChannelClosedByBroker, match="ACCESS_REFUSED"):
+                getattr(channel, method)(*arguments)
+
+
+def test_default_user_has_no_management_api_or_other_virtual_host(
+    attacker: dict[str, str], broker: RabbitServer
+) -> None:
+    uri, api = urlsplit(attacker["AMQP_URI"]), urlsplit(broker.api).port
+    url = f"http://mole:{uri.password}@127.0.0.1:{api}/api/queues"
+    assert requests.get(url, timeout=60).status_code == 401
+    with pytest.raises(AMQPConnectionError, match="NOT_ALLOWED"):
+        connect({"AMQP_URI": uri._replace(path="/%2F").geturl()})
+
+
+def test_default_user_that_hoards_everything_delays_nobody(
+    operator: Operator, attacker: dict[str, str]
+) -> None:
+    with ExitStack() as held:
+        first = held.enter_context(connect(attacker))
+        # RabbitMQ counts connections and channels shortly after they open, so a few more may pass.
+        with pytest.raises(AMQPConnectionError, match="connection limit"):
+            eventually(lambda: not held.enter_context(connect(attacker)), "it is refused")
+        hoarder = first.channel()
+        hoarder.basic_qos(prefetch_count=5)
+        hoarder.basic_consume("mole", Mock())
+        operator.publish("conversation_logged", 20)
+        assert len(receive(operator.uri, "victim", 20)) == 20
+        with pytest.raises(AMQPConnectionError, match="channels"):
+            eventually(lambda: not first.channel(), "it is refused")
+
+
+def test_fewer_events_narrow_the_queue_the_connections_and_the_tokens(
+    operator: Operator, real: System, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    settings = operator.add("lark", events=f"{LOGGED},{RELEASED},membership.member_left")
+    earlier = request_token(settings).json()["access_token"]
+    operator.publish("area_released", 3)
+    connection = connect(settings)
+    # One event is unacknowledged, and would return to the queue.
+    assert connection.channel().basic_get("lark")[2] == b"0"
+    wakes_at = []
+    monkeypatch.setattr(
+        connections, "sleep", lambda seconds: wakes_at.append(time.time() + seconds)
+    )
+
+    assert operator.add("lark") == settings
+    assert wakes_at[0] >= jwt.decode(earlier, options={"verify_signature": False})["exp"]
+    with pytest.raises(AMQPConnectionError):
+        connection.sleep(30)
+    assert operator.bindings("lark") == {"conversation_logged"}
+    with connect(settings) as connection:
+        assert connection.channel().basic_get("lark") == (None, None, None)
+    token = request_token(settings).json()["access_token"]
+    assert real.call("GET", "membership", "/events", token=token).status_code == 403
+
+
+@pytest.mark.parametrize("stays_trusted", [True, False])
+def test_narrowing_deletes_what_a_trusted_user_has_declared(
+    operator: Operator, *, stays_trusted: bool
+) -> None:
+    def list_names(kind: str) -> set[str]:
+        return {each["name"] for each in operator.management.get(kind, VHOST)}
+
+    name = "nettle" if stays_trusted else "newt"
+    events = f"{LOGGED},{RELEASED}" if stays_trusted else LOGGED
+    result = operator.says("add", name, "--trusted", "--events", events)
+    assert "stop everybody's events" in result.stderr
+    settings, key = read_settings(result.stdout), events.rpartition(".")[2]
+    unowned = f"rpc.reply-standalone_rpc_proxy-{uuid4()}"
+    connection = connect(settings)
+    channel = connection.channel()
+    for each in (name, f"{name}.own", unowned):
+        channel.queue_declare(each, durable=True, arguments={"x-overflow": "reject-publish"})
+        channel.queue_bind(each, "campaign.events", key)
+        channel.exchange_declare(each, "fanout", durable=True)
+        channel.exchange_bind(each, "campaign.events", key)
+
+    operator.add(name, *(["--trusted"] if stays_trusted else []))
+    with pytest.raises(AMQPConnectionError):
+        connection.sleep(30)
+    assert not {name, f"{name}.own", unowned} & list_names("exchanges")
+    assert not {f"{name}.own", unowned} & list_names("queues")
+    assert (f"{name}.rpc" in list_names("exchanges")) == stays_trusted
+    if stays_trusted:
+        assert name not in list_names("queues")
+    else:
+        assert "x-overflow" not in operator.management.get("queues", VHOST, name)["arguments"]
+    with connect(settings) as connection:
+        channel = connection.channel()
+        if stays_trusted:
+            channel.queue_declare(name, durable=True)
+            channel.queue_bind(name, "campaign.events", "conversation_logged")
+        with pytest.raises(ChannelClosedByBroker, match="ACCESS_REFUSED"):
+            channel.queue_bind(name, "campaign.events", key)
+
+
+def test_interrupted_narrowing_is_completed_by_repeating_the_command(operator: Operator) -> None:
+    settings = operator.add("osprey", events=f"{LOGGED},{RELEASED}")
+    operator.connection("change", "osprey", "--events", LOGGED)
+    operator.management.delete("permissions", VHOST, "osprey")
+    assert read_settings(operator.says("add", "osprey").stdout) == settings
+    assert operator.bindings("osprey") == {"conversation_logged"}
+
+
+def test_restore_never_widens_a_subscriber(operator: Operator) -> None:
+    management, names = operator.management, ("pine", "poplar", "privet", "plum")
+    for name in names:
+        operator.add(
+            name, *(["--trusted"] if name == "privet" else []), events=f"{LOGGED},{RELEASED}"
+        )
+    saved, allowed = backup.export(management), rabbitmq_subscribers.load_grants(management)
+    operator.add("pine")
+    for name in names[1:]:
+        rabbitmq_subscribers.remove(management, name)
+    narrow = Grant(frozenset({f"{LOGGED}.v1"}))
+    allowed |= {"pine": narrow, "poplar": narrow, "privet": allowed["plum"]}
+
+    assert sorted(backup.restore(management, saved, allowed)) == ["poplar", "privet"]
+    grants = rabbitmq_subscribers.load_grants(management)
+    assert [grants.get(name) for name in names] == [narrow, None, None, allowed["plum"]]
+    assert operator.bindings("pine") == {"conversation_logged"}
+    assert operator.bindings("plum") == {"conversation_logged", "area_released"}
+    assert not management.get("queues", VHOST, "poplar")
+    assert not management.get("exchanges", VHOST, "privet.rpc")
+    assert management.get("user-limits", "plum")[0]["value"] == DEFAULT_USER_LIMITS
+    for name in ("poplar", "privet"):
+        operator.connection("revoke", name)
+
+
+def test_default_subscriber_needs_events_and_an_unused_queue_name(operator: Operator) -> None:
+    assert "--events" in operator.says("add", "quince", ok=False).stderr
+    with connect({"AMQP_URI": operator.uri}) as connection:
+        connection.channel().queue_declare("quince", durable=True)
+    assert "another queue" in operator.says("add", "quince", "--events", LOGGED, ok=False).stderr
+
+
 def test_limit_also_applies_to_queues_that_subscriber_declares(operator: Operator) -> None:
-    settings = read_settings(operator.says("add", "kompass", "--max-events", "2").stdout)
+    settings = operator.add("kompass", "--trusted", "--max-events", "2", events=RELEASED)
     assert "AMQP_QUEUE" not in settings
     assert re.search("kompass.*no queue", operator.says("list").stdout)
     queue = "evt-campaign-area_released--kompass.handle"
@@ -129,7 +389,7 @@ def test_limit_also_applies_to_queues_that_subscriber_declares(operator: Operato
 
 def test_reply_queue_that_has_no_owner_is_limited(operator: Operator, broker: RabbitServer) -> None:
     queue = f"rpc.reply-standalone_rpc_proxy-{uuid4()}"
-    with connect(operator.add("drift")) as connection:
+    with connect(operator.add("drift", "--trusted")) as connection:
         connection.channel().queue_declare(queue, durable=True, auto_delete=False)
     policies = requests.get(f"{broker.api}/api/policies/{VHOST}", timeout=90).json()
     (policy,) = (each for each in policies if re.search(each["pattern"], queue))
@@ -149,12 +409,12 @@ def test_full_queue_drops_oldest_events(
 
 def test_repeated_add_prints_the_same_working_settings(operator: Operator) -> None:
     settings = operator.add("beacon", "--scope", "metrics:read", "--max-events", "9")
-    assert operator.add("beacon", events="campaign.area_assigned") == settings
+    operator.publish("conversation_logged", 1)
+    assert operator.add("beacon", events=f"{LOGGED},{ASSIGNED}") == settings
     assert read_settings(operator.says("add", "beacon").stdout) == settings
     assert request_token(settings).json()["scope"] == "events:read metrics:read"
-    assert re.search("beacon.*0 of 9", operator.says("list").stdout)
+    assert re.search("beacon.*1 of 9", operator.says("list").stdout)
     operator.publish("area_assigned", 1)
-    operator.publish("conversation_logged", 1)
     assert receive(settings["AMQP_URI"], "beacon", 2) == [b"0", b"0"]
 
 
@@ -175,7 +435,7 @@ def test_repeated_add_never_restores_an_ended_secret(
 ) -> None:
     first = operator.add("iris")
     operator.connection(*change, "iris")
-    result = operator.says("add", "iris")
+    result = operator.says("add", "iris", "--events", LOGGED)
     assert "no longer work" in result.stderr
     check_refused(first)
     assert request_token(read_settings(result.stdout)).ok
@@ -191,7 +451,7 @@ def test_add_does_not_take_over_another_connection(operator: Operator) -> None:
 
 @pytest.mark.parametrize("wrong", [("--scope", "ops"), ("--unit", "nowhere")])
 def test_refused_scope_or_unit_creates_no_user(operator: Operator, wrong: tuple[str, str]) -> None:
-    assert wrong[0][2:] in operator.says("add", "ochre", *wrong, ok=False).stderr
+    assert wrong[0][2:] in operator.says("add", "ochre", "--trusted", *wrong, ok=False).stderr
     assert "ochre" not in operator.says("list").stdout + operator.connection("list")
 
 
@@ -201,7 +461,7 @@ def test_printed_addresses_are_the_public_ones(operator: Operator) -> None:
         "SAMTAL_BROKER_PORT": "5671",
         "SAMTAL_TLS": "on",
     }
-    result = operator.says("add", "delta", ok=True, **env)
+    result = operator.says("add", "delta", "--events", LOGGED, ok=True, **env)
     settings = read_settings(result.stdout)
     assert re.fullmatch(rf"amqps://delta:\w+@samtal\.example:5671/{VHOST}", settings["AMQP_URI"])
     assert settings["CAMPAIGN_URL"] == "https://samtal.example/campaign"
@@ -231,7 +491,7 @@ def test_remove_deletes_all_of_one_subscriber_and_repeats(
 
     neighbour = operator.add("comet_2")
     before = list_names()
-    settings = operator.add("comet")
+    settings = operator.add("comet", "--trusted")
     with connect(settings) as connection:
         for queue in ("rpc-comet", "evt-campaign-area_assigned--comet.handle"):
             connection.channel().queue_declare(queue, durable=True)

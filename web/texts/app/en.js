@@ -3141,14 +3141,15 @@ export default {
   "connections.scope.training:write": "Plan courses, and record who completed them",
   "connections.scope.metrics:read": "Read goals and targets",
   "connections.scope.metrics:targets": "Set targets",
-  "connections.scope.events:read": "Follow everything that happens, without names",
+  "connections.scope.events:read": "Follow the events that the operator has chosen, without names",
+  "connections.scope.broker:trusted": "Create its own queues for events, and make calls through the broker",
   "connections.unit": "Applies to",
   "connections.choose_unit": "Choose a unit",
   "connections.last_used": "Last used",
   "connections.never_used": "Not yet",
   "connections.operators": "Only the operator can change this system.",
   "connections.broker_user":
-    "If it has a user on the broker, it gets all events until the operator runs: samtal subscriber remove {name}",
+    "If it has a user on the broker, it gets its events until the operator runs: samtal subscriber remove {name}",
   "connections.credentials": "Credentials for {name}",
   "connections.credentials_about":
     "Enter these in the other system, or give them to the person who runs it. The secret is shown only now. Treat it as a password.",

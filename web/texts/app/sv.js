@@ -3115,14 +3115,15 @@ export default {
   "connections.scope.training:write": "Planera kurser, och registrera vilka som har gått dem",
   "connections.scope.metrics:read": "Läsa mål och måltal",
   "connections.scope.metrics:targets": "Sätta måltal",
-  "connections.scope.events:read": "Följa allt som händer, utan namn",
+  "connections.scope.events:read": "Följa de händelser som driften har valt, utan namn",
+  "connections.scope.broker:trusted": "Skapa egna köer för händelser och göra anrop via meddelandekön",
   "connections.unit": "Gäller för",
   "connections.choose_unit": "Välj enhet",
   "connections.last_used": "Senast använt",
   "connections.never_used": "Inte än",
   "connections.operators": "Bara den som driftar Samtal kan ändra det här systemet.",
   "connections.broker_user":
-    "Om det har en användare i meddelandekön får det alla händelser tills driften kör: samtal subscriber remove {name}",
+    "Om det har en användare i meddelandekön får det sina händelser tills driften kör: samtal subscriber remove {name}",
   "connections.credentials": "Inloggningsuppgifter för {name}",
   "connections.credentials_about":
     "Ange dem i det andra systemet, eller lämna dem till den som sköter det. Hemligheten visas bara nu. Hantera den som ett lösenord.",

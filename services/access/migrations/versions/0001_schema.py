@@ -167,6 +167,7 @@ def upgrade() -> None:
         "connection",
         sa.Column("name", sa.String(64), primary_key=True),
         sa.Column("scopes", sa.Text, nullable=False),
+        sa.Column("events", sa.Text, nullable=False),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("secret_digest", sa.LargeBinary, nullable=False),
         sa.Column("created_at", INSTANT, nullable=False),

@@ -1,40 +1,67 @@
-"""Stores each reported conversation once, even after a crash. Uses FastStream."""
+"""Stores each reported conversation once, even after a crash or an outage. Uses FastStream."""
 
 import asyncio
-import json
 import os
 import sqlite3
-from urllib.parse import urlencode
-from urllib.request import Request, urlopen
+import sys
 
+import requests
 from faststream import AckPolicy, FastStream
-from faststream.rabbit import RabbitBroker, RabbitQueue
+from faststream.rabbit import Channel, RabbitBroker, RabbitQueue
 
-broker = RabbitBroker(os.environ["AMQP_URI"])
-queue = RabbitQueue(os.environ["AMQP_QUEUE"], declare=False)
-# Each statement is a commit of its own.
-db = sqlite3.connect("conversations.db", isolation_level=None, check_same_thread=False)
+db = sqlite3.connect("conversations.db")
 db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
-db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, place)")
+db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, position, epoch)")
+
+
+def keep(event):  # A duplicate has the same id, and changes nothing.
+    if event["type"] == "campaign.conversation_logged.v1":
+        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
+
+
+def read_feed(after=0, epoch=None):
+    client = (os.environ["CLIENT_ID"], os.environ["CLIENT_SECRET"])
+    grant = {"grant_type": "client_credentials"}
+    token = requests.post(os.environ["TOKEN_URL"], grant, auth=client, timeout=30)
+    token.raise_for_status()
+    headers = {"Authorization": f"Bearer {token.json()['access_token']}"}
+    url = f"{os.environ['CAMPAIGN_URL']}/events"
+    page = requests.get(url, {"after": after, "epoch": epoch}, headers=headers, timeout=30)
+    page.raise_for_status()
+    return page.json()
+
+
+async def catch_up(_connection=None):
+    # The queue lacks earlier events, and any that the broker has dropped or lost.
+    while True:
+        place = db.execute("SELECT position, epoch FROM feed").fetchone() or ()
+        try:
+            page = await asyncio.to_thread(read_feed, *place)
+        except OSError as error:
+            print(f"Reading the feed again after {error!r}", file=sys.stderr)
+            await asyncio.sleep(2)
+            continue
+        with db:
+            for event in page["items"]:
+                keep(event)
+            db.execute("REPLACE INTO feed VALUES (1, :next, :epoch)", page)
+        if page["next"] >= page["head"]:
+            return
+
+
+broker = RabbitBroker(
+    os.environ["AMQP_URI"],
+    fail_fast=False,  # Also wait for a broker that is down when the program starts.
+    on_reconnected=[catch_up],
+    default_channel=Channel(prefetch_count=100),
+)
+queue = RabbitQueue(os.environ["AMQP_QUEUE"], declare=False)
 
 
 @broker.subscriber(queue, ack_policy=AckPolicy.NACK_ON_ERROR)
-def keep(event: dict) -> str:  # A duplicate has the same id, and changes nothing.
-    if event["type"] == "campaign.conversation_logged.v1":
-        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
-    return f"after={event['position']}&epoch={event['epoch']}"
+async def handle(event: dict):
+    with db:
+        keep(event)
 
 
-# The queue may lack older events, so read the feed first, from the stored position.
-(place,) = db.execute("SELECT place FROM feed").fetchone() or ["after=0"]
-url = f"{os.environ['CAMPAIGN_URL']}/events.jsonl?{place}"
-client = {"client_id": os.environ["CLIENT_ID"], "client_secret": os.environ["CLIENT_SECRET"]}
-grant = urlencode({"grant_type": "client_credentials", **client}).encode()
-access_token = json.load(urlopen(os.environ["TOKEN_URL"], grant, timeout=60))["access_token"]
-token = {"Authorization": f"Bearer {access_token}"}
-db.execute("BEGIN")
-for line in urlopen(Request(url, headers=token), timeout=60):
-    place = keep(json.loads(line))
-db.execute("REPLACE INTO feed VALUES (1, ?)", [place])
-db.execute("COMMIT")
-asyncio.run(FastStream(broker).run())
+asyncio.run(FastStream(broker, after_startup=[catch_up]).run())

@@ -1,46 +1,83 @@
-"""Stores each reported conversation once, even after a crash. Uses plain nameko."""
+"""Stores each reported conversation once, even after a crash or an outage. Uses nameko."""
 
 import eventlet
 
 eventlet.monkey_patch()
 
-import json
 import os
 import sqlite3
-from urllib.parse import urlencode
-from urllib.request import Request, urlopen
+import sys
+import time
 
+import requests
+from amqp import AMQPError
 from kombu import Queue
+from kombu.exceptions import OperationalError
 from nameko.cli.run import run
-from nameko.messaging import consume
+from nameko.messaging import Consumer, QueueConsumer
 
-db = sqlite3.connect("conversations.db", isolation_level=None)  # Each statement is a commit.
+db = sqlite3.connect("conversations.db")
 db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
-db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, place)")
+db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, position, epoch)")
+
+
+def keep(event):  # A duplicate has the same id, and changes nothing.
+    if event["type"] == "campaign.conversation_logged.v1":
+        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
+
+
+def read_feed(after=0, epoch=None):
+    client = (os.environ["CLIENT_ID"], os.environ["CLIENT_SECRET"])
+    grant = {"grant_type": "client_credentials"}
+    token = requests.post(os.environ["TOKEN_URL"], grant, auth=client, timeout=30)
+    token.raise_for_status()
+    headers = {"Authorization": f"Bearer {token.json()['access_token']}"}
+    url = f"{os.environ['CAMPAIGN_URL']}/events"
+    page = requests.get(url, {"after": after, "epoch": epoch}, headers=headers, timeout=30)
+    page.raise_for_status()
+    return page.json()
+
+
+def catch_up():  # The queue lacks earlier events, and any that the broker has dropped or lost.
+    while True:
+        page = read_feed(*db.execute("SELECT position, epoch FROM feed").fetchone() or ())
+        with db:
+            for event in page["items"]:
+                keep(event)
+            db.execute("REPLACE INTO feed VALUES (1, :next, :epoch)", page)
+        if page["next"] >= page["head"]:
+            return
+
+
+class CatchingUpQueueConsumer(QueueConsumer):
+    def on_connection_revived(self):  # Runs after each connection. If it fails, nameko reconnects.
+        catch_up()
+
+
+class CatchingUpConsumer(Consumer):
+    queue_consumer = CatchingUpQueueConsumer()
+
+
+consume = CatchingUpConsumer.decorator
 
 
 class Conversations:
     name = "conversations"
 
     @consume(Queue(os.environ["AMQP_QUEUE"], no_declare=True), requeue_on_error=True)
-    def keep(self, event):  # A duplicate has the same id, and changes nothing.
-        if event["type"] == "campaign.conversation_logged.v1":
-            db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
-        return f"after={event['position']}&epoch={event['epoch']}"
+    def handle(self, event):
+        with db:
+            keep(event)
 
 
-(place,) = db.execute("SELECT place FROM feed").fetchone() or ["after=0"]
-url = f"{os.environ['CAMPAIGN_URL']}/events.jsonl?{place}"
-client = {"client_id": os.environ["CLIENT_ID"], "client_secret": os.environ["CLIENT_SECRET"]}
-grant = urlencode({"grant_type": "client_credentials", **client}).encode()
-access_token = json.load(urlopen(os.environ["TOKEN_URL"], grant, timeout=60))["access_token"]
-token = {"Authorization": f"Bearer {access_token}"}
-db.execute("BEGIN")  # The queue may lack older events, so read the feed first.
-for line in urlopen(Request(url, headers=token), timeout=60):
-    place = Conversations().keep(json.loads(line))
-db.execute("REPLACE INTO feed VALUES (1, ?)", [place])
-db.execute("COMMIT")
 uri = os.environ["AMQP_URI"]
 # With this, nameko checks that the broker's certificate has the host name of the URI.
 ssl = {"server_hostname": None} if uri.startswith("amqps:") else False
-run([Conversations], {"AMQP_URI": uri, "AMQP_SSL": ssl})
+# nameko reconnects by itself, unless the connection breaks while it acknowledges an event.
+while True:
+    try:
+        run([Conversations], {"AMQP_URI": uri, "AMQP_SSL": ssl})
+        break
+    except (OSError, AMQPError, OperationalError) as error:
+        print(f"Connecting again after {error!r}", file=sys.stderr)
+    time.sleep(2)

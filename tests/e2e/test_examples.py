@@ -6,24 +6,30 @@ import sqlite3
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import ExitStack, closing
 from pathlib import Path
 from uuid import uuid4
 
 import pika
 import pytest
 
-from tests.conftest import System, real_environment
+from infra.config import SERVICES
+from tests.conftest import System
 from tests.samtal import in_process
-from tests.servers import PostgresServer, RabbitServer
-from tests.support.process import PROJECT, eventually
+from tests.servers import PostgresServer, RabbitServer, managed
+from tests.support import fork_server
+from tests.support.databases import copied_for_all
+from tests.support.process import PROJECT, Running, eventually
+from tests.support.ticker import read_settings
 
+LOGGED = "campaign.conversation_logged"
 EXAMPLES = PROJECT / "examples"
 COMMANDS = {
-    "pika": [sys.executable, str(EXAMPLES / "with_pika.py")],
-    "kombu": [sys.executable, str(EXAMPLES / "with_kombu.py")],
-    "nameko": [sys.executable, str(EXAMPLES / "with_nameko.py")],
-    "faststream": [sys.executable, str(EXAMPLES / "with_faststream.py")],
-    "amqplib": ["node", str(EXAMPLES / "nodejs" / "subscriber.js")],
+    "with_pika": [sys.executable, str(EXAMPLES / "with_pika.py")],
+    "with_kombu": [sys.executable, str(EXAMPLES / "with_kombu.py")],
+    "with_nameko": [sys.executable, str(EXAMPLES / "with_nameko.py")],
+    "with_faststream": [sys.executable, str(EXAMPLES / "with_faststream.py")],
+    "with_amqplib": ["node", str(EXAMPLES / "nodejs" / "subscriber.js")],
 }
 
 
@@ -49,7 +55,7 @@ class Example:
         """Return the example's stored reports as a map of report id to conversation count."""
         assert self._process is not None
         assert self._process.poll() is None, (self._folder / "log").read_text("utf-8")
-        if self.name == "amqplib":
+        if self.name == "with_amqplib":
             return self._kept_lines()
         with sqlite3.connect(self._folder / "conversations.db") as db:
             there = db.execute("SELECT 1 FROM sqlite_master WHERE name = 'conversation'").fetchone()
@@ -63,46 +69,102 @@ class Example:
         return {line["id"]: line["count"] for line in reports}
 
 
-@pytest.fixture(params=list(COMMANDS))
-def example(
-    request: pytest.FixtureRequest,
-    real: System,
-    broker: RabbitServer,
-    databases: PostgresServer,
-    tmp_path: Path,
-) -> Iterator[Example]:
-    name = f"example_{request.param}"
-    operator = real_environment(broker, databases) | {"SAMTAL_BROKER_API": broker.api}
-    operator |= {f"SAMTAL_{s.upper()}_ADDRESS": real.url(s)[7:] for s in real.running}
-    arguments = ["subscriber", "add", name, "--events", "campaign.conversation_logged"]
-    settings = in_process.samtal(arguments, tmp_path, operator).stdout.splitlines()
-    env = dict(line.split("=", 1) for line in settings)
-    subscriber = Example(request.param, tmp_path, {"PATH": os.environ["PATH"], **env})
-    yield subscriber
-    subscriber.kill()
-    in_process.samtal(["subscriber", "remove", name], tmp_path, operator)
+class Site:
+    """All services on a broker of their own, which a test may restart."""
+
+    def __init__(self, running: Running, broker: RabbitServer) -> None:
+        self.running, self.broker = running, broker
+        self.examples: list[Example] = []
+        self._expected: dict[str, int] = {}
+
+    def add(self, name: str, events: str = LOGGED) -> dict[str, str]:
+        printed = in_process.operate(self.running, "subscriber", "add", name, "--events", events)
+        return read_settings(printed.stdout)
+
+    def report(self) -> None:
+        """Log a conversation, and wait until the broker has routed its event."""
+        body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
+        count = self._expected[body["id"]] = len(self._expected) + 1
+        with pika.BlockingConnection(pika.URLParameters(self.broker.uri)) as connection:
+            channel = connection.channel()
+            queue = channel.queue_declare("", exclusive=True).method.queue
+            channel.queue_bind(queue, "campaign.events", "conversation_logged")
+            response = self.running.call(
+                "POST", "campaign", "/conversations", {**body, "count": count}
+            )
+            assert response.status_code == 201, response.text
+            eventually(lambda: channel.basic_get(queue)[2], "the event is published")
+
+    def report_past_the_queues(self) -> None:
+        """Log a conversation that only the feed has, as if the broker had dropped its event."""
+        with pika.BlockingConnection(pika.URLParameters(self.broker.uri)) as connection:
+            channel = connection.channel()
+            for name in COMMANDS:
+                channel.queue_unbind(name, "campaign.events", "conversation_logged")
+            self.report()
+            for name in COMMANDS:
+                channel.queue_bind(name, "campaign.events", "conversation_logged")
+
+    def check_kept(self, what: str) -> None:
+        for each in self.examples:
+            eventually(lambda at=each: at.kept() == self._expected, f"{each.name} has {what}")
+
+    def check_consuming(self) -> None:
+        def count_consumers(name: str) -> int:
+            return channel.queue_declare(name, passive=True).method.consumer_count
+
+        with pika.BlockingConnection(pika.URLParameters(self.broker.uri)) as connection:
+            channel = connection.channel()
+            eventually(lambda: all(map(count_consumers, COMMANDS)), "all consume their queues")
+        self.report()
+        self.check_kept("what is reported now")
 
 
-def report(real: System, count: int) -> str:
-    body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
-    response = real.call("POST", "campaign", "/conversations", {**body, "count": count})
-    assert response.status_code == 201, response.text
-    return body["id"]
+@pytest.fixture
+def site(databases: PostgresServer, tmp_path: Path) -> Iterator[Site]:
+    with managed() as broker, ExitStack() as stack:
+        env = {"SAMTAL_AMQP_URI": broker.uri, "SAMTAL_BROKER_API": broker.api}
+        env |= copied_for_all(databases, "examples")
+        running = stack.enter_context(closing(fork_server.start(SERVICES, tmp_path, env)))
+        System(dict.fromkeys(SERVICES, running), "real").settle()
+        site = Site(running, broker)
+        site.report()
+        for name in COMMANDS:
+            (tmp_path / name).mkdir()
+            settings = site.add(name, f"{LOGGED},campaign.area_assigned")
+            site.examples.append(
+                Example(name, tmp_path / name, {"PATH": os.environ["PATH"], **settings})
+            )
+            stack.callback(site.examples[-1].kill)
+        yield site
 
 
-def test_example_subscriber_does_not_miss_any_event(
-    real: System, broker: RabbitServer, example: Example
+def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
+    site: Site, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    expected = {report(real, 2): 2}
-    example.start()
-    eventually(lambda: expected.items() <= example.kept().items(), "what was before it")
-    expected[report(real, 3)] = 3
-    eventually(lambda: expected.items() <= example.kept().items(), "what is reported now")
-    example.kill()
-    expected[report(real, 4)] = 4
-    real.settle()
-    # Purge the queue to simulate messages lost to an overflow.
-    with pika.BlockingConnection(pika.URLParameters(broker.uri)) as connection:
-        connection.channel().queue_purge(f"example_{example.name}")
-    example.start()
-    eventually(lambda: expected.items() <= example.kept().items(), "what it missed")
+    """All examples run in one test, so that the broker restarts only once."""
+    for each in site.examples:
+        each.start()
+    site.check_kept("what was before it")
+    site.check_consuming()
+
+    site.report_past_the_queues()
+    site.broker.stop()
+    site.broker.start()
+    site.check_kept("what the restarted broker lacks")
+    site.check_consuming()
+
+    site.report_past_the_queues()
+    # The command would wait for the examples' tokens to expire.
+    monkeypatch.setattr("samtal.integrations.connection.sleep", lambda _: None)
+    for name in COMMANDS:
+        site.add(name)
+    site.check_kept("what its replaced queue lacks")
+    site.check_consuming()
+
+    for each in site.examples:
+        each.kill()
+    site.report_past_the_queues()
+    for each in site.examples:
+        each.start()
+    site.check_kept("what it missed while it was down")

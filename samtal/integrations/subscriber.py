@@ -11,7 +11,6 @@ from rich.table import Table
 from infra import config
 from infra.config import Config
 from infra.domain.tree import ROOT
-from infra.events.event import Fact
 from infra.rabbitmq import topology, users
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.amqp import connect

@@ -46,7 +46,11 @@ def grant_token(
         text = f"Leave out scope, or choose from: {connection.scopes}"
         return _refuse("invalid_scope", text, client_id=connection.name)
     seconds = CONNECTION_TOKEN_SECONDS
-    token = tokens.sign(connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds)
+    # Without the list, even an empty one, the token could read every event type.
+    events = connection.events.split()
+    token = tokens.sign(
+        connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds, events=events
+    )
     return TokenReply(
         {"access_token": token, "token_type": "Bearer", "expires_in": seconds, "scope": scopes}
     )

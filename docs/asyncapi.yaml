@@ -4421,7 +4421,7 @@ components:
     campaign.activity_held.v1:
       name: campaign.activity_held.v1
       title: activity_held
-      summary: An activity was held, or its attendance changed.
+      summary: An activity was held, or its attendance was changed afterwards.
       contentType: application/json
       payload:
         allOf:
@@ -4547,7 +4547,7 @@ components:
     campaign.activity_reopened.v1:
       name: campaign.activity_reopened.v1
       title: activity_reopened
-      summary: An activity was marked as held by mistake, and is planned again.
+      summary: An activity was marked as held by mistake, and now counts as planned again.
       contentType: application/json
       payload:
         allOf:
@@ -4670,7 +4670,7 @@ components:
     campaign.attendance_voided.v1:
       name: campaign.attendance_voided.v1
       title: attendance_voided
-      summary: A member's attendance was recorded by mistake, or twice for members who are now merged.
+      summary: A member's attendance at an activity was voided, as a mistake or a duplicate.
       contentType: application/json
       payload:
         allOf:
@@ -5097,7 +5097,7 @@ components:
     campaign.seat_released.v1:
       name: campaign.seat_released.v1
       title: seat_released
-      summary: A member or a prospect lost their seat in an upcoming activity, other than by erasure.
+      summary: A member or a prospect lost their seat in an upcoming activity. Not published on erasure.
       contentType: application/json
       payload:
         allOf:
@@ -5139,7 +5139,7 @@ components:
     campaign.signup_recorded.v1:
       name: campaign.signup_recorded.v1
       title: signup_recorded
-      summary: A member or a prospect signed up, or a voided departure restored their sign-up.
+      summary: A member or a prospect signed up for an activity, or is on its waiting list (`waiting`).
       contentType: application/json
       payload:
         allOf:
@@ -7025,8 +7025,7 @@ components:
     membership.signatures_counted.v1:
       name: membership.signatures_counted.v1
       title: signatures_counted
-      summary: The number of signatures on a unit's petitions changed. A negative `change` corrects a
-        day.
+      summary: A unit's count of petition signatures on the day `counted_on` changed by `change`.
       contentType: application/json
       payload:
         allOf:
@@ -7184,7 +7183,7 @@ components:
     membership.welcome_voided.v1:
       name: membership.welcome_voided.v1
       title: welcome_voided
-      summary: 'A welcome no longer counts: its call was voided, or its membership corrected or merged.'
+      summary: A welcome call no longer counts, as it was voided or the membership was corrected or merged.
       contentType: application/json
       payload:
         allOf:
@@ -7949,9 +7948,9 @@ components:
       - change
     access.invitation_issued.v1:
       title: access.invitation_issued.v1
-      description: A member was invited to register a passkey for their roles in `unit` and below. A `reset`
-        and a `setup` also revoke the member's passkeys and sessions. `sender_id` is the member who asked
-        for a reset, unless another system did.
+      description: A member was invited to register a passkey for their roles in `unit` and below. If
+        the `cause` is `reset` or `setup`, the member's passkeys and sessions were also revoked. `sender_id`
+        is the member who asked for a reset, or null if no member did.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8018,7 +8017,7 @@ components:
       title: access.tokens_revoked.v1
       description: A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
         The links that they created as an officer were revoked too, except in `kept_units` and below.
-        With `includes_own`, so were their own calendar URLs and the links in their mail.
+        If `includes_own` is true, their calendar URLs and the links in their mail were also revoked.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8150,8 +8149,9 @@ components:
       - version
     campaign.activity_held.v1:
       title: campaign.activity_held.v1
-      description: An activity was held, or its attendance changed. The event with the highest `version`
-        is the current one. `corrected` is true if the activity was already held, and left out otherwise.
+      description: An activity was held, or its attendance was changed afterwards. `corrected` is true
+        for a change, and is otherwise left out. Of several events about one activity, the event with
+        the highest `version` is current.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8303,8 +8303,8 @@ components:
       - version
     campaign.activity_reopened.v1:
       title: campaign.activity_reopened.v1
-      description: An activity was marked as held by mistake, and is planned again. The event cancels
-        one `activity_held` that is not `corrected`, and has its `held_on`.
+      description: An activity was marked as held by mistake, and now counts as planned again. This reverses
+        the original `activity_held` event, and repeats that event's `held_on`.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8458,8 +8458,8 @@ components:
       - reason
     campaign.attendance_voided.v1:
       title: campaign.attendance_voided.v1
-      description: A member's attendance was recorded by mistake, or twice for members who are now merged.
-        The event cancels one `activity_attended` of the member, or of a member merged into them.
+      description: A member's attendance at an activity was voided, as a mistake or a duplicate. This
+        reverses one `activity_attended` event of the member, or of a member merged into them.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8854,7 +8854,7 @@ components:
       - signup_id
     campaign.seat_released.v1:
       title: campaign.seat_released.v1
-      description: A member or a prospect lost their seat in an upcoming activity, other than by erasure.
+      description: A member or a prospect lost their seat in an upcoming activity. Not published on erasure.
         `seat_changes` counts the events about the activity's sign-ups, including this one.
       x-subject: activity/{activity_id}
       type: object
@@ -8886,8 +8886,8 @@ components:
       - seat_changes
     campaign.signup_recorded.v1:
       title: campaign.signup_recorded.v1
-      description: A member or a prospect signed up, or a voided departure restored their sign-up. `waiting`
-        is true if they are on the waiting list.
+      description: A member or a prospect signed up for an activity, or is on its waiting list (`waiting`).
+        Also published when a sign-up is restored because a member's departure was a mistake.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -9168,10 +9168,10 @@ components:
       - offered_on
     membership.address_changed.v1:
       title: membership.address_changed.v1
-      description: 'A member''s e-mail address was added, replaced or removed after the registration.
-        A merge and its undoing publish this for both records. `had_address` says that there is an address
-        to notify. The causes `number_added` and `number_changed` leave the address as it is: they concern
-        the number that single sign-on matches on.'
+      description: A member's e-mail address was added, replaced or removed after the registration. A
+        merge, or undoing one, publishes this event for both records. `had_address` is true if there is
+        a former address to notify. If `cause` is `number_added` or `number_changed`, only the number
+        that identifies the member in single sign-on has changed.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10176,7 +10176,7 @@ components:
     membership.reading_limit_passed.v1:
       title: membership.reading_limit_passed.v1
       description: Somebody with rights in `unit` read the details of more than 500 people on `day`. Exported
-        lists and mailings do not count. `chair_ids` are the members who are to be told.
+        lists and mailings do not count. `chair_ids` are the chairs to notify.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -10494,8 +10494,8 @@ components:
       - signature_id
     membership.signatures_counted.v1:
       title: membership.signatures_counted.v1
-      description: The number of signatures on a unit's petitions changed. A negative `change` corrects
-        a day. The event names no petition, since a signer can become a prospect in the same commit.
+      description: A unit's count of petition signatures on the day `counted_on` changed by `change`.
+        The event names no petition, because that could reveal what a new prospect has signed.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -10687,8 +10687,8 @@ components:
       - valid_from
     membership.welcome_voided.v1:
       title: membership.welcome_voided.v1
-      description: 'A welcome no longer counts: its call was voided, or its membership corrected or merged.
-        Subscribers should undo one `member_welcomed` with the same fields.'
+      description: A welcome call no longer counts, as it was voided or the membership was corrected or
+        merged. Subscribers should undo one `member_welcomed` with the same fields.
       x-subject: member/{member_id}
       type: object
       properties:

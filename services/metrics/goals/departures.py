@@ -41,6 +41,6 @@ def check_read(caller: Caller, counts: str, path: Collection[str]) -> None:
             Forbidden(
                 "How many members left a unit is shown to callers who may read its members. "
                 "Use a token with membership:read for this unit or one above it.",
-            missing_scope=None if "membership:read" in caller.scopes else "membership:read",
+                missing_scope=None if "membership:read" in caller.scopes else "membership:read",
             )
         )

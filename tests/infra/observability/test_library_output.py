@@ -1,6 +1,7 @@
 """Tests that all output of a process is JSON, and that no exception's text is in it."""
 
 import json
+import re
 import subprocess
 import sys
 
@@ -63,4 +64,5 @@ def test_all_output_is_json_without_exception_texts() -> None:
     tracebacks = [line["exception"] for line in lines if "exception" in line]
     types = [text.rpartition("builtins.")[2] for text in tracebacks]
     assert types == ["ValueError", "ValueError", "OSError [28]", "LookupError", "RuntimeError"]
-    assert "in fail\nbuiltins.KeyError" in tracebacks[0]
+    # From Python 3.13, a frame of `python -c` is followed by its line of source.
+    assert re.search(r"in fail\n(    .*\n)*builtins.KeyError", tracebacks[0])

@@ -131,7 +131,7 @@ def test_unconfirmed_form_expires_and_is_deleted(
         form.letter()
     monkeypatch.setattr(clock, "now", lambda: now + timedelta(days=1, minutes=1))
     forms.delete_expired(session)
-    kept = session.execute(select(Application.id, Application.client_flag))
+    kept = session.execute(select(Application.id, Application.client_index))
     assert [tuple(each) for each in kept] == [(waiting.row.id, None)]
 
 
@@ -199,12 +199,12 @@ def test_strangers_name_and_number_reveal_nothing(session: Session, vault: Vault
     form = Form(session, vault, email="spy@example.se")
     assert form.confirm(form.letter().code) == "joined"
     member = session.get_one(Member, form.row.id)
-    assert (member.prospect_id, member.name_phone_flag) == (None, None)
+    assert (member.prospect_id, member.name_phone_index) == (None, None)
     assert vault.decrypt(member.personal)["phone"] == ASA["phone"]
     own = Person(member_id=member.id, session_id=uuid4())
     with context.working_on(context.NOTHING.of("member", "1280", own)):
         update_member(session, locked(session, Member, member.id), MemberPatch(city="Malmö"), vault)
-    assert member.name_phone_flag is None
+    assert member.name_phone_index is None
 
 
 def test_token_gives_prospect_to_sender_and_not_to_relative(session: Session, vault: Vault) -> None:
@@ -326,7 +326,7 @@ def test_former_member_rejoins_with_old_record_after_approval(
 
 def test_joining_code_removes_the_flag(session: Session, vault: Vault) -> None:
     member = register(session, vault)
-    session.add(BouncedAddress(person_id=member.id, email_index=member.email_flag))
+    session.add(BouncedAddress(person_id=member.id, email_index=member.email_index))
     leave(session, member.id)
     form = Form(session, vault)
     assert is_flagged(session, member)

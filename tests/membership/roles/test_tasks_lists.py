@@ -10,7 +10,7 @@ from tests.membership.factories.members import Row
 TODAY = str(clock.today())
 CONSENT = {"tasks": True, "offices": True, "consent_at": "2024-06-01T10:00:00Z"}
 ELECTED = {"title": "Kassör", "sphere": "party", "mandate_until": TODAY}
-LISTS = ("held_roles", "mentors", "mentorships", "willing-members", "nominations")
+LISTS = ("roles", "mentors", "mentorships", "willing-members", "nominations")
 
 
 @dataclass

@@ -13,14 +13,13 @@ import pytest
 import requests
 
 from infra.config import SERVICES
-from services.membership.organisation.commitments import has_changes
 from tests.conftest import System, real_environment
 from tests.contract.conftest import TIMERS
 from tests.e2e import scripted
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import fork_server
-from tests.support.answer_links import database_of
+from tests.support.commitments import settle_commitments
 from tests.support.databases import copy_empty_file
 from tests.support.process import Running, eventually
 
@@ -67,19 +66,6 @@ def boards(system: System) -> dict[str, Any]:
         unit: system.call("GET", "metrics", f"/goals?unit={unit}&year={YEAR}").json()["goals"]
         for unit in ("SE", "skane", *UNITS)
     }
-
-
-def settle_commitments(system: System) -> None:
-    """Also wait for the job that judges commitments some time after the reports."""
-    system.settle()
-    database = database_of(system.running["membership"], "membership")
-
-    def is_judged() -> bool:
-        with database.read_only() as session:
-            return not has_changes(session)
-
-    eventually(is_judged, "the commitments are judged")
-    system.settle()
 
 
 def conversations(system: System) -> int:

@@ -28,6 +28,7 @@ from tests.conftest import System
 from tests.contract.given.values import LESSONS
 from tests.metrics.factories import TODAY, fetch_goal, increment, new_goal
 from tests.metrics.feeds import Metrics
+from tests.support.commitments import settle_commitments
 
 
 def post_frozen_report(system: System, status: int = 201, **changes: Any) -> dict[str, Any]:
@@ -43,7 +44,7 @@ def log_conversations(system: System) -> int:
     """Report more conversations in Malmö, and return the board's value for 2023."""
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2023-05-01"}
     assert system.call("POST", "campaign", "/conversations", {**report, "count": 7}).ok
-    system.settle()
+    settle_commitments(system)
     return int(fetch_goal(system, "conversations", "1280", 2023)["value"])
 
 

@@ -1,4 +1,4 @@
-"""Instants are in UTC; calendar days are days in the programme's time zone."""
+"""Date and time helpers. Timestamps are in UTC, and dates are in the party's time zone."""
 
 from calendar import monthrange
 from datetime import UTC, date, datetime, time

@@ -40,9 +40,8 @@ HOST = Regexp(r"[^:/\s]+$", error="Write a host without a port, such as {{servic
 class OpenIdClient:
     """The client settings for the party's OpenID Connect provider.
 
-    `issuer` is the provider that issues ID tokens. `member_claim` names the claim that holds the
-    member's `Config.single_sign_on_field`. If `second_factors` is set, an ID token's `amr` or `acr`
-    claim must contain one of its values.
+    `member_claim` names the ID token claim that identifies the member. If `second_factors` is not
+    empty, the token's `amr` or `acr` claim must contain one of those values.
     """
 
     issuer: str
@@ -81,7 +80,7 @@ class Config:
     acme_directory: str | None
     openid_client: OpenIdClient | None
     single_sign_on_field: str
-    """The member field that single sign-on matches on.
+    """The member field that is compared with a single sign-on user's id to find the member.
 
     Only the membership service reads this setting, and restricts who may change that field.
     """

@@ -38,7 +38,7 @@ class Context:
 
     @property
     def logged_as(self) -> str | None:
-        """The caller's name in logs: for a person, the session id.
+        """The caller's identifier in logs. For a signed-in person, it is their session id.
 
         A member id is personal data, and must not be logged.
         """
@@ -55,7 +55,7 @@ class Context:
     def of(
         self, caller: str, unit: str, person: Person | None = None, scopes: Collection[str] = ()
     ) -> "Context":
-        """Return a copy of this context with the given caller and token unit."""
+        """Return a copy of this context with the given caller and the unit of their token."""
         return replace(self, caller=caller, unit=unit, person=person, scopes=scopes)
 
 
@@ -64,7 +64,7 @@ _current: ContextVar[Context] = ContextVar("samtal_context", default=NOTHING)
 
 
 def of_request(service: str, request_id: object, traceparent: object) -> Context:
-    """Build a context from the ids that a caller sent. Invalid ids are ignored.
+    """Build a context from a request's id and trace headers, ignoring invalid values.
 
     If neither is valid, a new correlation id is generated.
     """

@@ -1,4 +1,4 @@
-"""The stable code of every refusal, which callers read from the problem document's `type`.
+"""The stable error codes, which callers read from the `type` field of an error response.
 
 A new code also needs the text `refusal.<code>` in each language of `web/texts/common/`.
 

@@ -46,10 +46,10 @@ Refusal = TypeVar("Refusal", bound=Problem)
 
 
 def based_on_copy(problem: Refusal, owner: str = "membership") -> Refusal:
-    """Mark an error as based on this service's copy of data from the service `owner`; return it.
+    """Mark an error as possibly caused by outdated data from the service `owner`, and return it.
 
-    The copy may be out of date, so an authenticated request waits for the events of `owner` and
-    runs again before it fails. The mark has no effect in the service `owner` itself.
+    Before an authenticated request fails with a marked error, it waits for pending events from
+    `owner` and is retried. The mark has no effect in the service `owner` itself.
     """
     problem.owner = owner
     return problem
@@ -64,7 +64,7 @@ class Unauthorized(Problem):
 
 
 class Forbidden(Problem):
-    """The caller may not do this. The default code means that the token lacks a scope or a unit."""
+    """Access is denied. By default, the token lacks the scope or does not cover the unit."""
 
     status, title = 403, "Not allowed"
 
@@ -88,7 +88,7 @@ class NotAllowed(Problem):
 
 
 class Conflict(Problem):
-    """The request conflicts with stored state. There is no default code, since causes differ."""
+    """The request conflicts with stored data. Each use must give its own error code."""
 
     status, title = 409, "Conflict"
 
@@ -122,7 +122,7 @@ def invalid(field: str, message: str) -> Invalid:
 def unknown_reference(
     code: InvalidCode, message: str, *fields: str, owner: str = "membership"
 ) -> Invalid:
-    """Build the error for fields that name a record not found in the data copied from `owner`."""
+    """Build the error for fields that refer to an unknown record of the service `owner`."""
     problem = Invalid(message, {field: [message] for field in fields})
     problem.code = code
     return based_on_copy(problem, owner)
@@ -175,7 +175,7 @@ REMEDIES = {
 
 
 class PublishRejected(OSError):
-    """The broker is running, but does not accept an event. The message says how it refused."""
+    """The broker is running, but has rejected an event."""
 
 
 class DecodeError(Exception):

@@ -30,7 +30,7 @@ class Quota(NamedTuple):
 
 @dataclass(frozen=True)
 class MailServer:
-    """An SMTP or IMAP server. `folder` is the path of its URL, without the first slash."""
+    """The connection settings of an SMTP or IMAP server. `folder` is the IMAP mailbox."""
 
     scheme: str
     host: str
@@ -58,12 +58,12 @@ class MailSettings:
 
     @property
     def party(self) -> str:
-        """The party name that signs outgoing mail until a name is saved in the party's settings."""
+        """The default party name in outgoing mail, used until the party has saved its own name."""
         return self.sender.display_name or DEFAULT_NAME
 
 
 def read_mail_settings(env: Env, smtp_url: str | None, bounce_url: str | None) -> MailSettings:
-    """Read the settings. Raises ConfigError if one is invalid, or lacks another that it needs."""
+    """Read the mail settings. Raises ConfigError if they are invalid or incomplete."""
     sender = _read_address(env, "SAMTAL_MAIL_FROM")
     bounce_address = _read_address(env, "SAMTAL_BOUNCE_ADDRESS")
     if smtp_url and sender is None:

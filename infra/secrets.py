@@ -31,9 +31,9 @@ FILE = "secrets.json"
 class Secrets:
     """The keys for signing and verifying tokens, and for encrypting personal data.
 
-    Only the access service and the operator have `signing_key`, and other services sign their own
-    tokens with `service_key`. Only processes that read personal data or ballots have `data_keys`.
-    The access service has `webhook_keys` instead, which are derived from the data keys.
+    Each process gets only the keys that it needs. `signing_key` is for the access service and the
+    operator, `service_key` for the other services, and `data_keys` for processes that read personal
+    data or ballots. The access service gets `webhook_keys` instead of `data_keys`.
     """
 
     token_key: str | None = None
@@ -84,7 +84,7 @@ def new_private_key() -> str:
 
 
 def derive_webhook_keys(data_keys: Iterable[str]) -> tuple[str, ...]:
-    """Return the keys that encrypt the webhooks' secrets. They do not reveal the data keys."""
+    """Derive the keys that encrypt webhook secrets from the data keys, using a one-way function."""
     digests = (hmac.digest(key.strip().encode(), b"webhooks", "sha256") for key in data_keys)
     return tuple(urlsafe_b64encode(digest).decode() for digest in digests)
 
@@ -131,7 +131,7 @@ def new_data_key(home: Path) -> str:
 
 
 def stored_data_keys(home: Path) -> tuple[str, ...]:
-    """Return the data keys that lie in the `home` folder, beside the databases."""
+    """Return the data encryption keys that are stored in the `home` folder."""
     return _load(home / FILE).data_keys if (home / FILE).exists() else ()
 
 
@@ -145,7 +145,7 @@ def stored_token_key(home: Path) -> str | None:
 
 
 def store_token_key(home: Path, key: str) -> None:
-    """Replace the token key in the secrets file. Does nothing if there is no such file."""
+    """Replace the key that signs tokens in the secrets file in `home`, if that file exists."""
     if (home / FILE).exists():
         _overwrite(home / FILE, replace(_load(home / FILE), token_key=key))
 

@@ -8,9 +8,10 @@ _turn_ends_at = 0.0
 
 
 def give_way() -> None:
-    """Let other green threads run, unless that was last done less than TURN_SECONDS ago.
+    """Let other green threads run, at most once every TURN_SECONDS.
 
-    The call is cheap, so make it before each step. An open transaction keeps its locks meanwhile.
+    The call is cheap, so it can be made in every iteration of a long loop. An open transaction
+    keeps its locks during the pause.
     """
     global _turn_ends_at  # noqa: PLW0603
     if time.monotonic() >= _turn_ends_at:

@@ -1,4 +1,4 @@
-"""What the nameko extensions of a service share, and how they start workers and threads."""
+"""Shared resources for a service's nameko extensions, and helpers to start workers and threads."""
 
 import logging
 import sys

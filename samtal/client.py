@@ -21,7 +21,7 @@ RETRY_DELAYS_SECONDS = (0.1, 0.2, 0.5, 1.0, 2.0, 4.0)
 """The delays between retries of a request. Their total is longer than a service restart takes."""
 
 FIRST_CONTACT_RETRIES = 2
-"""The retry limit for a service that has not yet served this client.
+"""How often a request is retried if the service has never answered this client.
 
 The limit is low because such a service is probably not running.
 """

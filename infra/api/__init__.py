@@ -1,1 +1,1 @@
-"""What HTTP and RPC share: route declarations, admission control and the results of methods."""
+"""Code that HTTP and RPC share: route declarations, overload protection and responses."""

@@ -12,28 +12,28 @@ from infra.database.fair_semaphore import FairSemaphore
 from infra.errors import Unavailable
 
 MAX_REQUESTS = 500
-"""The limit on concurrent requests. At 1,000 requests a second, each waits half a second."""
+"""The maximum number of requests that a service handles at the same time."""
 
 MAX_BODY_MEMORY = 100_000_000
 """The limit in bytes for all large request bodies in memory at the same time."""
 
 HEAVY_BODY = 4000
-"""A batch or a long list is a heavy request if its body has more bytes than this."""
+"""The body size in bytes above which a batch request counts as heavy, and is queued."""
 
 MAX_HEAVY = 2
-"""How many large requests run at once. One computes while the other waits for the database."""
+"""The number of heavy requests that run at once. One computes while another awaits the database."""
 
 HEAVY_WAIT_SECONDS = 10.0
-"""How long a large request waits for its turn. Clients usually time out after 30 seconds."""
+"""How long a heavy request may be queued. Clients usually time out after 30 seconds."""
 
 AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
 
 Pause = Callable[[], AbstractContextManager[None]]
-"""A context manager in which a large request gives up its turn. It queues again afterwards."""
+"""A context manager in which a heavy request lets another run. It then rejoins the queue."""
 
 
 class Budget:
-    """A limited amount that requests share. Taking more than is left raises Unavailable."""
+    """A limited resource, such as memory, that requests share. Exceeding it raises Unavailable."""
 
     def __init__(self, total: int) -> None:
         self._left = total
@@ -50,7 +50,7 @@ class Budget:
 
 
 class Admission(SharedExtension):
-    """Decides whether a request or call runs now, waits for its turn, or gets Unavailable."""
+    """Decides whether an HTTP or RPC request runs now, is queued, or is refused as overload."""
 
     is_stopping = False
     """If true, queued heavy requests are refused, because the process is about to exit."""
@@ -67,9 +67,9 @@ class Admission(SharedExtension):
 
     @contextmanager
     def admit(self, route: Route, size: int) -> Iterator[Pause | None]:
-        """Let a request with a body of `size` bytes run during the block.
+        """Run the block as a request with a body of `size` bytes, or raise Unavailable.
 
-        A heavy request gets a Pause, with which it lets others run while it waits for events.
+        Yields None, or for a large batch a Pause, which lets other requests run while it waits.
         """
         is_heavy = route.max_body > SMALL_BODY and size > HEAVY_BODY
         with ExitStack() as slot:

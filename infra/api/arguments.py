@@ -1,6 +1,6 @@
-"""Authorises a request, and gives the route's method a session and the rows in its path.
+"""Authorises a request, and passes the database rows that its URL names to the route's method.
 
-docs/contributing/add-a-route.md shows how a method asks for them.
+docs/contributing/add-a-route.md shows how a method declares these arguments.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -53,7 +53,7 @@ class PathRow:
 class Arguments:
     """Builds the arguments of one route's method from a request.
 
-    Raises TypeError if the method would get an id from its path that nothing has authorised.
+    Raises TypeError if the route's URL contains an id for which no access check is declared.
     """
 
     def __init__(self, method: Callable[..., Any], route: Route) -> None:
@@ -108,7 +108,7 @@ class Arguments:
     def _authorise(
         self, service: Any, session: Session, request: dict[str, Any], *, lock: bool
     ) -> dict[str, Any]:
-        """Check the request's units and rows, and return the method's arguments."""
+        """Check access to the units and rows in a request, and return the method's arguments."""
         values, units = {**request, "session": session}, self._units(request)
         if units or self.rows or "tree" in self.names:
             tree = values["tree"] = service.unit_tree(session, lock=lock and "tree" in self.names)
@@ -132,7 +132,7 @@ class Arguments:
 
 
 def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[str, PathRow]:
-    """Match each model parameter to a path variable, such as `policy_input` to `input_id`."""
+    """Find the URL variable with the id for each parameter of `method` that is a database row."""
     hints, rows = get_type_hints(method, include_extras=True), {}
     del hints["return"]
     for name, hint in hints.items():

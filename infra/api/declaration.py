@@ -55,7 +55,7 @@ class Route:
     creates: bool = False
     """Whether the route can respond with 201 Created."""
     public: bool = False
-    """Whether other systems may rely on the route. Other routes are for Samtal, and may change."""
+    """Whether the route is in the stable API for other systems. If not, it is only for Samtal."""
     anonymous: bool = False
     """If true, requests are not logged and their correlation headers are ignored."""
     polled: bool = False
@@ -70,9 +70,9 @@ class Route:
     max_body: int = SMALL_BODY
     """The maximum size of the request body in bytes."""
     writes: bool = False
-    """Whether the method's `session` commits, and the rows in its path are locked."""
+    """Whether the route commits its transaction, and locks the rows that its URL names."""
     checks_itself: tuple[str, ...] = ()
-    """The path ids, or `unit`, for which the route's method checks the caller's access itself."""
+    """The URL parameters (or `unit`) that the method authorises itself, not automatically."""
 
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""

@@ -1,8 +1,8 @@
 """Lets a request wait for late events before it is refused.
 
 Services copy each other's data from events, so a request can name a member whose event has not
-arrived yet. Such a request is refused only after the service has caught up with the owner of the
-data. See docs/decisions/0030-refusals-wait-for-events.md.
+arrived yet. The service therefore handles its pending events and tries again before it refuses the
+request. See docs/decisions/0030-refusals-wait-for-events.md.
 """
 
 import time
@@ -42,7 +42,7 @@ class EventWait:
         self._behind: str | None = None
 
     def catch_up(self, problem: Problem) -> bool:
-        """Wait for the events that could change a refusal, and return whether to try again.
+        """Wait for late events that may have caused `problem`, and return whether to retry.
 
         Never call this inside a transaction.
         """

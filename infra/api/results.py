@@ -25,7 +25,7 @@ log = structlog.get_logger(__name__)
 _STREAMS = FairSemaphore(2)
 """Lets only two streaming responses read a chunk at a time.
 
-Many concurrent exports then delay a small request no more than two exports do.
+This keeps many concurrent exports from slowing down other requests.
 """
 
 Body = TypeVar("Body")
@@ -33,7 +33,7 @@ Body = TypeVar("Body")
 
 @dataclass(frozen=True, slots=True)
 class Created(Generic[Body]):
-    """The response to a create or an action: 201 the first time, 200 for a replay."""
+    """The response to an idempotent request: status 201 the first time, and 200 if repeated."""
 
     body: Body
     new: bool

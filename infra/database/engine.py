@@ -25,7 +25,7 @@ Nothing was written, so the work can be retried.
 """
 
 BACKGROUND = "background"
-"""The `session.info` key that marks a background transaction, such as the relay's."""
+"""The `session.info` key that marks a background transaction, such as publishing events."""
 
 STARTED_AT = "started_at"
 """The `session.info` key for the start time of a read-only transaction.

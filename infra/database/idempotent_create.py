@@ -86,7 +86,7 @@ class Outcome(Generic[Item]):
 
 
 def digest(request: object, names: Sequence[str]) -> bytes:
-    """Hash the named attributes, to recognise a replay even after the row has changed."""
+    """Hash the named fields of a request, so that a repeat of the request can be recognised."""
     return digest_of([getattr(request, name) for name in names])
 
 

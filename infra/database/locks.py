@@ -29,7 +29,7 @@ class AdvisoryLock(Enum):
     ACTIVITY_COUNTS = 20191109
     APPLICATION_FORMS = 20261249
     COMMITMENT_FULFILMENTS = 20191231
-    """Keeps a fulfilment from being voided while another request records or replays it."""
+    """Keeps a commitment's fulfilment from being voided while another request records it."""
     COMMITMENT_PUBLICATION = 20191110
     IDENTITIES = 20261226
     PARTY_CHAIRS = 20261227
@@ -53,10 +53,10 @@ def advisory_lock(session: Session, lock: AdvisoryLock, *, shared: bool = False)
 
 
 def advisory_lock_by_hash(session: Session, digest: bytes) -> None:
-    """Take an advisory lock on one of many things, such as one member, until the transaction ends.
+    """Take an advisory lock on one object, such as a member, until the transaction ends.
 
-    `digest` is seven or eight bytes of a hash or of a random id. With so many possible values, a
-    collision with a registered lock is too unlikely to matter.
+    `digest` identifies the object by seven or eight bytes of a hash or of a random id, so it is
+    very unlikely to collide with a number in `AdvisoryLock`.
     """
     _take_lock(session, int.from_bytes(digest.rjust(8, b"\0"), signed=True), shared=False)
 

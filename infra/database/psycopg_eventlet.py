@@ -41,7 +41,7 @@ def install() -> None:
 
 
 def resolve_hosts(_dialect: object, _record: object, _args: object, params: dict[str, Any]) -> None:
-    """Resolve the host names for libpq, which still checks certificates against those names."""
+    """Resolve the database's host names without blocking, and pass the addresses to libpq."""
     if not params.get("host") or "hostaddr" in params:
         return
     ports = cycle(str(params.get("port", "")).split(","))

@@ -1,4 +1,4 @@
-"""The rules of all mailed codes. docs/rules.md states them under "Mailed codes"."""
+"""Verification codes that are sent by e-mail. See "Mailed codes" in docs/rules.md."""
 
 import hmac
 import re
@@ -18,7 +18,7 @@ from infra.errors import Invalid, invalid
 from infra.validation.text_fields import PatternText
 
 POSSIBLE_CODES = 10**12
-"""The number of different codes.
+"""The number of possible verification codes.
 
 With 50 guesses an hour at each of 100,000 e-mail addresses, one guess succeeds in 20 years.
 """
@@ -38,7 +38,7 @@ KeyedHash = Callable[[str, str], bytes]
 
 
 class MailedCode(Base):
-    """Base class for requests that await a mailed code. Each purpose has its own table."""
+    """Base class for a stored request, such as a sign-in, that a mailed code must confirm."""
 
     __abstract__ = True
 
@@ -69,11 +69,11 @@ def try_code(
     where: ColumnElement[bool],
     is_own: ColumnElement[bool],
 ) -> Row | None:
-    """Lock and return the row that has this code, among the valid rows that match `where`.
+    """Find and lock the pending request whose mailed code equals `typed`, or return None.
 
-    A wrong guess uses up an attempt of every such row, so commit before raising `wrong_code`. Only
-    the client that requested the code (`is_own`) gets the last attempt, so that a stranger cannot
-    invalidate it.
+    A wrong guess uses up one attempt of every request that matches `where`, so commit before
+    raising `wrong_code`. The last attempt is reserved for the client that asked for the code
+    (`is_own`), so that a stranger cannot invalidate the code.
     """
     may_try = is_own | (table.attempts < MAX_ATTEMPTS - 1)
     query = select(table).where(where, table.is_open(), may_try).order_by(table.id)
@@ -88,7 +88,7 @@ def try_code(
 
 
 def wrong_code() -> Invalid:
-    """Return the error for a rejected code. It hides the cause, and so whether a code exists."""
+    """Return the error for a rejected mailed code. It does not reveal whether a code was sent."""
     problem = "The code is wrong, used, too old or tried too often."
     return invalid("code", f"{problem} Check it and the address, or ask for a new one.")
 

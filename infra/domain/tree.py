@@ -30,7 +30,7 @@ class Node:
 class Tree:
     """An immutable tree of units.
 
-    A side organisation has a parent, but is left out of that parent's children and subtree.
+    An affiliated organisation, such as a youth league, has a parent but is not listed as its child.
     """
 
     def __init__(self, nodes: Iterable[Node]) -> None:
@@ -81,7 +81,7 @@ class Tree:
         return codes
 
     def population(self, code: str) -> int | None:
-        """Return the unit's population, or else its open children's sum, or None if unknown."""
+        """Return a unit's population, defaulting to the sum for its open children, or else None."""
         if (own := self._nodes[code].population) is not None:
             return own
         parts = [self.population(child) for child in self.children(code) if self._nodes[child].open]

@@ -34,7 +34,7 @@ RETRY_DELAYS = tuple(timedelta(seconds=s) for s in (1, 5, 30, 120, 600))
 """The delay before each automatic retry."""
 
 BATCH_SIZE = 100
-"""The number of letters loaded at a time. It is limited because bodies may be large."""
+"""The number of dead letters loaded at a time. It is small, because bodies may be large."""
 
 TYPE = re.compile(r"^[a-z0-9_]+\.[a-z0-9_]+\.v[0-9]+\Z")
 MAX_TYPE_LENGTH = 120
@@ -43,7 +43,7 @@ _NAMESPACE = UUID("6f1f0f5e-8f0b-4c3e-9d7e-3a51d3a0c0de")
 
 
 class DeadLetter(Base):
-    """A failed message, stored as received, with its last error.
+    """A message that could not be handled, stored as received, with its last error.
 
     `type` is None if the event type is invalid or the source is spoofed. `attempts` counts the
     handler calls. `retry_at` is None once all retries are used up.
@@ -63,7 +63,7 @@ class DeadLetter(Base):
 
     @property
     def set_aside(self) -> bool:
-        """Whether all retries are used up. API responses and logs call this `set_aside`."""
+        """Whether all automatic retries of this dead letter are used up."""
         return self.retry_at is None
 
     def event(self) -> Event[Any] | None:
@@ -105,7 +105,7 @@ def store(
 
 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
-    """Return the feed positions of those entries that are stored as dead letters."""
+    """Return the feed positions of the events in `entries` that are stored as dead letters."""
     query = select(DeadLetter.id).where(DeadLetter.subscription == subscription)
     # Usually there are no dead letters, so we can skip hashing the bodies.
     if not (letter_ids := set(session.scalars(query))):
@@ -118,7 +118,7 @@ def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) 
 
 
 def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
-    """Return the ids of the letters that are due for a retry, most overdue first."""
+    """Return the ids of the dead letters that are due for a retry, most overdue first."""
     query = (
         select(DeadLetter.id)
         .where(DeadLetter.subscription == subscription, DeadLetter.retry_at <= clock.now())
@@ -129,7 +129,7 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
 
 
 def lock_due(session: Session, letter_id: UUID) -> DeadLetter | None:
-    """Lock and return the letter, or None if another replica has already retried it."""
+    """Lock and return a dead letter, or None if another replica has already retried it."""
     query = select(DeadLetter).where(DeadLetter.id == letter_id, DeadLetter.retry_at <= clock.now())
     return session.scalars(query.with_for_update()).one_or_none()
 
@@ -145,7 +145,7 @@ def record_failure(letter: DeadLetter, error: Exception) -> None:
 
 
 def make_due(session: Session, subscription: str, selection: Selection) -> list[UUID]:
-    """Schedule the selected letters for a retry now; returns their ids."""
+    """Schedule the selected dead letters for an immediate retry, and return their ids."""
     statement = (
         update(DeadLetter)
         .where(*_conditions(subscription, selection))

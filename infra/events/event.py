@@ -91,7 +91,7 @@ Data_co = TypeVar("Data_co", covariant=True)
 
 
 class Event(NamedTuple, Generic[Data_co]):
-    """An event as a consumer receives it. `data` is a dataclass of the fields that it reads.
+    """An event as a consumer receives it. `data` holds the fields that the consumer reads.
 
     `position` is its sequence number in the producer's feed. `epoch` identifies the feed's
     generation, which changes when the producer's database is restored. `body` is the raw message.
@@ -130,7 +130,7 @@ def data_class_of(handler: Callable[..., None], declared: type[Any] | None = Non
 
 
 Load = Callable[[str, Mapping[str, Any]], object]
-"""Validates and converts the data of an event type."""
+"""A function that validates and converts an event's raw data, given the event type."""
 
 
 def decode(body: bytes, load: Load = lambda _, data: data) -> Event[Any]:

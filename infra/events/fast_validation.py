@@ -17,9 +17,9 @@ CACHE_SIZE = 4096
 
 @cache
 def loader_of(cls: type[Any]) -> Callable[[Mapping[str, Any]], Any]:
-    """Return a function with the same results and errors as the schema of the dataclass `cls`.
+    """Return a fast function that validates event data and loads it into the dataclass `cls`.
 
-    It ignores unknown fields.
+    It gives the same results and errors as marshmallow, and ignores unknown fields.
     """
     schema = schema_of(cls, ignore_unknown=True)
     known = [(name, each.data_key or name, _cached(each)) for name, each in schema.fields.items()]

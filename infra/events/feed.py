@@ -1,4 +1,4 @@
-"""Reads a producer's feed: from the database of this process, or from another service over HTTP."""
+"""Reads a service's feed of published events, from the local database or over HTTP."""
 
 from collections.abc import Callable, Collection
 from contextlib import suppress
@@ -21,14 +21,14 @@ END_OF_FEED = 2**53 - 1
 
 
 class Feed(Protocol):
-    """One producer's events in order of position."""
+    """The log of all events that one service has published, in order."""
 
     def read(
         self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
     ) -> Page:
         """Return the events after position `after`. Raises OSError if the service is unreachable.
 
-        Pass the `epoch` that came with `after`, so that no event is missed after a database
+        Pass the `epoch` of the last event read, so that no event is missed after a database
         restore.
         """
 
@@ -80,7 +80,7 @@ class RemoteFeed:
         return parse(response.content)
 
     def probe(self) -> None:
-        """Try the feed if it is down, so that the end of its outage is logged."""
+        """If the feed was unreachable, try it again, so that its recovery is logged."""
         if self._dependency.is_down:
             # A ValueError or KeyError means that another program answered.
             with suppress(OSError, ValueError, KeyError):
@@ -115,9 +115,8 @@ def lines(
 ) -> tuple[bytes, tuple[int, int] | None]:
     """Return a batch of events as JSON lines, and the next `(after, end)`, or None if none remain.
 
-    The first batch fixes `end`, so that a slow reader gets no events that were published after its
-    token was revoked.
-    `names` filters the events by routing key.
+    The first call sets `end` to the feed's last position, so that a slow reader gets no events
+    published after its token was revoked. `names` filters the events by routing key.
     """
     with database.read_only() as session:
         page = feed_table.read(session, after, STREAM_BATCH_SIZE, names, counting=False)

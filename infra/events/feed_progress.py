@@ -1,4 +1,4 @@
-"""Lets requests wait until a subscription has handled what another service has committed."""
+"""Lets requests wait until this service has handled the events that another service has sent."""
 
 import time
 from collections import deque
@@ -14,7 +14,7 @@ from infra.events.lag_report import LagReport
 POLL_INTERVAL_SECONDS = 0.05
 
 MAX_WAITING = 100
-"""How many requests may wait for events at once, so that an outage leaves room for others."""
+"""The maximum number of requests that wait for events, so an outage cannot block all requests."""
 
 
 class FeedProgress:

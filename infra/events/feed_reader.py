@@ -79,7 +79,7 @@ class FeedReader:
         return [source for source in self._subscription.sources if self._cursor(source).behind]
 
     def fall_behind(self) -> None:
-        """Mark every feed as behind, so that it is read again from its saved position."""
+        """Mark every event feed as having unread events, so that reading resumes at its cursor."""
         with self._lock:
             for source in self._subscription.sources:
                 cursor = self._cursor(source)
@@ -87,7 +87,7 @@ class FeedReader:
                 self._save(cursor)
 
     def run_all(self, should_continue: Callable[[], bool]) -> bool:
-        """Read every feed that is behind, and return whether all of them answered.
+        """Read all event feeds that have unread events, and return whether all were reachable.
 
         A source that is down does not hold up the others.
         """
@@ -103,7 +103,7 @@ class FeedReader:
     def run(self, source: str, should_continue: Callable[[], bool]) -> None:
         """Pass a feed's unread events to the subscription, up to the feed's current end.
 
-        Stops early if `should_continue` returns False. The cursor then keeps its `behind` flag.
+        Stops early if `should_continue` returns False.
         """
         cursor, head = self._cursor(source), None
         limit = min(self._batch_size, self._subscription.batch_size)

@@ -38,11 +38,10 @@ class FeedRow(Base):
 
 
 class FeedHead(Base):
-    """A single row that holds the event feed's last position and its current epoch.
+    """A single row that holds the event feed's last position, and its epoch (generation).
 
     `room` is the highest position that the feed's partitions can store, or None without partitions.
-    The timestamps say when this database was created, last restored and (in the membership service
-    only) last backed up.
+    The timestamps say when this database was created, last restored and last backed up.
     """
 
     __tablename__ = "feed_head"
@@ -57,7 +56,7 @@ class FeedHead(Base):
 
 
 class FeedEpoch(Base):
-    """A feed epoch and its first position. Each database restore starts a new epoch."""
+    """One generation of the event feed. Each database restore starts a new generation."""
 
     __tablename__ = "feed_epoch"
 

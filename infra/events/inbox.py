@@ -18,7 +18,7 @@ BLOCK_POSITIONS = 1024
 _BLANK = bytes(BLOCK_POSITIONS // 8)
 
 Feed = tuple[str, str]
-"""Identifies a feed as (source, epoch)."""
+"""Identifies an event feed by its source service and its epoch (generation)."""
 
 Key = tuple[str, str, int]
 """Identifies one row of the deduplication bitmap as (source, epoch, block number)."""
@@ -63,9 +63,9 @@ LOCK_BLOCKS = (
 def mark_processed(
     session: Session, subscription: str, events: Iterable[Event[Any]]
 ) -> list[Event[Any]]:
-    """Mark `events` as processed and return the new ones, in order and without duplicates.
+    """Mark `events` as processed, and return those that were not processed before, in order.
 
-    The markers stay locked until the commit, so only one replica sees an event as new.
+    The marks stay locked until the commit, so only one replica sees an event as new.
     """
     places = [(event, *_place(event.source, event.epoch, event.position)) for event in events]
     blocks = _lock_blocks(session, subscription, {key for _, key, _, _ in places})

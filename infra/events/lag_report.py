@@ -23,7 +23,7 @@ Gaps occur because replicas work in parallel and can handle events out of order.
 """
 
 MAX_GAP = 2 * subscription.BATCH_SIZE
-"""How far back `handled_until` looks for unhandled events: two batches of other replicas."""
+"""How many feed positions `handled_until` searches backwards for unhandled events."""
 
 BATCH_SIZE = 1000
 MAX_MISSING = 10_000
@@ -35,7 +35,7 @@ Once the limit is reached, the rest of the feed is assumed to be unhandled.
 
 @dataclass(frozen=True)
 class SourceLag:
-    """A service's lag behind one source. Unknown values are null."""
+    """How far a service is behind on one other service's events. Unknown values are null."""
 
     source: str
     head: int | None = None
@@ -46,7 +46,7 @@ class SourceLag:
 
 @dataclass(frozen=True)
 class Lag:
-    """A service's lag behind all of its sources.
+    """How far a service is behind in handling the events of all other services.
 
     `kept` is the number of dead letters. `set_aside` is the number of dead letters with no retries
     left. The `returned` field lists events that this service published but the broker could not
@@ -132,7 +132,7 @@ class LagReport:
         return {feed: last for feed, last in positions.items() if feed[0] == source}
 
     def _unread(self, session: Session, source: str, head: Page, until: int) -> range:
-        """Return the feed positions that a subscription which is catching up has yet to read.
+        """Return the positions in a source's feed that the subscription has yet to catch up on.
 
         The broker may already have delivered some of those events.
         """
@@ -175,9 +175,9 @@ class LagReport:
 
 
 def _last_handled(positions: Mapping[inbox.Feed, int], head: Page) -> int:
-    """Return the last handled position in the feed's current epoch.
+    """Return the feed position of the last event that has been handled.
 
-    Falls back to earlier epochs if no event of the current epoch has been handled.
+    Positions from before a database restore are used only if no later event has been handled.
     """
     earlier = 0
     for (_, epoch), last in positions.items():

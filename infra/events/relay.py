@@ -1,4 +1,4 @@
-"""Moves events from the outbox to the feed, and publishes them from there.
+"""The relay: a loop that moves events from the outbox to the feed, and then publishes them.
 
 Every replica of a producer runs a relay. Database locks preserve the order: only one replica at a
 time assigns positions, and only one publishes. Positions are assigned even if the broker is down.
@@ -22,22 +22,22 @@ from infra.observability import outages, telemetry
 log = structlog.get_logger(__name__)
 
 POLL_INTERVAL_SECONDS = 2.0
-"""The longest wait between rounds. A commit wakes the relay earlier."""
+"""The longest wait between checks of the outbox. A commit wakes the relay earlier."""
 
 PAUSE_FACTOR = 3
-"""The relay's pause after a busy round, as a multiple of that round's duration.
+"""How long the relay pauses after moving events, as a multiple of the time that the move took.
 
 Under load, the pause produces larger batches and leaves time for requests.
 """
 
 MAX_PAUSE_SECONDS = 0.12
-"""The relay's longest pause after moving events. Pausing also wakes subscribers less often."""
+"""The longest time that the relay pauses after moving a batch of events."""
 
 DEMO_PAUSE_SECONDS = 0.5
 """The relay's pause between batches in the demo. It is long, so that the demo loads faster."""
 
 SEQUENCE_LIMIT_SECONDS = 0.5
-"""The longest time that a round spends assigning feed positions before it publishes."""
+"""The longest time that the relay spends numbering new events before it publishes them."""
 
 BATCH_SIZE = 5000
 BACKOFF_SECONDS = (0.1, 0.2, 0.5, 1.0)
@@ -112,7 +112,7 @@ class Relay:
         return count
 
     def _report(self, error: Exception) -> None:
-        """Log a failed round as an outage of the part that caused it."""
+        """Log a failure to relay events as an outage of the component that caused it."""
         service = self._database.service
         database, broker = outages.database(service), outages.broker(service)
         if isinstance(error, SQLAlchemyError):

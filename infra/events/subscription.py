@@ -32,10 +32,10 @@ from infra.observability.correlation_ids import split_into_lines
 log = structlog.get_logger(__name__)
 
 BATCH_SIZE = 12_000
-"""Messages in one transaction. A large batch is faster: it writes each counter only once."""
+"""The maximum number of messages handled in one transaction. Larger batches are faster."""
 
 MAX_LOGGED_AGE = timedelta(days=1)
-"""The correlation ids of events older than this are not logged, as they are mostly backlog."""
+"""The maximum age of an event whose correlation id is logged when the event is handled."""
 
 FOREIGN = "the event did not come from the service that publishes its type"
 

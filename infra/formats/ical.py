@@ -52,10 +52,10 @@ def render(unit: str, name: str, on: date, occasions: tuple[Occasion, ...]) -> b
 
 
 def render_for_mail(occasion: Occasion, organiser: str, attendee: str) -> tuple[str, bytes]:
-    """Render one entry as an iTIP message (RFC 5546), and return its method and its text.
+    """Render a calendar invitation for e-mail (RFC 5546), and return its iTIP method and text.
 
-    Mail programs replace the entry that has the same uid and a lower sequence. They ask for no
-    reply. `organiser` and `attendee` are e-mail addresses.
+    It replaces any earlier version of the entry in the recipient's calendar, and asks for no reply.
+    `organiser` and `attendee` are e-mail addresses.
     """
     method = "CANCEL" if occasion.cancelled else "REQUEST"
     calendar = Calendar()
@@ -88,7 +88,7 @@ def period(starts_at: datetime, ends_at: datetime) -> tuple[date, date]:
 
 
 def _time_zone(occasions: Sequence[Occasion], today: date) -> Timezone:
-    """Describe the time zone in the years of the entries."""
+    """Build the time zone definition for the years that the calendar's entries span."""
     days = [today, *(day for each in occasions for day in (each.starts, each.ends))]
     years = [day.year for day in days]
     return _time_zone_in(min(years), max(years))

@@ -42,7 +42,7 @@ class Batch:
     """A batch of up to 1,000 items. Each subclass names the class of its items."""
 
     items: Annotated[list[Any], BatchItems()]
-    """The items. Each is stored or rejected on its own."""
+    """The items of the batch. Each is stored or rejected independently."""
 
 
 @dataclass(frozen=True)
@@ -98,8 +98,8 @@ def store_items(
     Each item is loaded as an instance of `cls`. The `store` callback must commit a chunk's valid
     items and return their outcomes in order.
 
-    Raises Unavailable if an item depends on events that have not arrived in time. If resending the
-    batch would duplicate an item without an id, only the waiting items are rejected instead.
+    If an item depends on events that do not arrive in time, Unavailable is raised so that the
+    client resends the batch. If resending could create duplicates, only that item is rejected.
     """
     results: list[Result] = []
     problems: list[Problem] = []
@@ -162,7 +162,7 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
 
 
 def _log_rejected(cls: type[Any], problems: Sequence[Problem]) -> None:
-    """Log one line for each code, since the batch itself is logged with status 200."""
+    """Log a batch's rejected items, with one line per error code."""
     for code, count in Counter(problem.code for problem in problems).items():
         alike = [problem for problem in problems if problem.code == code]
         merged = Problem(errors={name: [] for problem in alike for name in problem.errors})

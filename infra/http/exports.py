@@ -21,7 +21,7 @@ MAX_WORKBOOK_CHARACTERS = 10_000_000
 """The size limit of an Excel export, which is built in memory to keep personal data off disk."""
 
 _WORKBOOKS = FairSemaphore(1, timeout=20)
-"""One workbook is built at a time, which limits the memory."""
+"""Lets only one Excel file be built at a time, to limit memory use."""
 
 Read = Callable[[str | None], Page[Any]]
 """A function that returns the page after a cursor. A cursor of None gives the first page."""
@@ -53,7 +53,7 @@ def as_workbook(columns: Sequence[str], read: Read) -> Raw:
 
 
 def table_as_workbook(table: Sequence[Sequence[Any]]) -> Raw:
-    """Return a table whose first row is its header as an Excel file."""
+    """Convert a table to an Excel file. The table's first row is the header."""
     return as_workbook(table[0], lambda _: Page(list(table[1:]), None))
 
 

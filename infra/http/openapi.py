@@ -145,7 +145,7 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
 
 
 def is_documented(route: Route) -> bool:
-    """Whether a route returns data. Pages, their files and Prometheus metrics do not."""
+    """Whether a route belongs in OpenAPI. Web pages, static files and metrics are left out."""
     return route.response is not None or PurePosixPath(route.url).suffix in FILE_CONTENT
 
 
@@ -174,7 +174,7 @@ def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
 
 
 def _tag(route: Route) -> str:
-    """Return the path's first word. Generated clients name their modules after it."""
+    """Return a route's OpenAPI tag, which is the first segment of its URL path."""
     return route.url.split("/")[1].partition(".")[0]
 
 

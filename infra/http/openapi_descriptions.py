@@ -1,4 +1,4 @@
-"""Finds the description of each field and parameter for the published reference."""
+"""Finds the description of each field and parameter for the OpenAPI document."""
 
 import ast
 import sys
@@ -22,7 +22,7 @@ COMMON = {
 
 
 def describe_name(name: str) -> str:
-    """Describe a common name, or a reference such as `member_id`. Other names give ""."""
+    """Return the default description of a field name such as `member_id`, or "" if it has none."""
     if name.endswith("_id"):
         return f"The {name.removesuffix('_id').replace('_', ' ')}'s id."
     return COMMON.get(name, "")

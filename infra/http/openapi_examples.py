@@ -14,7 +14,7 @@ import orjson
 
 class Example(TypedDict, total=False):
     parameters: dict[str, Any]
-    """The values of the path, the query and the headers."""
+    """The example's path parameters, query parameters and headers."""
     body: Any
     response: Any
 

@@ -23,7 +23,7 @@ class Schemas(OpenAPIConverter):
     """Adds the schemas of dataclasses to an OpenAPI document, and returns `$ref`s to them."""
 
     in_responses = False
-    """Set once all request bodies are in the OpenAPI document, so later schemas are responses."""
+    """Whether the schemas now being converted describe responses rather than requests."""
     describes = False
     """Whether to add the fields' descriptions, which requires parsing the source code."""
 
@@ -61,7 +61,7 @@ class Schemas(OpenAPIConverter):
         return parameter
 
     def parameters(self, cls: type[Any] | None, location: str) -> list[JsonSchema]:
-        """Return the fields of `cls` as parameters. These can be left out, but cannot be null."""
+        """Return the fields of `cls` as OpenAPI parameters, which are never nullable."""
         parameters = self.schema2parameters(schema_of(cls), location=location) if cls else []
         for schema in (parameter["schema"] for parameter in parameters):
             if isinstance(schema["type"], list):

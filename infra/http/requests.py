@@ -61,9 +61,9 @@ def decoded_headers(request: Request) -> dict[str, str]:
 
 
 def client_address(request: Request) -> str:
-    """Return the client's IPv4 address, or its IPv6 /56 network, which one household may own.
+    """Return the client's IPv4 address, or for IPv6 the /56 network that it belongs to.
 
-    If the request comes from a private IP address, that is assumed to be a proxy, and the last
+    A request from a private IP address is assumed to come through a proxy, so the last
     X-Forwarded-For entry is used.
     """
     try:

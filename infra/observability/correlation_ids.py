@@ -9,9 +9,9 @@ IDS_PER_LINE = 100
 def split_into_lines(
     correlation_ids: Iterable[object], total: int
 ) -> Iterator[tuple[int, list[str]]]:
-    """Yield the number of events and their distinct correlation ids, for each log line.
+    """Split a batch's correlation ids into log lines, yielding `(event count, ids)` for each.
 
-    The numbers add up to `total`, because the first line also counts the events without an id.
+    The counts add up to `total`, because the first line also counts the events without an id.
     """
     # Another system may have published a correlation id that is not a string.
     events_by_id = Counter([each for each in correlation_ids if type(each) is str])

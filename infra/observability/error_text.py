@@ -1,4 +1,4 @@
-"""Describes exceptions without their texts, which can quote personal data."""
+"""Describes exceptions without their messages, which can contain personal data."""
 
 import traceback
 

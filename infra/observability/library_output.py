@@ -1,4 +1,4 @@
-"""Turns the records, warnings and prints of libraries into log lines without personal data."""
+"""Converts libraries' logs, warnings and printed output to log lines without personal data."""
 
 import io
 import logging
@@ -19,7 +19,7 @@ log = structlog.get_logger(__name__)
 
 
 def forward() -> None:
-    """Log the records, warnings and uncaught errors of this process from now on."""
+    """Start sending standard library logging, warnings and uncaught errors to Samtal's log."""
     root = logging.getLogger()
     for handler in root.handlers:
         # `samtal.main` buffers these during imports, before any personal data is read.
@@ -49,7 +49,7 @@ class RecordHandler(logging.Handler):
 
 
 class PrintLogger(io.StringIO):
-    """Replaces standard error, where eventlet and `threading` print a dying thread's traceback."""
+    """A replacement for standard error that logs what is printed, such as thread tracebacks."""
 
     _last_error: BaseException | None = None
 
@@ -84,7 +84,7 @@ def _log_warning(
     file: object = None,
     line: object = None,
 ) -> None:
-    """Log where a warning was raised. Its text can quote a value."""
+    """Log where a warning was raised, but not its message, which may contain personal data."""
     place = f"{filename}:{lineno}: {category.__name__}"
     log.warning("library_warned", logger="py.warnings", message=place)
 

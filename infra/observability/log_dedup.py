@@ -35,7 +35,7 @@ MAX_CORRELATIONS = 100
 """The maximum number of correlation ids listed with a repeat count."""
 
 STATE_EVENTS = frozenset({"outage_started", "outage_continued", "status_changed"})
-"""These warnings are already limited, and a second change of state must not count as a repeat."""
+"""The warnings that are never deduplicated, because each one reports a dependency's state."""
 
 
 @dataclass
@@ -73,7 +73,7 @@ class LogDeduplicator:
         raise structlog.DropEvent
 
     def log_repeats(self) -> None:
-        """Log the count of each repeated line, and forget the lines that were not repeated."""
+        """Log how often each warning was repeated, and forget the warnings that were not."""
         all_repeats, self._repeats = self._repeats, {}
         for key, repeats in all_repeats.items():
             if repeats.times:

@@ -16,7 +16,7 @@ log = structlog.get_logger(__name__)
 REMINDER_INTERVAL_SECONDS = 60.0
 
 SETTLE_SECONDS = 2.0
-"""How long an outage lasts after a failure, unless a retry loop reported that failure.
+"""The time without failures after which an outage can be considered over.
 
 Under overload, failures and successes alternate. They must count as one outage.
 """
@@ -27,8 +27,8 @@ UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which shows why that service does n
 class Dependency:
     """Tracks and logs the outages of something that a service needs, such as its database.
 
-    `causes` are the things that it needs in turn, such as the broker. While one of them is down,
-    this dependency's failures are not logged. `remedy` tells the operator what to do.
+    `causes` are this dependency's own dependencies. While one of them is down, this dependency's
+    failures are not logged. `remedy` tells the operator what to do.
     """
 
     def __init__(
@@ -70,7 +70,7 @@ class Dependency:
                 log.warning("outage_started", **self._fields, error=self._error)
 
     def succeeded(self, reporter: Hashable = None) -> None:
-        """End the outage, unless another part of the service still fails."""
+        """Record a successful use of the dependency, and end its outage if nothing else fails."""
         with self._lock:
             self._reporters.discard(reporter)
             if self._reporters or not self.is_down:
@@ -109,7 +109,7 @@ def broker(service: str) -> Dependency:
 
 @cache
 def publishing(service: str) -> Dependency:
-    """Return the dependency that is down while the broker runs but rejects the service's events."""
+    """Return the tracker for outages in which the broker is up but rejects a service's events."""
     remedy = (
         "RabbitMQ is running, but rejects events. Run `samtal doctor`, which finds a full queue "
         "or a memory or disk alarm."
@@ -144,7 +144,7 @@ def is_any_down() -> bool:
 
 
 def log_reminders() -> None:
-    """Log the outages whose last line is a minute old. Call this about once a second."""
+    """Log a reminder of each ongoing outage once a minute. Call this about once a second."""
     for dependency in list(_down):
         dependency.remind()
 
@@ -155,7 +155,10 @@ def _remedy(name: str, container: str) -> str:
 
 
 def _describe(error: Exception) -> str:
-    """Return a connection error's first line. Other errors can quote data, so return their type."""
+    """Describe an error for the log without personal data.
+
+    Returns the first line of a connection error, and only the type of any other error.
+    """
     cause = getattr(error, "orig", None) or error
     is_safe = isinstance(error, (OSError, AMQPError, *DATABASE_ERRORS))
     text = getattr(cause, "sqlite_errorname", None) or (str(cause) if is_safe else "")

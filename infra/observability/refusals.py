@@ -9,7 +9,7 @@ from infra.errors import Problem
 from infra.validation.schema import schema_of
 
 REQUEST_PARTS = ("body", "query", "headers")
-"""An error about a whole part of the request has one of these names."""
+"""The field names that an error uses when it concerns a whole part of a request."""
 
 
 def describe_refusal(
@@ -17,9 +17,8 @@ def describe_refusal(
 ) -> dict[str, Any]:
     """Return the log fields `code`, `missing_scope` and `fields` for a refused request.
 
-    `classes` and `path_names` declare the request's fields. Any other name, such as an unknown
-    field or the key of a map, is the caller's input, so it is logged as `(unknown)`. A list index
-    is logged as `*`.
+    Only field names that `classes` or `path_names` declare are logged. Other names come from the
+    caller and may be personal data, so they are logged as `(unknown)`.
     """
     declared: dict[str, object] = dict.fromkeys([*REQUEST_PARTS, *path_names])
     for cls in classes:

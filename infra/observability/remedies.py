@@ -1,4 +1,4 @@
-"""The commands that end an outage, which depend on how Samtal is installed."""
+"""Suggests commands with which an operator can fix an outage, for each kind of installation."""
 
 import os
 import re
@@ -12,7 +12,7 @@ STOPPED = re.compile(
     "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|No route"
     "|shutting down|starting up"
 )
-"""Matches the errors that a stopped server causes. In Compose, its host name stops resolving."""
+"""Matches the connection errors that indicate that a server is not running."""
 
 HANGING = re.compile("timeout expired|timed out|Timeout")
 
@@ -35,7 +35,7 @@ def start_command(*names: str) -> str:
 
 
 def explain_outage(container: str, error: Exception) -> str | None:
-    """Return the cause and the remedy if a server's Compose container is stopped or hangs."""
+    """Return advice for the operator if `error` shows that a Compose container is down or hung."""
     if not is_compose():
         return None
     if STOPPED.search(repr(error)):

@@ -15,10 +15,10 @@ SILENCE_TIMEOUT_SECONDS = 3.0
 """How long to wait for the broker to respond."""
 
 FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
-"""The short timeout used on the first pass over a cluster's nodes."""
+"""The short connection timeout with which each node of a cluster is tried first."""
 
 MAX_IDLE = 8
-"""How many unused connections a pool keeps after a burst."""
+"""The maximum number of idle connections that a pool keeps open."""
 
 
 def time_limit(seconds: float = SILENCE_TIMEOUT_SECONDS) -> eventlet.Timeout:
@@ -64,11 +64,10 @@ class Nodes:
 
     @property
     def answer_timeout(self) -> float:
-        """How many seconds to wait for a response from the connected node.
+        """How many seconds to wait for a response from the connected broker node.
 
-        In a cluster, the timeout starts at about one second, so that failover is quick if a node
-        hangs. It grows by 10 % with each connection attempt. Once a node has responded, the full
-        timeout applies.
+        In a cluster, the timeout is short until a node has responded, so that failover is quick if
+        a node hangs. It grows with each connection attempt.
         """
         if len(self._uris) == 1 or self.have_answered:
             return SILENCE_TIMEOUT_SECONDS

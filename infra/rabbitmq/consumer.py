@@ -23,7 +23,7 @@ from infra.rabbitmq.deliveries import Deliveries
 from infra.rabbitmq.topology import event_type_of, exchange_of, queue_of
 
 SUSPECT_DELIVERIES = 5
-"""A message redelivered this many times is suspected of crashing the process."""
+"""The number of redeliveries after which a message is suspected of crashing the process."""
 
 IDLE_SECONDS = 0.2
 """How long the consumer waits for messages before checking for retries and shutdown."""
@@ -141,11 +141,11 @@ class Consumer:
         self._fell_behind.set()
 
     def _handle_suspects(self, connection: amqp.Connection) -> None:
-        """Handle messages one at a time until reaching one that is not a suspect.
+        """Handle messages one at a time for as long as they are suspected of causing crashes.
 
-        A suspect has been redelivered so often that it may be crashing the process. In a batch,
-        each crash would count as a failed delivery for every message. The broker would eventually
-        dead-letter the healthy messages too.
+        A message is suspect if it has been redelivered many times. In a batch, each crash would
+        count as a failed delivery for every message. The broker would eventually dead-letter the
+        healthy messages too.
         """
         with time_limit():
             channel = connection.channel()

@@ -2,8 +2,8 @@
 
 Exchanges are durable and have no arguments, so plain nameko subscribers can declare them too.
 
-Only a subscription may declare its own queue. When the queue is missing, the subscription knows
-that it has to catch up from the feeds. A queue recreated by anyone else would hide the loss.
+A queue must be declared only by its own subscriber. The subscriber detects lost events by finding
+its queue missing, and would not notice the loss if anyone else recreated the queue.
 """
 
 from collections.abc import Mapping
@@ -13,7 +13,7 @@ from infra.events.event import type_of
 from infra.security.system_names import NAME
 
 RPC_EXCHANGE = "nameko-rpc"
-"""Carries the calls between Samtal's services. No other system has any permission on it."""
+"""The exchange for RPC calls between Samtal's services. External systems cannot access it."""
 
 SUBSCRIBER_RPC_EXCHANGE = rf"{NAME.pattern}\.rpc"
 
@@ -44,10 +44,10 @@ def exchange_of(service: str) -> str:
 
 
 def rpc_exchange_of(subscriber: str) -> str:
-    """The name of the exchange for an external system's calls and replies.
+    """Return the name of the exchange for one external system's RPC calls and replies.
 
-    nameko declares its RPC exchange, and a user who may declare an exchange may also replace it
-    with one that copies every call. So each system has its own.
+    Each system has its own, because nameko needs permission to declare the exchange, and that
+    permission would let a system intercept all calls on a shared exchange.
     """
     return f"{subscriber}.rpc"
 
@@ -84,5 +84,5 @@ def queues(subscription: str) -> tuple[Queue, Queue]:
 
 
 def subscriber_queue(name: str) -> Queue:
-    """Define the queue from which an external system reads events. A broker policy limits it."""
+    """Define the queue from which an external system reads events."""
     return Queue(name, {"x-delivery-limit": DELIVERY_LIMIT})

@@ -78,9 +78,8 @@ def operator() -> User:
 def service(name: str) -> User:
     """Define the broker user for a service.
 
-    The user owns the service's exchange and queues, and can bind to other services' exchanges. On
-    the RPC exchange, the user can receive calls to this service and send replies. Only
-    CALLING_SERVICES can also send calls. It replies to external systems on their own exchanges.
+    The user owns the service's exchange and queues, and can bind to other services' exchanges. It
+    can receive and answer RPC calls, but can make calls only if the service is in CALLING_SERVICES.
     """
     queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}", RPC_EXCHANGE)
     others = [exchange_of(other) for other in SERVICES if other != name]
@@ -98,12 +97,11 @@ def service(name: str) -> User:
 
 
 def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = False) -> User:
-    """Define the broker user of an external system that is granted the event types in `events`.
+    """Define the broker user of an external system that may receive the event types in `events`.
 
-    By default, the user can only consume the queue with its name. A trusted user also owns the
-    queues and exchanges with its name, can bind them to the granted events, and can use RPC.
-    Server-named queues are refused, because a pattern for `amq.gen-…` would match those of all
-    users. Raises ValueError for an invalid name.
+    By default, the user can only consume the queue called `name`. A trusted user can also declare
+    and bind its own queues and exchanges, and use RPC. Server-named queues are not allowed, because
+    that permission would cover every user's queues. Raises ValueError for an invalid name.
     """
     if not NAME.fullmatch(name) or name in RESERVED_NAMES:
         raise ValueError(
@@ -129,7 +127,7 @@ def subscriber(name: str, events: Collection[str] = (), *, is_trusted: bool = Fa
 
 
 def names_in(pattern: str) -> list[str]:
-    """Return the names that a pattern lists, such as a subscriber's granted routing keys."""
+    """Return the names in a permission regex of the form `^(a|b)$`."""
     return pattern.removeprefix("^(").removesuffix(")$").replace(r"\.", ".").split("|")
 
 

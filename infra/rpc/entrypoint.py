@@ -25,7 +25,7 @@ from infra.workers import Resources, run_worker
 log = structlog.get_logger(__name__)
 
 PATH_FIELDS: dict[str | None, Any] = {"uuid": Id(), "int": Count(), None: Text()}
-"""The field that validates each kind of path value."""
+"""Maps each type of URL path parameter to the marshmallow field that validates it."""
 
 CALL_ID = re.compile(r"[\w.-]{1,200}", re.ASCII)
 
@@ -130,7 +130,7 @@ class RpcEntrypoint(Entrypoint):
 
 
 def _parse(payload: bytes) -> Any:
-    """Parse a call. The UUIDs, dates and times that kombu has wrapped become texts."""
+    """Parse an RPC call's JSON, converting kombu's wrapped UUIDs, dates and times to strings."""
     call = parse_body(payload)
     try:
         return json.plain(kombu_json.loads(payload)) if b'"__type__"' in payload else call
@@ -152,7 +152,7 @@ def _path_values(route: Route, kwargs: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _texts(kwargs: Mapping[str, Any], part: str) -> dict[str, str]:
-    """Return the values of `query` or `headers` as the texts that HTTP would carry."""
+    """Return an RPC call's `query` or `headers` with string values, as they would be over HTTP."""
     values = kwargs.get(part, {})
     if not isinstance(values, dict):
         raise invalid(part, "Send an object with names and values.")
@@ -167,6 +167,6 @@ def _texts(kwargs: Mapping[str, Any], part: str) -> dict[str, str]:
 
 
 def _call_ids(stack: object) -> list[str]:
-    """Return nameko's stack of call ids, without the values that would crash the container."""
+    """Return the valid ids in a nameko call id stack. Invalid ids would crash the service."""
     ids = stack if isinstance(stack, list) else []
     return [each for each in ids if isinstance(each, str) and CALL_ID.fullmatch(each)]

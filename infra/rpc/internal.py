@@ -15,10 +15,10 @@ Method = TypeVar("Method", bound=Callable[..., Any])
 
 
 def internal(scope: str) -> Callable[[Method], Method]:
-    """Expose the decorated method over RPC, and not over HTTP.
+    """Expose the decorated method over RPC to Samtal's own services only.
 
-    The method takes a `body` and returns a dataclass. Its name must begin with `internal_`, by
-    which the broker refuses other systems. Successful calls are logged at debug level.
+    The method takes a `body` and returns a dataclass. Its name must begin with `internal_`, because
+    the broker denies external systems access to methods with that prefix.
     """
 
     def register(function: Method) -> Method:

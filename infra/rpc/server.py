@@ -174,7 +174,7 @@ class RpcServer(SharedExtension):
 
 
 def _method_of(message: amqp.Message, service: str) -> str:
-    """Return the name of the called method, or "" if the call may have bypassed the broker's check.
+    """Return the method that an RPC message calls, or "" if it may have evaded access control.
 
     The broker checks only the routing key that a message is published with, but a `CC` header or
     dead-lettering can deliver it under another key. An external system controls its own exchange,

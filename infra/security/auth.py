@@ -61,8 +61,8 @@ class Tokens:
         """Create a signed token.
 
         `scopes` is a space-separated list. `seconds` is the token's lifetime. If `sources` is
-        given, the token is valid only for those services. If `events` is given, the token's feeds
-        contain only those event types.
+        given, the token is valid only for those services. If `events` is given, the token can read
+        only those event types.
 
         Raises ConfigError if this process has no signing key.
         """

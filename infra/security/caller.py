@@ -12,14 +12,14 @@ from infra.errors import Forbidden, based_on_copy
 from infra.events.event import routing_key
 
 NO_UNIT = ""
-"""The unit in a token for a member's own pages. Such a token gives access to no unit."""
+"""The `unit` value of a token that gives access only to a member's own pages."""
 
 CONFIRMATION_PERIOD = timedelta(minutes=5)
 
 
 @dataclass(frozen=True, slots=True)
 class LinkSession:
-    """The sign-in session of a phone that opened a canvass link.
+    """The session of a volunteer's phone that has opened a link for reporting door-knocking.
 
     `until` is the time when the link expires.
     """
@@ -81,8 +81,8 @@ class Caller:
     """An authenticated caller, with access to one unit and that unit's descendants.
 
     If `sources` is set, the token is valid only for the listed services. If `resource` is set, the
-    token is valid only for that record. `session` is set for a phone with a canvass link, and
-    `person` for a member who has signed in.
+    token is valid only for that record. `session` is set for a volunteer who opened a door-knocking
+    link, and `person` for a member who has signed in.
     """
 
     subject: str
@@ -98,17 +98,17 @@ class Caller:
     """The event types that the caller may read from the feeds. None stands for all of them."""
 
     def __repr__(self) -> str:
-        """Return only the logged name, because tracers print a worker's context data."""
+        """Return only the caller's name for logs, so that debugging output has no personal data."""
         return self.logged_as
 
     @property
     def name(self) -> str:
-        """The token's subject. For a token tied to one resource, that is the resource."""
+        """The caller's name: the resource that the token is limited to, or else its subject."""
         return self.resource or self.subject
 
     @property
     def logged_as(self) -> str:
-        """The caller's name in logs: for a person, the session id.
+        """The caller's identifier in logs. For a signed-in person, it is their session id.
 
         A member id is personal data, and must not be logged.
         """
@@ -129,7 +129,7 @@ class Caller:
         return self.person
 
     def require_confirmation(self) -> None:
-        """Raise Forbidden if the caller is a person who has not just confirmed who they are."""
+        """Raise Forbidden if the caller is a person who has not recently re-authenticated."""
         if self.person is not None:
             self.person.require_confirmation()
 

@@ -8,7 +8,7 @@ from cryptography.fernet import Fernet, InvalidToken, MultiFernet
 
 
 class Record(Protocol):
-    """Any TypedDict. mypy refuses a plain dict here, because it cannot check that dict's keys."""
+    """A type that matches any TypedDict, but not a plain dict."""
 
     __required_keys__: ClassVar[frozenset[str]]
 
@@ -17,7 +17,7 @@ Kind = TypeVar("Kind", bound=Record)
 
 
 class KeyData(TypedDict):
-    """A key that is stored encrypted with the data key."""
+    """A cryptographic key, in the form in which it is encrypted for storage."""
 
     key: str
 
@@ -35,7 +35,7 @@ class Cipher:
         return self._fernet.encrypt(orjson.dumps(data))
 
     def encrypt_undated(self, data: Record) -> bytes:
-        """As `encrypt`, but without the time, which Fernet stores in the clear."""
+        """Encrypt a record, omitting the timestamp that Fernet would leave unencrypted."""
         return self._fernet.encrypt_at_time(orjson.dumps(data), 0)
 
     def decrypt(self, encrypted: bytes) -> object:

@@ -33,10 +33,10 @@ class HostHeader:
 
 
 def is_local_demo(settings: Config, headers: HostHeader) -> bool:
-    """Whether only this computer can reach the demo, and the request has passed no proxy.
+    """Whether this is a demo that only this computer can reach, and the request used no proxy.
 
-    The demo must listen on loopback only. The exception is the container of infra/deploy/demo.yml:
-    Docker cannot forward a port to a container's loopback, so that file limits the port instead.
+    The demo must listen on loopback only, except in Docker, where infra/deploy/demo.yml restricts
+    the published port instead.
     """
     listeners = (HostHeader(host=settings.listen_address(name)) for name in SERVICES)
     is_contained = os.environ.get("SAMTAL_INSTALLATION") == "demo"

@@ -12,9 +12,9 @@ from jwt.algorithms import OKPAlgorithm
 log = structlog.get_logger(__name__)
 
 ALGORITHMS: tuple[str, ...] = ("RS256", "ES256", "EdDSA")
-"""Only asymmetric algorithms are allowed.
+"""The signature algorithms that are accepted for tokens verified with a published key.
 
-A published symmetric key would let anyone sign tokens.
+All are asymmetric, because a published symmetric key would let anyone sign tokens.
 """
 
 MAX_AGE_SECONDS = 300.0
@@ -30,7 +30,7 @@ SERVICE_PREFIX = "service:"
 
 
 def key_set(signing_key: str, service_keys: Mapping[str, str]) -> str:
-    """Return the JWKS for these private keys in PEM. `service_keys` is by the service's name."""
+    """Return the public JWKS for these PEM private keys."""
     keys = [_public_key(pem) | {"kid": SERVICE_PREFIX + name} for name, pem in service_keys.items()]
     return json.dumps({"keys": [_public_key(signing_key), *keys]})
 

@@ -92,11 +92,11 @@ CONNECTION_SCOPES = {
 """The scopes that another system can get, and what each lets it do."""
 
 OPERATOR_SCOPES = ("membership:appoint", "membership:erase", "events:read", "broker:trusted")
-"""The scopes that only the operator, and not a chair, can grant to an external system.
+"""The scopes that only the server's operator can grant to an external system.
 
-Such a system passes no passkey check, yet could use them to take over an officer's account or to
-erase people. Events show who has harassment reports to read, and why members left.
+They would let a system take over an officer's account, erase people, or read sensitive events (such
+as why members left), without any passkey check.
 """
 
 PUBLIC_ONLY = "connection"
-"""The scope that marks an external system's token, which may call only public operations."""
+"""The scope that limits an external system's token to the public API."""

@@ -1,4 +1,4 @@
-"""The names that other systems may have, as connections and as users of the broker."""
+"""The rules for naming external systems that connect to the API or the broker."""
 
 import re
 
@@ -20,4 +20,4 @@ RESERVED_NAMES = {
     "anonymous",
     STANDALONE,
 }
-"""Names that no external system may have, since it would get others' queues or exchanges."""
+"""Names that external systems cannot use, because they would grant access to others' queues."""

@@ -54,9 +54,9 @@ OVERRIDABLE = (
 @dataclass(frozen=True, kw_only=True)
 class FeedQuery:
     after: Annotated[int, QueryCount(0)] = 0
-    """The last position that you have read."""
+    """The feed position of the last event that you have read."""
     epoch: UUID | None = None
-    """The `epoch` that came with position `after`. Send it to miss no events after a restore."""
+    """The `epoch` of the last event you read, so that none is missed after a database restore."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -97,7 +97,7 @@ class Service(DeadLetters, UnitAccess):
 
     @classmethod
     def prepare(cls, database: Database) -> None:
-        """Apply the programme to the database, at each start. Can raise ProgrammeError."""
+        """Update the database from the organisation's programme. Runs at every startup."""
 
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
@@ -109,7 +109,7 @@ class Service(DeadLetters, UnitAccess):
 
     @classmethod
     def find_page(cls, path: str, settings: Config) -> Raw:
-        """Return the web page for a path that no route has."""
+        """Return the web page for a URL path that matches no API route."""
         return not_found.PAGE
 
     def open_session(
@@ -194,7 +194,7 @@ class Service(DeadLetters, UnitAccess):
 
     @route("GET", "/events.jsonl", "events:read", public=True)
     def export_event_lines(self, query: FeedQuery) -> Raw:
-        """Stream the events after a position as JSON Lines, if the token grants their type."""
+        """Stream the events after a position as JSON Lines, limited to the granted event types."""
         names = self.caller.select_events(self.name, None)
         start = self._start_position(query), feed.END_OF_FEED
         return Raw.streamed(

@@ -68,7 +68,7 @@ class DatabaseProvider(Provider):
             spawn_thread(self.container, self._prepare_when_ready)
 
     def _prepare(self) -> bool:
-        """Apply the programme to the database. Returns False if the database is not ready."""
+        """Run the service's `prepare` hook. Returns False if the database is not ready."""
         database = self.resources.database
         with suppress(Unavailable, *DATABASE_ERRORS):
             with database.read_only() as session:
@@ -92,7 +92,7 @@ class DatabaseProvider(Provider):
 
 
 class CallerProvider(DependencyProvider):
-    """Provides the `caller` of the context data, or None if the worker runs without a token."""
+    """Provides the authenticated caller, or None if the worker runs without a token."""
 
     def worker_setup(self, worker_ctx: Any) -> None:
         """Set the context for the worker's log lines and events."""
@@ -132,7 +132,7 @@ class UnitsProvider(DependencyProvider):
 
 
 class EventWaitProvider(DependencyProvider):
-    """Provides `self.event_wait`, with which an authenticated request waits for late events."""
+    """Provides `self.event_wait`, which lets a request wait for other services' delayed events."""
 
     runner = SubscriptionRunner()
     cache = UnitsCache()

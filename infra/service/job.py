@@ -18,7 +18,7 @@ Method = TypeVar("Method", bound=Callable[[Any], bool])
 
 
 class Job(Timer):
-    """nameko's timer, for a method that does one small batch of work in each worker."""
+    """A nameko timer that runs a background job in small batches, with one worker per batch."""
 
     def start(self) -> None:
         self.gt = self.container.spawn_managed_thread(self.run_ticks)

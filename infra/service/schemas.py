@@ -19,7 +19,7 @@ class Readiness:
     units: int
     demo: bool
     programme: str
-    """A digest of the programme's files, as the service read them at its start."""
+    """A hash of the programme (the organisation's configuration) that the service started with."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,9 +31,9 @@ class FeedEvent:
     id: UUID
     """The event's id. Use it to detect duplicates."""
     source: str
-    """The service that published it."""
+    """The service that published the event."""
     type: str
-    """The service, the event's name and its version."""
+    """The event's type, which consists of the service, the event name and the version."""
     subject: str
     """The id or code of the record that the event is about."""
     time: datetime
@@ -43,17 +43,17 @@ class FeedEvent:
     dataschema: str
     """Names the JSON Schema of `data`."""
     correlationid: str = UNSET
-    """Shared by all events that follow from one request."""
+    """An id that is shared by all events caused by the same request."""
     causationid: UUID = UNSET
     """The id of the event that caused this one."""
     traceparent: str = UNSET
     """The W3C trace context."""
     data: dict[str, Any]
-    """The fields of this type of event."""
+    """The event's payload, whose fields depend on its type."""
     position: int
     """The event's position in the feed."""
     epoch: str
-    """The feed's epoch, which changes when the service is restored from a backup."""
+    """The id of the feed's generation, which changes when the service is restored from a backup."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,4 +67,4 @@ class FeedPage:
     epoch: str
     """Send this as `epoch` to get the next page."""
     pending: int
-    """The number of stored events that have no position yet."""
+    """The number of events that are stored but not yet in the feed."""

@@ -80,7 +80,7 @@ class SubscriptionRunner(SharedExtension):
         self.subscription.retry(letters)
 
     def feeds(self) -> Mapping[str, Feed]:
-        """The feeds of all services. In embedded mode, only of those that have started."""
+        """The event feed of each service. In embedded mode, only started services have one."""
         return local_bus.BUS.feeds if self.resources.settings.embedded else self._remote_feeds()
 
     def _remote_feeds(self) -> dict[str, RemoteFeed]:

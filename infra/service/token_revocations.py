@@ -1,4 +1,4 @@
-"""Revokes a person's access tokens and link tokens when the access service says so."""
+"""Revokes a person's access tokens and secret links, on an event from the access service."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ LAST_TOKEN_PERIOD = timedelta(minutes=2)
 
 
 class TokenRevocation(Base):
-    """Invalidates a person's older access tokens. `digest` is the hash of the tokens' subject."""
+    """A record that a person's access tokens issued before a given time are revoked."""
 
     __tablename__ = "token_revocation"
 
@@ -40,7 +40,7 @@ class RevokedTokens:
 
     @property
     def made_before(self) -> datetime:
-        """Link tokens that were created before this time are revoked.
+        """The cut-off time: the member's secret links that were created earlier are revoked.
 
         It is later than `revoked_at`, because a revoked access token can create links until this
         service receives the revocation.
@@ -71,7 +71,10 @@ class TokenRevocations(Service):
 
 
 def check_may_create_link_token(session: Session, caller: Caller) -> None:
-    """Recheck the access token under a lock, so that a revocation cannot miss a new link token."""
+    """Check that the caller's access token is not revoked, before they create a secret link.
+
+    A lock is held until the commit, so that a concurrent revocation cannot miss the new link.
+    """
     advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS, shared=True)
     if caller.person is not None:
         _check_token(session, caller)

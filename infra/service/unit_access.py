@@ -1,4 +1,4 @@
-"""Checks a caller's access to units where `@route` cannot: for ids in a body, and in exports."""
+"""Checks a caller's access to units in the cases that `@route` does not check automatically."""
 
 from collections.abc import Callable
 from typing import Any, Protocol, TypeVar

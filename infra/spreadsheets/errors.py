@@ -16,7 +16,7 @@ ProblemKind = Literal[
 
 
 class TableError(Exception):
-    """A file cannot be read as a table. `kind` lets a page show the message in its own language."""
+    """A file cannot be read as a table. `kind` names the cause, for translated messages."""
 
     def __init__(self, kind: ProblemKind, message: str) -> None:
         super().__init__(message)

@@ -131,7 +131,7 @@ def find_table(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Lay
 
 
 def _choose_sheet(path: File, sheets: list[Sheet], is_header: IsHeader, layout: Layout) -> Sheet:
-    """Return the chosen sheet, or the only visible sheet with a table."""
+    """Return the sheet that `layout` names, or else the only visible sheet with a table."""
     if not sheets:
         raise TableError("empty", f"{path.name} is empty.")
     if layout.sheet is not None:

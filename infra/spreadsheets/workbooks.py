@@ -16,7 +16,7 @@ from infra.spreadsheets.sheets import Sheet, column_letters
 from infra.spreadsheets.workbook_markup import Markup, read_markup
 
 SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
-"""Magic bytes of ZIP and legacy Excel files. Exports often have the wrong extension."""
+"""The bytes that ZIP and legacy Excel files begin with, used to recognise a workbook."""
 
 READ_ERRORS = (
     CalamineError,
@@ -34,7 +34,7 @@ READ_ERRORS = (
 SEPARATOR = "\0"
 
 MAX_EXACT_NUMBER = 10**15
-"""Spreadsheets store only 15 significant digits."""
+"""The limit from which spreadsheets round numbers, since they keep only 15 digits."""
 
 HIDDEN_ROW = "The row is hidden or filtered out. Show it to import it."
 NO_MARKUP = (
@@ -99,7 +99,7 @@ def _sheet(source: CalamineSheet, markup: Markup | None, *, is_hidden: bool) -> 
 
 
 def _read_rows(source: CalamineSheet) -> list[str]:
-    """Return each row as one string, because a string per cell would take six times the memory."""
+    """Return a sheet's rows, each with its cells joined into one string to save memory."""
     if source.start is None:
         return []
     # calamine leaves out the empty columns at the left.

@@ -111,7 +111,7 @@ class IdOrNew(Id):
 
 
 NewId = Annotated[UUID, IdOrNew(metadata={"type": ["string", "null"]})]
-"""A client-chosen id for a new record. Its default is `new_id`, and null counts as left out."""
+"""A client-chosen id for a new record. An id is generated if it is null or left out."""
 
 
 class Day(fields.Field[date]):

@@ -69,7 +69,7 @@ def last_day(value: PartialDate | None) -> date:
 
 
 def includes(period: PartialDate | None, value: PartialDate | None) -> bool:
-    """Return whether `value` is `period`, or lies within it. An unknown period includes all."""
+    """Return whether the partial date `value` lies within `period`. None contains every date."""
     return str(value or "").startswith(str(period or ""))
 
 

@@ -15,7 +15,7 @@ class Paging:
     limit: Annotated[int, QueryCount(1, 500)] = 100
     """The maximum number of items on the page."""
     cursor: str | None = None
-    """The `next` of the previous page."""
+    """The `next` value from the previous page. Leave it out to get the first page."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -51,7 +51,7 @@ PLAIN_FIELDS: dict[Any, Callable[[], fields.Field[Any]]] = {
     Any: lambda: fields.Raw(allow_none=True),
     object: lambda: fields.Raw(allow_none=True),
 }
-"""The field for each type that is not annotated with one."""
+"""Maps each Python type to its default marshmallow field."""
 
 UNSET: Any = missing
 """The value of a field that a PATCH request leaves out. It is falsy, like None."""
@@ -114,12 +114,12 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
 
 
 def _has_own_default(cls: type[Any], name: str) -> bool:
-    """Whether the field has a default in the class that last declared it, not only in a base."""
+    """Whether the class that last declared a dataclass field also gave it a default."""
     return next(name in vars(base) for base in cls.__mro__ if name in get_annotations(base))
 
 
 def _field_of(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
-    """Return a new field for a type. Annotations other than fields and validators are ignored."""
+    """Build the marshmallow field for a type hint, using its annotated field and validators."""
     origin, arguments = get_origin(hint), get_args(hint)
     if origin is Annotated:
         annotated = [each for each in arguments[1:] if isinstance(each, fields.Field)]
@@ -162,11 +162,10 @@ def _plain_field(hint: Any, ignore_unknown: bool) -> fields.Field[Any]:
 
 
 def _limit_cost(field: fields.Field[Any], *, takes_turns: bool) -> None:
-    """Keep a field, and the items of a list or a map, from stalling the process.
+    """Modify a field so that validating a huge input cannot stall the process.
 
     Each value's maximum length is checked first, because the other checks are slow on long input.
-    With `takes_turns`, other requests can run between any two values, so a request delays them by
-    no more than its costliest value.
+    With `takes_turns`, other requests can run between any two values.
     """
     kind: type[Any] = str
     inner_fields: list[fields.Field[Any] | None] = []

@@ -1,4 +1,4 @@
-"""The backup file: an encrypted ZIP archive with a manifest, the databases and the subscribers."""
+"""The backup file: an encrypted ZIP archive of the databases and other systems' broker setup."""
 
 import json
 import os
@@ -35,12 +35,12 @@ Revisions = dict[str, dict[str, str | None]]
 class Manifest:
     """The table of contents of a backup.
 
-    `version`, `commit` and `known_revisions` describe the code that took the backup. `revisions`
-    names the databases' newest migrations, which that code may not know after a rollback.
+    `version`, `commit` and `known_revisions` describe the code that took the backup, and
+    `revisions` names each database's newest migration. `files` maps each database to its file in
+    the archive.
 
-    `files` maps each database to its file in the archive. `key_samples` are encrypted values with
-    which a restore tests the data key. `encrypted_token_key` is the key with which embedded mode
-    signs tokens. `why_no_subscribers` is the error, if the broker's users could not be saved.
+    A restore tests the data key by decrypting `key_samples`. `encrypted_token_key` is embedded
+    mode's token signing key. `why_no_subscribers` says why the broker's users were not saved.
     """
 
     version: str
@@ -114,8 +114,7 @@ def move(source: Path, target: Path) -> None:
 def read_manifest(path: Path, archive: ZipFile) -> Manifest:
     """Return the backup's manifest.
 
-    Raises ClickException if the backup is damaged, or if a newer version of Samtal took it. A
-    newer schema alone is accepted, because the version that took the backup was running on it.
+    Raises ClickException if the backup is damaged, or if a newer version of Samtal took it.
     """
     try:
         fields = json.loads(archive.read(MANIFEST))

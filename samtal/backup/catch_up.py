@@ -17,7 +17,7 @@ STALL_TIMEOUT_SECONDS = 300.0
 
 
 def catch_up(settings: Config) -> None:
-    """Run the services on private ports, out of users' reach, until none of them lags."""
+    """Run the services on private ports, hidden from users, until they have handled all events."""
     private = replace(settings, addresses=_free_addresses(), listen=None)
     client = Client(private, ["metrics:read", "events:read", "ops"])
     # Hold all mail for now, because this process may lack the mail server's settings.

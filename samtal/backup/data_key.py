@@ -63,7 +63,7 @@ def _remedy(header: Header) -> str:
 
 
 def location(settings: Config) -> str:
-    """Return the file or the variable from which this process has the data key."""
+    """Return the name of the file or environment variable that supplies the data key."""
     if is_compose():
         return "secrets/samtal.env"
     if file := os.environ.get("SAMTAL_DATA_KEY_FILE"):

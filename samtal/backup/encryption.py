@@ -33,7 +33,7 @@ class Damaged(click.ClickException):
 
 @dataclass(frozen=True, kw_only=True)
 class Header:
-    """The unencrypted first line of a backup, which tells the operator where the data key was."""
+    """The unencrypted first line of a backup. It says where the data key was kept at the time."""
 
     taken_on: str
     key_location: str

@@ -1,4 +1,4 @@
-"""Keeps a folder supplied with one backup a night, and deletes the old ones."""
+"""Takes one backup each night, and deletes the old backups."""
 
 import shutil
 from contextlib import suppress
@@ -28,7 +28,7 @@ RESERVE_MB = 100
 
 
 def back_up_if_due(settings: Config, folder: Path) -> None:
-    """Take a backup unless there is one since last night. Raises ClickException with the remedy."""
+    """Delete expired backups, and take a new backup if none has been taken since last night."""
     try:
         backups = _list_backups(folder)
         for taken_at, path in backups[:-MIN_BACKUPS]:
@@ -51,7 +51,7 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
 
 
 def _list_backups(folder: Path) -> list[tuple[datetime, Path]]:
-    """Return the files that are named by their time, the oldest first."""
+    """Return the time and path of each backup in the folder, oldest first."""
     backups = []
     for path in folder.iterdir():
         with suppress(ValueError):

@@ -43,12 +43,12 @@ FILE = "removals"
 
 
 class Removals(TypedDict):
-    """The erasures and revocations that a restore must repeat, read from the data it replaces.
+    """The erasures and revocations that a restore must repeat, read before the data is replaced.
 
-    `members` has the day and reason of each erased member's departure. `indexes` has the blind
-    indexes (keyed hashes) that recognise erased people. Deleted rows leave no trace, so
-    `valid_keys` and `signatures` instead list the passkeys, canvass links and petition signatures
-    that remained. `created_at` identifies the installation.
+    `members` has the day and reason of each erased member's departure. `indexes` has keyed hashes
+    of erased people's details, which keep them from being imported again. `valid_keys` lists the
+    passkeys and canvass links that were still valid, and `signatures` the petition signatures that
+    still existed, because deleted rows cannot be listed. `created_at` identifies the installation.
     """
 
     created_at: str
@@ -208,7 +208,7 @@ def _erase_prospects(session: Session, removals: Removals) -> int:
 
 
 def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
-    """Revoke the passkeys and canvass links from before `known_until` that are not in `valid`."""
+    """Revoke the passkeys and canvass links created by `known_until`, except those in `valid`."""
     passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
     removed = set(session.scalars(passkeys)) - valid
     owners = set(session.scalars(select(Passkey.member_id)))
@@ -224,7 +224,7 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
 
 
 def _update_connections(session: Session, removals: Removals, known_until: datetime) -> None:
-    """Repeat the changes and revocations of other systems' access made since the backup."""
+    """Reapply the changes to other systems' access, such as revocations, made after the backup."""
     for each in session.scalars(select(Connection).where(Connection.created_at <= known_until)):
         if newer := removals["connections"].get(each.name):
             each.scopes, each.events, each.unit = newer[:3]

@@ -123,7 +123,7 @@ def _announce(manifest: Manifest, *, replaces_data: bool) -> None:
 
 
 def describe_age(age: timedelta) -> str:
-    """Return an age in the largest unit that fits twice, such as "36 hours" or "3 days"."""
+    """Return an age as rounded text, such as "36 hours" or "3 days"."""
     for unit in ("days", "hours", "minutes"):
         if (count := age // timedelta(**{unit: 1})) > 1:
             return f"{count} {unit}"
@@ -131,7 +131,7 @@ def describe_age(age: timedelta) -> str:
 
 
 def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> str:
-    """Restore a backup, or leave the installation empty. Returns a report of repeated erasures."""
+    """Restore a backup and report the erasures that were reapplied. A failure leaves no data."""
     engine = sqlite if settings.embedded else postgres
     is_move = manifest.engine == "sqlite" and not settings.embedded
     load = move.load if is_move else engine.load

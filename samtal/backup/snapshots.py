@@ -14,7 +14,7 @@ from infra.database import Database, migrate
 TIMEOUT_SECONDS = 60.0
 
 SQLITE_LOCK_TIMEOUT_MS = 100
-"""How long a backup waits for a lock. It is short, as the backup's other locks block services."""
+"""How long a backup waits for a lock. It is short, as its locks on other databases block writes."""
 
 
 @contextmanager
@@ -29,7 +29,7 @@ def open_snapshots(databases: Sequence[Database]) -> Iterator[dict[str, Connecti
 
 
 def _lock_all(databases: list[Database]) -> ExitStack:
-    """Lock all the databases. If one is busy, release the others and begin with that one."""
+    """Lock all the databases. If one is busy, release every lock and retry, the busy one first."""
     deadline = time.monotonic() + TIMEOUT_SECONDS
     while time.monotonic() < deadline:
         with ExitStack() as locks:

@@ -47,10 +47,10 @@ def export(management: ManagementApi) -> Definitions:
 def restore(
     management: ManagementApi, saved: Definitions, allowed: Mapping[str, Grant]
 ) -> list[str]:
-    """Create the saved subscribers that the broker lacks, without widening anybody's access.
+    """Recreate the backup's subscribers (other systems' users and queues) on the broker.
 
-    A subscriber that the broker still has is left as it is. `allowed` has the grant of each present
-    connection. Saved subscribers that exceed it are not restored, and their names are returned.
+    Subscribers that still exist are unchanged. `allowed` says what each system may access now. A
+    subscriber that had more access in the backup is skipped, and the skipped names are returned.
     """
     present = rabbitmq_subscribers.load_grants(management)
     outdated = [

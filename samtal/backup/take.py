@@ -62,7 +62,7 @@ def command(path: Path) -> None:
 
 
 def take(settings: Config, path: Path) -> tuple[Path, Manifest]:
-    """Take a backup into a new file or a folder. Raises ClickException with the remedy."""
+    """Save a backup at `path`, which is a new file or an existing folder."""
     try:
         if path.is_dir():
             path /= clock.now().strftime(FILE_NAME)
@@ -122,10 +122,7 @@ def _add_subscribers(settings: Config, file: ZipFile) -> str | None:
 
 
 def _check_databases(settings: Config) -> None:
-    """Raise ClickException unless every database has a schema that a restore can migrate.
-
-    A newer schema remains after a rollback, and an older one during an unfinished upgrade.
-    """
+    """Raise ClickException if a database is missing, empty, or from before version 1.0."""
     for name in SERVICES:
         if settings.embedded and not sqlite.file_of(settings, name).exists():
             raise click.ClickException(

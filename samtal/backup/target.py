@@ -16,9 +16,9 @@ DATA_TABLES = {"feed", "outbox", "unit"}
 
 
 def check(settings: Config, *, replace: bool) -> bool:
-    """Return whether there is data to replace. Empty tables do not count.
+    """Check that a backup can be restored here, and return whether it would replace any data.
 
-    Raises ClickException if the installation runs, or has data and `replace` is false.
+    Raises ClickException if the installation is running, or has data and `replace` is false.
     """
     names = existing_databases(settings)
     _check_stopped(settings, names)

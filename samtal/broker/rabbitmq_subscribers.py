@@ -1,7 +1,7 @@
-"""Manages what external systems have on the broker.
+"""Manages the RabbitMQ users and queues of subscribers: other systems that receive events.
 
-Each has a user, and a policy that limits its queues and marks the user as a subscriber. A default
-subscriber has one prepared queue. A trusted subscriber has two exchanges, and declares its queues.
+Each subscriber has a user, and a policy that limits its queues. By default, Samtal creates one
+queue for the subscriber. A trusted subscriber gets two exchanges, and declares its own queues.
 """
 
 import re
@@ -23,7 +23,7 @@ EVENT_EXCHANGES = tuple(map(topology.exchange_of, SERVICES))
 
 DEFAULT_USER_LIMITS = {"max-connections": 10, "max-channels": 20}
 TRUSTED_USER_LIMITS = {"max-connections": 200, "max-channels": 1000}
-"""A nameko service opens a connection for each worker that is publishing."""
+"""A trusted subscriber's limits. They are high, as nameko connects once per publishing worker."""
 
 POLICY_PREFIX = "subscriber-"
 
@@ -46,7 +46,7 @@ class Grant:
 
     @classmethod
     def of_connection(cls, scopes: Collection[str], events: Collection[str]) -> "Grant":
-        """Return the grant that a connection in the access service records."""
+        """Return the broker access that a system with these scopes and event types should have."""
         return cls(frozenset(events), TRUSTED_SCOPE in scopes)
 
     def exceeds(self, other: "Grant") -> bool:
@@ -79,7 +79,7 @@ def load_limits(management: ManagementApi) -> dict[str, int]:
 
 
 def find_user(management: ManagementApi, name: str) -> dict[str, Any] | None:
-    """Return the broker's user, or None. Raises ClickException if the name has another use."""
+    """Return the subscriber's RabbitMQ user, or None. Raises if a non-subscriber has the name."""
     # The exported definitions are sure to have the password's hash.
     everyone: list[dict[str, Any]] = management.get("definitions")["users"]
     user = next((each for each in everyone if each["name"] == name), None)
@@ -122,7 +122,7 @@ def read_grants(definitions: Mapping[str, list[dict[str, Any]]]) -> dict[str, Gr
 def needs_clearing(management: ManagementApi, name: str, grant: Grant) -> bool:
     """Return whether the subscriber's present queues must be deleted before it gets `grant`.
 
-    They must if it loses an event type, or changes between the prepared queue and its own queues.
+    That is the case if the subscriber loses an event type, or gains or loses trusted status.
     """
     current = load_grants(management).get(name)
     if current is None:
@@ -168,7 +168,7 @@ def save(
 
 
 def import_definitions(management: ManagementApi, definitions: Mapping[str, Any]) -> None:
-    """Import subscribers' definitions, and let the users in only when all else is in place.
+    """Create subscribers from RabbitMQ definitions, granting their permissions last.
 
     RabbitMQ itself imports permissions early. A trusted user could then bind to every event before
     its topic permissions exist, and a default user could start before its queue is bound.

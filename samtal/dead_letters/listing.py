@@ -22,9 +22,9 @@ Letter = dict[str, Any]
 
 @dataclass(frozen=True)
 class Group:
-    """Dead letters of one service and type, whose errors differ at most in ids.
+    """Dead letters with the same service, event type and error, ignoring ids in the error.
 
-    `error` and `newest_id` are those of the newest.
+    `error` and `newest_id` come from the group's newest dead letter.
     """
 
     count: int
@@ -35,7 +35,7 @@ class Group:
 
 
 def group_letters(letters: Sequence[Letter]) -> list[Group]:
-    """Return the groups, the largest first. `letters` must have the newest first."""
+    """Group similar dead letters, largest group first. `letters` must be sorted newest first."""
     alike: dict[tuple[str, str | None, str], list[Letter]] = {}
     for letter in letters:
         key = (letter["subscription"], letter["type"], ID.sub("#", _error(letter)))

@@ -51,7 +51,7 @@ EVENINGS = (
 TUESDAY, THURSDAY, SATURDAY = 1, 3, 5
 PLANNED_AHEAD = timedelta(days=56)
 TO_REPORT = 2
-"""The demo branch leaves this many of its latest activities unreported, for visitors to report."""
+"""How many of the demo branch's latest activities are left for visitors to report attendance."""
 
 EVALUATION = {"worked": "Många nya ansikten kom till tals.", "improve": "Bjud in tidigare."}
 WISHES = ("come", "come", "join", "come")
@@ -65,7 +65,7 @@ def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
 
 
 def usual_count(plan: Plan, branch: Branch, year: int) -> int:
-    """Return how many activities a branch holds. The number is constant from the third year."""
+    """Return how many activities a branch holds in `year`, given its size and profile."""
     growth = branch.profile.growth * min(2, year - plan.years[0])
     return max(0, round(branch.profile.activities * sqrt(branch.size / 50)) + growth)
 
@@ -105,7 +105,7 @@ def _next(weekday: int, day: date) -> date:
 
 
 def planning(plan: Plan, activity: Activity, members: list[Member]) -> Fact:
-    """Plan an activity. In the demo branch, members sign up unless it is over already."""
+    """Return the requests that create an activity, with sign-ups if it is in the demo branch."""
     planned_on = activity.day - PLANNED_AHEAD
     steps = [Request("campaign", "/activities", _body(plan, activity))]
     if activity.branch.is_demo and activity.day > plan.today:
@@ -158,7 +158,7 @@ def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
-    """Return the demo branch's activities that expect guests and follow the demo's first run."""
+    """Return the demo branch's activities for guests in the weeks after the demo's first run."""
     last_day = plan.started_on + PLANNED_AHEAD
     coming = [m for m in activities if m.branch.is_demo and plan.started_on < m.day <= last_day]
     return [activity for activity in coming if activity.subject.guests > DOORS.guests]

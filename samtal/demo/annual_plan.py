@@ -16,7 +16,7 @@ SEASONS = {
     "study_circle": (((1, 10), (4, 30)),),
     "language_evening": (((9, 1), (12, 15)),),
 }
-"""The first and last days of the annual plan's entries, by kind of activity."""
+"""The periods in which the annual plan schedules each kind of activity, as (month, day) pairs."""
 
 TEMPLATES = {each.kind: each for each in PROGRAMME.templates if each.kind in SEASONS}
 
@@ -45,7 +45,7 @@ def templates(plan: Plan) -> Iterator[Fact]:
 
 
 def annual_plans(plan: Plan) -> Iterator[Fact]:
-    """Yield the annual plans from the year of the first run. Each is published a year ahead."""
+    """Yield the party's annual plan for each year from the demo's first run to next year."""
     for year in range(plan.started_on.year, plan.today.year + 2):
         annual_plan = {
             "id": plan.id("annual_plan", year),

@@ -41,10 +41,10 @@ FIGURES = (
     *("signatures", "member_education.took_part", *(f"conversations.{arena}" for arena in ARENAS)),
 )
 LEVELS = ("party", "district", "branch", "association")
-"""A unit's kind, by the number of units above it."""
+"""The kinds of unit, indexed by their depth in the organisation's tree."""
 
 SETTLED_SECONDS = 4.0
-"""How long to wait for wrong totals to change, as a service may not yet see a new event."""
+"""How long a wrong total must stay unchanged before it is reported, as events may be in transit."""
 
 POLL_SECONDS = 0.2
 
@@ -99,7 +99,7 @@ class Expected:
 
 
 def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Difference]:
-    """Wait for the party's numbers to match, and return the differences that remain."""
+    """Wait for the party's goal board to show the expected totals, and return any differences."""
     last_wrong, changed_at = None, time.monotonic()
     while True:
         for service in ("training", "membership", "metrics"):
@@ -113,7 +113,7 @@ def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Differ
 
 
 def compare_units(client: Client, expected: Expected, plan: Plan) -> Iterator[Difference]:
-    """Yield the wrong numbers of the districts and the branches."""
+    """Yield the district and branch totals that differ from the expected ones."""
     for district, year in product(plan.districts, plan.years):
         yield from _board(client, expected, district, year)
     for goal, year in product(GOALS, plan.years):

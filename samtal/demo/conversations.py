@@ -86,7 +86,7 @@ def _talking_weight(day: date) -> float:
 
 
 def campaign(plan: Plan) -> Iterator[Fact]:
-    """Yield the campaign of the first run's year, and the demo branch's workplaces."""
+    """Yield a campaign for the year of the demo's first run, and the demo branch's workplaces."""
     year, campaign_id = plan.started_on.year, plan.id("campaign")
     body = {"id": campaign_id, "unit": ROOT, "name": "Samtalskampanjen", "method": "door_knocking"}
     term = {"starts_on": f"{year}-01-01", "ends_on": f"{year}-12-31"}
@@ -103,7 +103,7 @@ def campaign(plan: Plan) -> Iterator[Fact]:
 
 
 def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
-    """Yield the active members' reports. A year's reports add up to its total."""
+    """Yield conversation reports by active members, which add up to each year's planned total."""
     active = {branch: [m.id for m in own if m.is_active] for branch, own in members.items()}
     for year in plan.years:
         rng = plan.random("conversations", year)
@@ -150,7 +150,7 @@ def _counts(day: date, path: Path, arena: str, count: int) -> list[Count]:
 
 
 def areas(plan: Plan) -> Iterator[Fact]:
-    """Yield areas at every stage. Visits cannot be backdated, so all happen at the first run."""
+    """Yield door-knocking areas at various stages of completion, and the election districts."""
     for branch in plan.featured:
         if branch.code in TOWN_CENTRES:
             for number in range(len(AREAS) if branch.is_demo else 2):

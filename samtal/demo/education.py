@@ -47,7 +47,7 @@ def _course_id(plan: Plan, kind: str) -> str:
 
 
 def sessions(plan: Plan) -> Iterator[Fact]:
-    """Yield the party's remote sessions. Each is planned when the quarter before it begins."""
+    """Yield the party's remote course sessions, which are held once a quarter."""
     for months in range(0, 12 * len(plan.years), 3):
         planned_on = add_months(plan.first_day, months)
         day = _next_session(planned_on)
@@ -104,7 +104,7 @@ def _seat(plan: Plan, member: Member, kind: str, offered_on: date) -> dict[str, 
 
 
 def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield the courses that new members complete. They do the introduction at home."""
+    """Yield new members' course completions, including the self-study introduction."""
     rng = plan.random("completions")
     for member in members:
         is_welcomed = member.joined_on >= plan.welcomes_from(member.branch)
@@ -121,9 +121,9 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield the demo branch's sessions. The first has a waiting list, and the last has been held.
+    """Yield the demo branch's course sessions, including a full one and a past one.
 
-    Only long-standing members enrol, because a seat counts as an offer and would change a goal.
+    Only long-standing members enrol, because enrolling new members would change a training goal.
     """
     offered = [each.id for each in members if not each.is_recruit and not each.left_on]
     for kind, offset, capacity, enrolled in OWN_SESSIONS:

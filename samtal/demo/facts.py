@@ -1,4 +1,4 @@
-"""The demo's building blocks: what happens, as HTTP requests and their effect on the goal board."""
+"""The demo's building blocks: invented events, their HTTP requests, and their expected counts."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from infra.security.auth import Tokens
 from samtal.client import Client
 
 Step = Callable[[Client], object]
-"""Sends one or more requests. A step is idempotent, because an interrupted run is played again."""
+"""A function that sends requests. It must be idempotent, because an interrupted demo repeats it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +30,7 @@ class Request:
 
 
 class BatchItem(Request):
-    """A request that is sent in a batch, together with the stage's other items for its route."""
+    """A request that is sent in one batch with other requests to the same route."""
 
     __slots__ = ()
 

@@ -30,15 +30,15 @@ UNWELCOMED_LEAVING = 0.7
 """New members whom nobody calls leave at this yearly rate."""
 
 LATEST_JOINING_DAYS = (-1, -3, -6)
-"""When the demo branch's newest, still uncalled members join, in days from the first run."""
+"""The days on which the demo branch's newest members join, relative to the demo's first run."""
 
 WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
-"""The counter of members without a welcome call. The check skips those past the deadline."""
+"""The name of the counter of new members who are still waiting for their welcome call."""
 
 FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
 WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "later"))
-"""The demo's prospects, as (days from the first run, their answer if already asked to join)."""
+"""Prospects who have not joined, as (days from the demo's first run, answer when asked to join)."""
 
 
 @dataclass(slots=True)
@@ -66,7 +66,7 @@ class Member:
 
 
 def generate(plan: Plan) -> list[Member]:
-    """Return everybody who joins until the end of this year. Later years only append members."""
+    """Return all the demo's members, including those who will join later this year."""
     rng = plan.random("members")
     members: list[Member] = []
     for branch in plan.branches:

@@ -18,7 +18,7 @@ from samtal.demo.state import PARTY_NAME
 
 TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
 ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
-"""The programme has no conversation target for election years, so this one is invented."""
+"""The targets of an election year. The conversation target is invented for the demo."""
 
 BASELINES = {
     "members_recruited": YEARLY_NEW_MEMBERS,

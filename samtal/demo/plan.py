@@ -19,7 +19,7 @@ from services.access.sign_in.demo_roles import DEMO_BRANCH
 NAMESPACE = UUID("3d0c5e9a-2d0f-5c4b-9a6e-6a1f0a7c8e55")
 MEMBERS = 95_000
 MEMBERS_PER_BRANCH = 54
-"""A smaller party has fewer branches, so that they keep this average size."""
+"""The average size of a branch, which decides how many branches a scaled-down demo has."""
 
 MIN_BRANCHES = 4
 MIN_BRANCH_SIZE = 30
@@ -52,10 +52,10 @@ class Branch:
 
 @dataclass(frozen=True)
 class Plan:
-    """The parameters of a demo. The same plan always generates the same facts.
+    """The parameters of a demo. The same parameters always generate the same data.
 
-    The demo begins on 1 January of the year before `started_on`, the day of the first run. What
-    cannot be backdated happens on that day. A later `today` adds facts, and changes none.
+    The demo's history begins on 1 January of the year before `started_on`, the day of the first
+    run. Anything that cannot be backdated is dated `started_on`. A later `today` only adds data.
     """
 
     scale: float
@@ -121,7 +121,7 @@ class Plan:
         return [each for each in self.branches if each.code in FEATURED and each.profile.has_chair]
 
     def welcomes_from(self, branch: Branch) -> date:
-        """Return the day from which a branch has a welcome officer. Most got one a year ago."""
+        """Return the day from which a branch has an officer who calls new members."""
         if not branch.profile.welcomes:
             return date.max
         return self.first_day if branch.code in FEATURED else self.day(-365)
@@ -141,10 +141,10 @@ class Plan:
     def schedule(
         self, counts: Mapping[Branch, int], year: int, weight: Callable[[date], float]
     ) -> Iterator[tuple[date, Branch, int]]:
-        """Spread the branches' counts over a year, and yield (day, branch, number) for each item.
+        """Spread each branch's `counts` items over a year, and yield (day, branch, item number).
 
-        The party's total follows the days' weights closely, and each branch's items are spread over
-        the year. The demo branch comes first, so that it has something to show on 2 January.
+        A day gets items in proportion to its `weight`. The demo branch gets the year's first item,
+        so that it has something to show on 2 January.
         """
         rng, first = self.random("schedule", year, weight.__name__), date(year, 1, 1)
         turns = []

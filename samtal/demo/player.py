@@ -1,4 +1,4 @@
-"""Sends facts to the HTTP APIs, at the pace of the services."""
+"""Sends the demo's data to the HTTP APIs, no faster than the services can handle it."""
 
 import time
 from collections import defaultdict
@@ -17,10 +17,10 @@ from samtal.demo.facts import BatchItem, Stage, Step
 from samtal.demo.progress import Progress
 
 PARALLEL_REQUESTS = 4
-"""Enough to keep the services busy. They share one process, so further requests would only wait."""
+"""How many requests are sent at once. More would only wait, as the services share one process."""
 
 BATCH_SIZE = 250
-"""Small enough that a visitor's requests get through between the batches."""
+"""The number of items per batch. It is small so that visitors' requests are not held up."""
 
 ITEM_COST = 0.3
 """The time that one item in a batch takes, as a fraction of the time of a single request."""
@@ -29,7 +29,7 @@ STALLED_SECONDS = 30.0
 POLL_SECONDS = 0.1
 MAX_POLL_SECONDS = 3.0
 EVENTS_PER_SECOND = 5000
-"""More than a service handles in embedded mode."""
+"""An upper estimate of how fast a service handles events, used to choose the polling interval."""
 
 SKIPPED_STATUSES = (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT, HTTPStatus.UNPROCESSABLE_ENTITY)
 

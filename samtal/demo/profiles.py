@@ -9,11 +9,11 @@ CHAIR = "chair"
 
 @dataclass(frozen=True)
 class Profile:
-    """How a branch works.
+    """The traits that make a demo branch do well or badly.
 
-    `recruiting` and `talking` are percentages of an average branch's recruits and conversations per
-    member. `leaving` is the share of members who leave in a year. `activities` is the number of
-    activities that a branch of 50 members holds in the first year, and `growth` its yearly change.
+    `recruiting` and `talking` are its recruits and conversations per member, in percent of the
+    average. `leaving` is the share of members who leave in a year. `activities` is the number of
+    activities per 50 members in the first year, and `growth` is the yearly increase in activities.
     """
 
     roles: tuple[str, ...] = (CHAIR, "welcome_officer", "programme_officer", "union_leader")
@@ -62,7 +62,7 @@ FEATURED = {
     "1286": THRIVING,  # Ystad
     "0180": STEADY,  # Stockholm
 }
-"""The branches that visitors see first. The demo branch's district has every profile."""
+"""The profiles of the branches that visitors see first, by unit code."""
 
 OTHERS = (STEADY, THRIVING, INDOORS, STEADY, UNWELCOMING, STEADY, THRIVING, STEADY, LEADERLESS)
-"""The profiles that the other branches get in turn."""
+"""The profiles that are assigned in rotation to the branches outside FEATURED."""

@@ -1,4 +1,4 @@
-"""Shows how far the demo has come: as lines on standard output, and to the page."""
+"""Reports the demo's loading progress on standard output and to the web page."""
 
 import time
 from collections.abc import Callable
@@ -10,13 +10,13 @@ import click
 INTERVAL_SECONDS = 0.5
 MAX_SILENCE_SECONDS = 4.0
 PLAYING_SHARE = 0.95
-"""The share of the progress bar for sending data. The rest is for the services' counting."""
+"""The share of the progress bar that sending data fills. The rest is waiting for the services."""
 
 
 class Progress:
-    """Prints a line when a stage begins, and repeats it while the stage lasts.
+    """Prints a line when a stage of the demo begins, and repeats the line while the stage lasts.
 
-    `on_change` gets the share that is done, which stays below 1.
+    `on_change` is called with the completed fraction of the work, which is always below 1.
     """
 
     def __init__(self, title: str, on_change: Callable[[float], None] = lambda _: None) -> None:

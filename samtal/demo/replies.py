@@ -1,4 +1,4 @@
-"""What people do with a link or a code from the demo's mailbox: answer the panel, or apply."""
+"""Simulates people who act on the demo's e-mails, by answering a survey or applying to join."""
 
 import re
 import time
@@ -74,7 +74,7 @@ class Mailbox:
 
 
 class Wave:
-    """One wave of the demo's member survey, held at the first run as it cannot be backdated."""
+    """One round of the demo's member survey. It is dated the day on which the demo first runs."""
 
     def __init__(self, plan: Plan, number: int) -> None:
         self._plan, self._number = plan, number
@@ -143,7 +143,7 @@ def _apply(form: dict[str, str], client: Client) -> None:
 
 
 def petition(plan: Plan) -> Iterator[Fact]:
-    """Yield the demo branch's petition. Most sign on paper, since mail would bury the mailbox."""
+    """Yield the demo branch's petition. Most signatures are on paper, so few e-mails are sent."""
     petition_id, day = plan.id("petition"), plan.started_on
     body = {"id": petition_id, "unit": plan.demo.code, **PETITION, "last_day": plan.day(90)}
     steps: list[Step] = [

@@ -1,4 +1,4 @@
-"""Plays the days that have passed since the last run, and checks the goal board."""
+"""Sends the demo's data for the days since the demo last ran, and checks the goal board."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -17,7 +17,7 @@ MAX_PRINTED = 20
 
 
 def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool:
-    """Play the new facts. Returns whether every request succeeded and the goal board matches."""
+    """Send the demo's new data. Returns whether all requests succeeded and the totals are right."""
     home, plan = client.settings.home, Plan(state.scale, state.seed, state.started_on, today)
 
     def save(share: float) -> None:

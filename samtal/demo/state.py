@@ -13,17 +13,17 @@ DEFAULT_SCALE = 0.02
 DEFAULT_SEED = 1
 PARTY_NAME = "Exempelpartiet"
 RESUME_DAYS = 7
-"""How long an interrupted first run can be resumed. After that, its deadlines have passed."""
+"""For how many days an interrupted first run of the demo can be resumed."""
 
 VERSION = 10
-"""Increment this when a code change makes the same seed generate different data."""
+"""The version of the demo's data. Increment it when the same seed starts to give different data."""
 
 
 @dataclass(frozen=True)
 class State:
     """The demo's saved settings and progress. `played_until` is the last day whose data was sent.
 
-    The access service shows `progress` to visitors. It is 1 once everything is played and counted.
+    `progress` runs from 0 to 1, and is shown to visitors while the demo's data is loading.
     """
 
     scale: float

@@ -1,4 +1,4 @@
-"""All facts of a demo, in the order in which they can be played."""
+"""Collects all the demo's data, in the order in which it must be sent."""
 
 from collections.abc import Iterable
 from itertools import chain
@@ -22,7 +22,7 @@ from samtal.demo.plan import Branch, Plan
 
 
 def stages(plan: Plan) -> list[Stage]:
-    """Return the facts until today. What a visitor needs to sign in comes first."""
+    """Return the demo's data up to today, in stages. The data needed for signing in comes first."""
 
     def stage(title: str, *facts: Iterable[Fact], after: tuple[str, ...] = ()) -> Stage:
         return Stage(title, [fact for fact in chain(*facts) if fact.on <= plan.today], after)

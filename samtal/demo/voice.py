@@ -16,7 +16,7 @@ from samtal.demo.profiles import CHAIR
 from samtal.demo.roles import ELECTED_IN_DEMO, HeldRole
 
 BRANCH, DISTRICT, PARTY = range(3)
-"""Positions in the path of the demo branch."""
+"""The indexes of the branch, its district and the party in a branch's `path` of unit codes."""
 
 CONSULTATIONS = (
     (
@@ -154,7 +154,7 @@ def harassment(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
 
 
 def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
-    """Let the demo branch's officers and mentors show how to reach them."""
+    """Make the demo branch's role holders show their names and contact details to members."""
     body = {"shows_name": True, "shows_phone": True, "shows_email": True}
     begun = [held_role for held_role in roles if held_role.started_on <= plan.started_on]
     for holder in sorted(

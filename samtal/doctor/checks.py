@@ -1,4 +1,4 @@
-"""Runs the checks, causes before effects, and skips those that an earlier failure explains."""
+"""Runs the checks of `samtal doctor`, skipping those that an earlier failure would make fail."""
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -49,7 +49,7 @@ class Examination:
         """Whether `check_essentials` found that the servers and all services work."""
 
     def check_essentials(self) -> list[Finding]:
-        """Check what is cheap enough to check every few seconds."""
+        """Run the checks that are fast enough to repeat every few seconds."""
         settings = self.settings
         stored = database.connection_finding(settings)
         connected = broker.connection_finding(settings)

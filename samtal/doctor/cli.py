@@ -61,7 +61,7 @@ def _examine(settings: Config, *, everything: bool) -> list[Finding]:
 
 
 def _is_healthy(settings: Config) -> bool:
-    """Whether /health answers 200. It reflects the last, possibly old, report of `samtal watch`."""
+    """Whether /health answers 200, which reflects the latest checks made by `samtal watch`."""
     try:
         Client(settings, []).get_once("access", "/health")
     except click.ClickException:
@@ -70,7 +70,7 @@ def _is_healthy(settings: Config) -> bool:
 
 
 def _watcher_findings(client: Client) -> Iterator[Finding]:
-    """Check that `samtal watch` runs, and yield the failures of its own work, such as backups."""
+    """Yield a failure if `samtal watch` is not running, and one for each of its failed jobs."""
     try:
         status = client.get_once("access", "/status")
     except click.ClickException as error:

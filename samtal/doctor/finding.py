@@ -12,7 +12,7 @@ from services.access.pages.status import Part, State
 NAME_WIDTH = 28
 
 CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
-"""The names of the findings about the work that `samtal watch` does itself."""
+"""The names under which `samtal watch` reports failures of its own background jobs."""
 
 UPDATES = "security updates"
 """The name of the finding about old container images."""
@@ -67,7 +67,7 @@ def check(name: str, function: Callable[..., str], *arguments: object) -> Findin
 
 
 def about(part: Part, findings: Iterable[Finding]) -> list[Finding]:
-    """Assign the findings to a `part` of the status page, unless they already have one."""
+    """Set the status page row (`part`) of each finding that still has the default row."""
     return [each._replace(part=part) if each.part == "services" else each for each in findings]
 
 

@@ -82,9 +82,9 @@ def _get(url: str, *, verify: bool) -> requests.Response:
 
 
 def certificate_findings(settings: Config) -> Iterator[Finding]:
-    """Check the certificate that the gateway serves, or else the one at the public address.
+    """Check the site's TLS certificate, at the gateway or else at the public URL.
 
-    Yields nothing if neither speaks TLS. Its issuer is not checked, since it may be private.
+    Yields nothing if neither can be reached. The issuer is not checked, since it may be private.
     """
     public = urlsplit(settings.site)
     if public.scheme != "https":

@@ -12,7 +12,7 @@ from samtal.doctor.finding import UPDATES, Finding
 MAX_AGE = timedelta(days=92)
 
 PACKAGE_LIST = Path("/var/lib/dpkg/status")
-"""Samtal's image installs no Debian package, so this file was last written in the base image."""
+"""A file whose modification time shows when the container's base image was built."""
 
 
 def findings() -> Iterator[Finding]:
@@ -33,11 +33,10 @@ def findings() -> Iterator[Finding]:
 
 
 def _read_dates() -> dict[str, datetime]:
-    """Return when each image was built, by its name.
+    """Return when each container image was built, by image name.
 
-    A container cannot ask Docker about the other containers. So scripts/samtal passes their images
-    in SAMTAL_IMAGES, as words such as `nginx:1.30=2026-08-04T01:02:03Z`. The watcher knows only its
-    own base image, which is enough, because scripts/upgrade pulls all images together.
+    A container cannot ask Docker about the other containers, so scripts/samtal lists their images
+    in SAMTAL_IMAGES, in the form `nginx:1.30=2026-08-04T01:02:03Z`.
     """
     dates = {"Samtal's base image": datetime.fromtimestamp(PACKAGE_LIST.stat().st_mtime, UTC)}
     for word in os.environ.get("SAMTAL_IMAGES", "").split():

@@ -15,7 +15,7 @@ MIN_FREE_SHARE = 0.05
 GB = 10**9
 
 MIN_FREE_IN_COMPOSE_BYTES = 2 * GB
-"""Twice the limit at which RabbitMQ stops accepting events (infra/deploy/rabbitmq)."""
+"""The free disk space that Compose needs: twice the level at which RabbitMQ blocks publishing."""
 
 
 def check_clock(read: Callable[[], datetime | None]) -> str:

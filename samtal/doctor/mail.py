@@ -1,4 +1,4 @@
-"""Checks mail by asking the service, which alone has the mail servers' passwords."""
+"""Checks mail delivery through the mail service, which alone has the mail servers' passwords."""
 
 from collections.abc import Iterator
 

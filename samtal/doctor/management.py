@@ -53,9 +53,9 @@ def check_overflow(management: ManagementApi) -> str:
 
 
 def check_users(management: ManagementApi, client: Client) -> str:
-    """Find subscribers that the broker allows more than their connections do.
+    """Raise ClickException if another system has more access on RabbitMQ than Samtal grants it.
 
-    Revoking or changing a connection does not change its broker user.
+    This can happen because revoking a system's access in Samtal does not change its RabbitMQ user.
     """
     if not (grants := rabbitmq_subscribers.load_grants(management)):
         return "no subscribers"

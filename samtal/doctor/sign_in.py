@@ -58,7 +58,7 @@ def check_provider(client: Client) -> str:
 
 
 def check_matching(client: Client) -> str:
-    """Describe how many members single sign-on cannot match. This check never fails."""
+    """Report missing and duplicate member numbers, which prevent single sign-on. Never fails."""
     matching = client.get("membership", "/single-sign-on-matching")
     result = f"single sign-on matches on {matching['field']}"
     if matching["missing"]:

@@ -1,1 +1,1 @@
-"""Lists and follows events, begins a new feed epoch, and rebuilds the counters from the feeds."""
+"""Commands that show events, mark a restore in an event feed, and recount the events."""

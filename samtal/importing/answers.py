@@ -42,7 +42,7 @@ def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:
 
 
 def has_single_sign_on(client: Client) -> bool:
-    """Whether single sign-on is set up, so that imported officers can sign in uninvited."""
+    """Whether single sign-on is set up, which lets imported officers sign in with no invitation."""
     try:
         return bool(client.get("access", "/sign-in")["has_single_sign_on"])
     except Unreachable:

@@ -46,7 +46,7 @@ from services.membership.member_details.member import HOME_KINDS
 from services.training.enrolments.completions import SessionCompletionRequest
 
 OPTIONS = {"sheet": "--sheet", "header": "--header-row", "encoding": "--encoding"}
-"""The option that solves each kind of problem with a file."""
+"""Maps each kind of error in reading a file to the command-line option that fixes it."""
 
 
 class ImportCommands(click.Group):
@@ -82,10 +82,11 @@ def command() -> None:
 @click.option("--complete/--partial", default=None, help="Whether the file has all members.")
 @click.option("--any-year", is_flag=True, help="Apply a file that seems to be for another year.")
 def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **values: Any) -> None:
-    """Upload a file of members, print the preview and apply it, as the page does.
+    """Upload a file of members, print a preview of the changes, and apply them.
 
-    The command uses the proposed answers, and prints them. On a terminal, it asks first. Without a
-    terminal, it grants no permissions without --answer, and ends no membership without --ended.
+    If the file raises questions, the command prints them and uses the proposed answers. On a
+    terminal, it asks before it applies the changes. Without a terminal, it grants no permissions
+    without --answer, and ends no membership without --ended.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     fees_only, complete, any_year = map(values.pop, ("fees_only", "complete", "any_year"))
@@ -170,7 +171,7 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
 def _withhold(
     client: Client, upload: Upload, preview: Json, answers: dict[str, str], ended: int | None
 ) -> dict[str, str]:
-    """Return the import's changes to skip for lack of a terminal, and how to confirm each one."""
+    """Return the risky changes that an unattended import skips, with a hint on confirming each."""
     findings = upload.findings()
     check_answers(findings, answers)
     if _is_terminal():
@@ -190,7 +191,7 @@ def _withhold(
 
 
 def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> bool:
-    """Ask before importing another year's file. Returns whether it counts as a full list."""
+    """Return whether the file lists all members. Asks first if it seems to be for another year."""
     if preview["is_wrong_year"] and not any_year:
         text = "The file seems to be for another year."
         if not _is_terminal():

@@ -1,4 +1,4 @@
-"""Uploads a file of members to the membership service, and steps it through the import."""
+"""Uploads a file of members to the membership service, and runs each step of the import."""
 
 import time
 from base64 import b64encode
@@ -22,7 +22,7 @@ LANGUAGE = "en" if "en" in PROGRAMME.languages else PROGRAMME.language
 
 
 class Upload:
-    """One import. Each step waits until membership has finished it."""
+    """One import of a member file. Each method waits until the membership service has finished."""
 
     def __init__(self, client: Client, *, is_fees_only: bool = False) -> None:
         self._client, self._id, self._is_fees_only = client, new_id(), is_fees_only
@@ -54,7 +54,7 @@ class Upload:
         return list(self._client.get("membership", path, language=LANGUAGE)["findings"])
 
     def apply(self, ended: int, *, is_complete: bool) -> Json:
-        """Apply the import and wait for its result. Check the file's year before calling this."""
+        """Apply the import and return its result. The caller must check that the year is right."""
         body = {"ended": ended, "is_complete": is_complete, "is_year_checked": True}
         self._client.post("membership", f"/imports/{self._id}/apply", body)
         return self._wait_while("applying")

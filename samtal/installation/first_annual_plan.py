@@ -23,9 +23,9 @@ def material_of(template: Template) -> str:
 
 
 def create_first_annual_plan(client: Client, year: int) -> bool:
-    """Publish the party's annual plan for a year, unless the party has started one itself.
+    """Publish the party's annual plan for a year, unless the party has begun to write its own.
 
-    Returns whether a plan was published. A call that was interrupted is completed by the next one.
+    Returns whether a plan was published. If the call is interrupted, calling again finishes it.
     """
     plan_id = uuid5(NAMESPACE, f"annual plan {year}")
     own = [each for each in client.pages("campaign", "/annual-plans") if each["unit"] == ROOT]

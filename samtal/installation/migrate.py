@@ -21,7 +21,7 @@ DATA_CHECKS = {
     "campaign": "services.campaign.activities.kinds",
     "training": "services.training.courses.programme_changes",
 }
-"""By service, the module whose `find_faults` checks that a programme fits the stored data."""
+"""For each service, the module whose `find_faults` checks a programme against the stored data."""
 
 
 @click.command("migrate")

@@ -17,7 +17,7 @@ from samtal.installation.migrate import check_data
 MIN_FREE_MB = 100
 
 UNFINISHED_RESTORE = "unfinished-restore"
-"""A file that is in the data folder while `samtal restore` loads the data."""
+"""The name of a marker file that exists during a restore, and keeps the services from starting."""
 
 
 def check(config: Config, services: Sequence[str]) -> None:

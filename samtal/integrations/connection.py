@@ -114,7 +114,7 @@ def find(settings: Config, name: str) -> Json | None:
 
 
 def has_secret(settings: Config, stored: Json, secret: str) -> bool:
-    """Whether `secret` is the connection's secret, tested by replaying the create request."""
+    """Whether `secret` is the client secret of the connected system that `stored` describes."""
     body = {field: stored[field] for field in ("name", "scopes", "events", "unit")}
     try:
         _client(settings).post("access", "/connections", body | {"secret": secret})
@@ -140,7 +140,7 @@ def print_credentials(settings: Config, name: str, secret: str) -> None:
 
 
 def wait_for_token_expiry(settings: Config, name: str) -> None:
-    """Wait until every token that the connection has got so far has expired."""
+    """Wait until all access tokens issued so far to the named system have expired."""
     stored = find(settings, name)
     if stored is None or stored["last_used_at"] is None:
         return

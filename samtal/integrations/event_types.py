@@ -9,7 +9,7 @@ from samtal.feeds.catalogue import facts
 
 
 def option(purpose: str, *, required: bool = False) -> Callable[[Any], Any]:
-    """Return the option, which gives the command a sorted list of event types."""
+    """Return the `--events` option, whose value is parsed into a sorted list of event types."""
     return click.option(
         "--events",
         required=required,

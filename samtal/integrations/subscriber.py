@@ -22,7 +22,7 @@ from samtal.terminal import stdout_console
 LOOPBACK = ("localhost", "127.0.0.1")
 
 MAX_EVENTS = 500_000
-"""The default queue limit. At a few hundred bytes per event, it stays under 0.5 GB."""
+"""The default capacity of a subscriber's queue. A full queue takes less than 0.5 GB."""
 
 TRUSTED_ALLOWS = (
     "A trusted subscriber gets no prepared queue. It can declare its own queues, bind them to its "

@@ -30,7 +30,7 @@ def parse_duration(ctx: click.Context, parameter: click.Parameter, value: str) -
 
 @click.group("webhook")
 def command() -> None:
-    """Send events to a connected system over HTTP. NAME is that of `samtal connection add`."""
+    """Send events to a connected system over HTTP. NAME is the name of its connection."""
 
 
 @command.command("add")
@@ -63,7 +63,7 @@ def change(name: str, url: str, events: list[str]) -> None:
     help="How long the old secret also signs. Use 0s to end it now.",
 )
 def rotate_secret(name: str, overlap: int) -> None:
-    """Print a new signing secret. Both secrets sign each request until the overlap ends."""
+    """Print a new signing secret. During --overlap, the old secret also signs each request."""
     end = f"{clock.rfc3339(clock.now() + timedelta(seconds=overlap))[:19]}Z"
     click.echo(_call("POST", name, "/secret", {"overlap_seconds": overlap})["secret"])
     click.echo(f"Give {name} the new secret. The old one stops signing at {end}.", err=True)

@@ -14,10 +14,10 @@ from infra.secrets import new_data_key, remove_data_keys, stored_data_keys
 @click.command("data-key")
 @click.argument("file", type=click.Path(dir_okay=False, resolve_path=True, path_type=Path))
 def command(file: Path) -> None:
-    """Put the data key into FILE, outside the data folder.
+    """Store the data key in FILE, outside the data folder.
 
-    Moves the key that embedded mode generated. If the folder has no register yet and no key,
-    creates one. Never overwrites FILE.
+    If embedded mode has generated a key, the command moves it. In a new installation, the command
+    creates a key. It never overwrites FILE.
     """
     # Loading the settings would generate a key in the folder.
     home = Path(os.environ.get("SAMTAL_HOME", config.DEFAULT_HOME)).absolute()

@@ -1,7 +1,7 @@
-"""`samtal secrets`: one file for the operator to keep, and from it the secrets of each container.
+"""`samtal secrets`: creates the operator's key file, and derives each container's secrets from it.
 
-All passwords and signing keys are derived from SAMTAL_SECRET. So a copy of the file stays complete
-when a later version needs more of them. The data key stands alone, because it can be rotated.
+All passwords and signing keys are derived from SAMTAL_SECRET, so an old copy of the file still
+works when a later version needs more secrets. The data key is separate, so that it can be rotated.
 """
 
 import hmac

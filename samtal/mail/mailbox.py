@@ -10,8 +10,8 @@ from services.mail.sending.local_mailbox import newest_messages
 def command(address: str | None, limit: int) -> None:
     """Print the newest messages of the local mailbox, the newest last.
 
-    Without a mail server, invitations and sign-in codes are delivered there. Pass each one only to
-    its recipient.
+    Without a mail server, invitations and sign-in codes are delivered to this mailbox. Pass each
+    message only to its recipient.
     """
     folder = config.load().home / "mailbox"
     try:

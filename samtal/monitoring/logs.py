@@ -37,8 +37,8 @@ def follow(request_id: str, files: tuple[str, ...], *, as_text: bool) -> None:
     """Show the log lines for one request from all services.
 
     ID is the X-Request-Id of the response, or a correlation id from the log. Without FILES, the
-    command reads standard input. Each line has the time when its work began, and they come in
-    that order. The command prints JSON unless the output is a terminal.
+    command reads standard input. The lines are sorted by when the logged work began. The command
+    prints JSON unless the output is a terminal.
     """
     lines = _read_files(files, request_id) if files else _read_input(request_id)
     has_matches = False

@@ -44,7 +44,7 @@ DETAILS_INTERVAL_SECONDS = 120
 """The interval of the detailed checks. It is long because mail servers limit logins."""
 
 START_SECONDS = 300
-"""How long Samtal may take to start before the operator is told."""
+"""How long Samtal may take to start before failing checks are mailed to the operator."""
 
 RENEWAL_INTERVAL_SECONDS = 3600
 MAX_RETRY_SECONDS = 300
@@ -70,7 +70,7 @@ def command(folder: Path | None) -> None:
 
 
 class Chore:
-    """Work that runs in a thread, so that it cannot delay the checks. Failures back off."""
+    """A background job, such as the nightly backup. A failed job is retried with backoff."""
 
     def __init__(self, name: str, part: Part, work: Callable[[], None], seconds: int = 0) -> None:
         self._name, self._part, self._work, self._seconds = name, part, work, seconds
@@ -176,7 +176,7 @@ class Notifier:
             self._unsent.append(self._compose(causes))
 
     def send_unsent(self) -> None:
-        """Send the queued alerts. If one fails, raise ClickException and keep it and the rest."""
+        """Mail the queued alerts. On failure, raise ClickException and keep the unsent alerts."""
         mail = self._settings.mail
         if mailbox_path(self._settings):
             return

@@ -28,9 +28,9 @@ Result = TypeVar("Result")
 
 
 class AccessBase(Service):
-    """Base class for the entry points that call membership and mail.
+    """Base class for the entry points that call the membership and mail services.
 
-    The calls raise Unavailable. Never make one inside a transaction.
+    These calls can raise Unavailable, and must never be made inside a transaction.
     """
 
     call_membership = RpcClient("membership")

@@ -10,7 +10,7 @@ class AccessFact(Fact, source="access"):
 
 @dataclass(frozen=True, kw_only=True)
 class AddressConfirmed(AccessFact, subject="member/{member_id}"):
-    """Somebody signed in with a code sent to a member's e-mail address that had bounced before.
+    """A member's e-mail address that used to bounce works again: a code sent to it was entered.
 
     `address_id` identifies the e-mail address, and is opaque except to the membership service.
     """

@@ -15,7 +15,7 @@ FLAT_RANGE = re.compile(r"\blgh\.? ?\d{4} ?[-\u2013] ?\d{4}(?![ -]*\d)", re.IGNO
 MIN_PHONE_DIGITS = 7
 
 MAX_INVALID_PHONES = 200
-"""The search stops after this many invalid phone numbers, so long texts stay fast."""
+"""How many invalid phone numbers to examine in a text before giving up, to limit the time."""
 
 
 def find_contact_details(text: str) -> str | None:

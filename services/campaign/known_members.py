@@ -1,4 +1,4 @@
-"""This service's copy of the members: their units, and who left, was erased or was merged.
+"""This service's copy of each member's unit, and of which members left or were erased or merged.
 
 The membership service's events can arrive in any order, and phones keep sending the id of a merged
 or erased member long afterwards.
@@ -128,9 +128,9 @@ def is_erased(session: Session, member_id: UUID) -> bool:
 
 
 def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
-    """Return whether the merge with this revision was voided by a newer event.
+    """Return whether a member's merge was undone by an event that is newer than `revision`.
 
-    Takes the merge lock, so the result stays valid until this transaction ends.
+    Blocks merges until this transaction ends, so that the result stays valid.
     """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)
@@ -140,8 +140,8 @@ def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
 def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
     """Undo a merge, so that the member's id no longer resolves to the surviving member.
 
-    Records that were moved to the surviving member are not moved back. Answers to consultations
-    and proposals are secret, so they never moved. Returns False if the event is outdated.
+    Records that were moved to the surviving member are not moved back. Returns False, and does
+    nothing, if the member was erased or `revision` is outdated.
     """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)
@@ -169,7 +169,7 @@ def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UU
 def with_merged_ids(
     session: Session, ids: Collection[UUID], *only: ColumnElement[bool]
 ) -> set[UUID]:
-    """Return these ids and those of all members who are merged into them, directly or not."""
+    """Return these member ids, plus the ids of all duplicates that were merged into them."""
     all_ids, new = set(ids), set(ids)
     while new:
         query = select(FormerMember.member_id).where(FormerMember.into_id.in_(new), *only)
@@ -181,7 +181,7 @@ def with_merged_ids(
 def own_ids(session: Session, member_id: UUID) -> set[UUID]:
     """Return the member's id, and the ids of the duplicates that were merged into the member.
 
-    Merges that can still be undone are ignored, as they may be attempts to read another's data.
+    Merges that can still be undone are ignored, since a false merge could expose someone's data.
     """
     is_final = FormerMember.merged_on < clock.today() - UNDO_PERIOD
     return with_merged_ids(session, [member_id], is_final)
@@ -255,7 +255,7 @@ def resolve_known_members(
 
 
 class SignedInMember(NamedTuple):
-    """The calling member. `unit` is None until this service has consumed their joining event."""
+    """The member who is calling. `unit` is None until their `member_joined` event has arrived."""
 
     id: UUID
     unit: str | None
@@ -283,7 +283,7 @@ class SignedInMember(NamedTuple):
 
 
 def signed_in_member(session: Session, caller: Caller) -> SignedInMember:
-    """Return the caller, after merges. Raises Forbidden unless the caller is a current member."""
+    """Return the member who is calling. Raises Forbidden unless they are a current member."""
     member_id = caller.require_person().member_id
     current_id = resolve_member_ids(session, [member_id])[member_id]
     if current_id is None or has_left(session, current_id):

@@ -44,11 +44,11 @@ Result = TypeVar("Result")
 
 @dataclass(frozen=True)
 class Lookups:
-    """Typed calls to the other services. Never make one inside a transaction.
+    """Typed RPC calls to the other services. Never make one inside a transaction.
 
-    Each raises NotFound for an unknown id, and Unavailable for any other problem. After a failure,
-    a service is skipped for as long as the failed call took, so that its timeouts do not block
-    other mail. `backoff_until` has the monotonic time at which each backoff ends.
+    Each call raises NotFound for an unknown id, and Unavailable for any other problem. A service
+    that has failed is not called again before its time in `backoff_until` (monotonic), so that its
+    timeouts do not block other mail.
     """
 
     clients: Mapping[str, Callable[..., Any]]
@@ -104,7 +104,7 @@ class Lookups:
         return self._call("membership", "get_recipients", request, RecipientsResponse)
 
     def party_name(self, default: str) -> str:
-        """Return the party's name, or `default` if it is unset or access is down."""
+        """Return the party's name, or `default` if the name is unset or cannot be fetched."""
         try:
             return self._call("access", "get_party", PartyRequest(), Party).name or default
         except Unavailable:
@@ -131,7 +131,7 @@ class Lookups:
         return self._call(source, "get_question", request, Question)
 
     def answer_paths(self, source: str, question_id: UUID, ids: Sequence[UUID]) -> dict[UUID, str]:
-        """Create an answer link for each member. For a consultation, access creates them."""
+        """Create each member's personal link for answering a consultation or a survey."""
         request = AnswerLinksRequest(question_id=question_id, member_ids=[*ids])
         service = "access" if source == "campaign" else source
         response = self._call(service, "create_answer_links", request, AnswerLinks)

@@ -1,4 +1,4 @@
-"""Queues the units whose commitments may have changed, for the job that publishes them."""
+"""Queues the units in which a commitment may have changed, so that a job can publish the change."""
 
 from collections.abc import Collection
 from datetime import date

@@ -68,7 +68,7 @@ class EntrypointsBase(Service):
     call_training = RpcClient("training", CALL_TIMEOUT_SECONDS)
 
     refusal_purpose = "Registering a member"
-    """The purpose to log when a duplicate error reveals a member. A route can override it."""
+    """The purpose written to the access log when a duplicate error reveals that a member exists."""
 
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
@@ -110,7 +110,7 @@ class EntrypointsBase(Service):
     def member_view(
         self, session: Session, purpose: str | None, scope: str = PERSONAL_SCOPE
     ) -> MemberView:
-        """Return a builder of member responses. Personal data needs a purpose and `scope`."""
+        """Return a builder of member responses. They include personal data if given a purpose."""
         who = self.caller.subject
         if purpose is None:
             return MemberView(session, who, None, None, whole=False)
@@ -120,7 +120,7 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def log_refusal(self, purpose: str | None) -> Iterator[None]:
-        """Log an access to the members whom a duplicate error in the `with` block reveals."""
+        """Write to the access log if the `with` block raises an error that reveals a member."""
         try:
             yield
         except Duplicate as duplicate:

@@ -1,4 +1,4 @@
-"""Provides the event lag, which tells how up to date the counters are, and rebuilds."""
+"""Dependencies that measure how up to date the counters are, and that rebuild the counters."""
 
 from contextlib import suppress
 from functools import partial
@@ -19,7 +19,7 @@ REFRESH_SECONDS = 5.0
 
 
 class LagProvider(DependencyProvider):
-    """Provides `self.lag_watch`, which polls the lag every few seconds after first use."""
+    """Provides `self.lag_watch`, which checks every few seconds how far behind the counters are."""
 
     runner = SubscriptionRunner()
 

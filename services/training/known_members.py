@@ -20,7 +20,7 @@ from infra.events.event import Event
 
 
 class KnownMember(Base):
-    """One row per member, used as a lock when changing their training obligations.
+    """A row per member, which is locked while the training that they are owed is updated.
 
     `revision` is the highest revision among the member's events.
     """

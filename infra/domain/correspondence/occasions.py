@@ -11,11 +11,11 @@ from infra.domain.tree import Tree
 from infra.validation.fields import Text, UnitCode
 
 HISTORY_PERIOD = timedelta(days=365)
-"""How far back a member's own calendar goes."""
+"""How long past activities and courses stay in a member's personal calendar."""
 
 
 def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
-    """Return the URL path of an activity's public sign-up page, with the branch's code if any."""
+    """Return the URL path of an activity's public sign-up page."""
     branches = (node for node in map(tree.get, tree.path(unit)) if node and node.kind == "branch")
     branch = next((f"/{node.code}" for node in branches), "")
     return f"{ADDRESSES['meet']}{branch}#a={activity_id}"
@@ -38,9 +38,8 @@ class SeriesDate:
 class OccasionDetails:
     """The details of an activity or course session, for use in mail and calendar entries.
 
-    A session without times has only `starts_on`, and an always-open course has no date.
-    `later_dates` lists the remaining dates of a repeating activity. `is_formal` marks a decision
-    meeting. `leader_id` is set only if the leader of all the dates may be named in public.
+    `later_dates` lists the remaining dates of a repeating activity. `is_formal` marks a meeting
+    that takes decisions. `leader_id` is set only if the activity's leader may be named in public.
     """
 
     id: UUID
@@ -87,7 +86,7 @@ class OwnActivitiesRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnActivities:
-    """The owner of a calendar, and the activities in which they have a seat."""
+    """The id of a member, and the activities in which they have a seat, for their calendar."""
 
     member_id: UUID
     items: list[OccasionDetails]
@@ -113,7 +112,7 @@ class DayRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OccasionIds:
-    """The ids of one day's planned activities or course sessions in which somebody has a seat."""
+    """The ids of the activities or course sessions on a given day that have participants."""
 
     ids: list[UUID]
 
@@ -127,6 +126,6 @@ class WelcomeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeOccasion:
-    """The open activity or digital introduction course that a welcome mail suggests, if any."""
+    """The activity or introductory course to suggest in a new member's welcome mail, if any."""
 
     occasion: OccasionDetails | None

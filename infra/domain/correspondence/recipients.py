@@ -14,7 +14,7 @@ MAX_IDS = 1000
 AUDIENCE_PAGE_SIZE = 1000
 
 MemberList = Literal["all", "new", "never_came", "unpaid", "wants_task", "has_task"]
-"""A named list of current members. Membership's `member_lists/selection.py` defines them."""
+"""The name of a predefined list of current members, such as those with an unpaid fee."""
 
 MailList = Literal[MemberList, "board", "prospects"]
 """A list that mail can be sent to: a list of members, the unit's board, or its prospects.
@@ -24,7 +24,7 @@ prospects who have an e-mail address, and have agreed to invitations and mailing
 """
 
 Obstacle = Literal["no_address", "bounced_before", "not_member"]
-"""Why a person can get no mail."""
+"""The reason why mail cannot be sent to a person."""
 
 Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
 
@@ -33,7 +33,7 @@ Ids = Annotated[list[UUID], Length(1, MAX_IDS)]
 class Selection:
     """Selects the recipients of a mailing by a named list, and by interest and competence.
 
-    If `role` is set, only members who hold that role below the addressed units are selected.
+    If `role` is set, only members with that role, such as treasurer, are selected.
     """
 
     member_list: MailList = "all"
@@ -43,16 +43,16 @@ class Selection:
 
     @property
     def is_by_role(self) -> bool:
-        """Whether members are selected by where they hold a role, not by their own unit."""
+        """Whether recipients are selected by the unit of their role, not of their membership."""
         return self.member_list == "board" or self.role is not None
 
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceRequest(Selection):
-    """Asks for a page of the members in `units` and below who should get a mailing.
+    """Asks for a page of a mailing's recipients among the members of `units` and their subunits.
 
-    `draw_id` limits them to a survey's random sample, and `confirmed_by` to members who were
-    confirmed by that time. `after` is the previous page's `next`.
+    `draw_id` selects only a survey's random sample. `confirmed_by` selects only members whom the
+    party had verified by that time. `after` is the previous page's `next`.
     """
 
     units: list[UnitCode]
@@ -75,7 +75,7 @@ class AudiencePage:
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceCounts:
-    """How many members a mailing can reach, and how many have no e-mail address or bounced."""
+    """The numbers of a mailing's recipients with a working, missing or bouncing e-mail address."""
 
     reachable: int
     no_address: int
@@ -89,18 +89,18 @@ class SendersRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Senders:
-    """The units whose mailings a member may read: their own and those above, once confirmed."""
+    """The units whose mailings a member may read: the member's unit and its ancestors."""
 
     units: list[UnitCode]
 
 
 @dataclass(frozen=True, kw_only=True)
 class RecipientsRequest:
-    """Asks for the e-mail addresses of members or prospects. `purpose` goes in their access logs.
+    """Asks for the e-mail addresses of members or prospects, in order to send them mail.
 
-    The `despite_` flags include people who are normally left out: those whose mail has bounced,
-    former members, and (with `despite_departure`) members who have died. Replies to the mail go to
-    `sending_unit`, or else to each person's own unit.
+    `purpose` is recorded in each person's access log. Each `despite_` flag includes people who are
+    normally left out, such as former members. Replies go to `sending_unit`, which defaults to the
+    recipient's own unit.
     """
 
     person_ids: Ids
@@ -115,9 +115,9 @@ class RecipientsRequest:
 class Recipient:
     """A member or prospect who can get mail, with the details needed to write to them.
 
-    `address_id` changes with the e-mail address, and reveals nothing about it. `housemate_ids` are
-    the other current members with that e-mail address. `welcome_text` is an extra paragraph for the
-    welcome mail. `invitation_token` lets a prospect sign up without typing their details.
+    `address_id` is an opaque id for the current e-mail address. `housemate_ids` are the other
+    members who use that address. `invitation_token` lets a prospect sign up for an activity without
+    typing their details.
     """
 
     person_id: UUID
@@ -153,7 +153,7 @@ class PaperRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PaperCopy:
-    """What is needed to send a message as a letter to the members whom e-mail cannot reach."""
+    """The data for printing a message as a letter to members who cannot be reached by e-mail."""
 
     unit: UnitCode
     board_only: bool
@@ -174,9 +174,9 @@ class ApplicantRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicantLetter:
-    """The data for a mail to somebody who has applied to join, with any confirmation code.
+    """The data for a mail to somebody who has applied to join, such as the confirmation code.
 
-    `is_shared` is true if the register has the same e-mail address under another name.
+    `is_shared` is true if the member register has the same e-mail address under another name.
     """
 
     recipient: Recipient
@@ -191,9 +191,9 @@ class SignersRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignerLetter:
-    """The data for a mail to a petition's signer. `code` is None once the signature is confirmed.
+    """The data for a mail to somebody who has signed a petition.
 
-    `path`, appended to the site's URL, leads to the page on which the signer can withdraw.
+    `code` confirms the signature, and is None once used. `path` is the link for withdrawing it.
     """
 
     recipient: Recipient
@@ -205,7 +205,7 @@ class SignerLetter:
 
 @dataclass(frozen=True, kw_only=True)
 class SignerLetters:
-    """The data for mail to a petition's signers who have confirmed, or who still can confirm."""
+    """The data for mail to a petition's signers, except those who did not confirm in time."""
 
     letters: list[SignerLetter]
 
@@ -217,7 +217,7 @@ class QuestionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Question:
-    """A consultation or survey that `unit` sends to the members in `units` and below.
+    """A consultation or survey that `unit` sends to the members of `units` and their subunits.
 
     It can be answered from `opens_at` to `closes_at`, unless `is_over` is true.
     """
@@ -271,7 +271,7 @@ class FormerAddressRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class FormerAddress:
-    """A member's previous e-mail address, which is kept only while a notice to it may be queued."""
+    """A member's previous e-mail address, for sending a notice that the address was changed."""
 
     recipient: Recipient
     changed_at: datetime

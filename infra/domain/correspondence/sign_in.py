@@ -40,14 +40,14 @@ MAX_CLAIM_LENGTH = 100
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMemberRequest:
-    """Asks which member has used single sign-on. `claim` is the provider's id for the user."""
+    """Asks which member is signing in. `claim` is the single sign-on provider's id for the user."""
 
     claim: Annotated[str, Text(high=MAX_CLAIM_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMember:
-    """The current member who matches a single sign-on, or a `problem` for the operator to fix."""
+    """The member who matches a single sign-on user. `problem` reports bad or ambiguous data."""
 
     member_id: UUID | None
     problem: Literal["claim_format", "several_members"] | None
@@ -55,9 +55,10 @@ class SingleSignOnMember:
 
 @dataclass(frozen=True, kw_only=True)
 class IdentitiesRequest:
-    """Asks who some members are. Set `with_names` only if the user has authenticated as them.
+    """Asks for members' details. Set `with_names` only if the user has authenticated as them.
 
-    With `shared_in`, the response says who shares an e-mail address with a member of that unit.
+    If `shared_in` names a unit, the response also says whether each member shares an e-mail address
+    with a member of that unit.
     """
 
     member_ids: Ids
@@ -67,7 +68,7 @@ class IdentitiesRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Identity:
-    """A current member. `address_id` changes with their e-mail address, and is None without one."""
+    """A current member's details. `address_id` is an opaque id for their e-mail address, if any."""
 
     member_id: UUID
     address_id: UUID | None
@@ -86,7 +87,7 @@ class Identities:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinerRequest:
-    """Identifies somebody who has just joined, by their application's token, to sign them in."""
+    """Asks which new member an application's token belongs to, so that they can be signed in."""
 
     token: Annotated[str, Text(22, 100)]
 
@@ -98,11 +99,11 @@ class Joiner:
 
 @dataclass(frozen=True, kw_only=True)
 class SecretMessage:
-    """A request to mail a sign-in code, or an invitation link for a role in `unit`.
+    """A request to mail a sign-in code to `email`, or a role invitation to the member `owner`.
 
-    Nothing is sent after `expires_at`. An invitation goes to the member `owner`, unless their
-    e-mail address has changed. A code goes to `email`. If `email` is None, the code is queued but
-    never sent, so that the call's duration does not reveal who is a member.
+    Nothing is sent after `expires_at`, and an invitation is not sent if the member's e-mail address
+    has changed. If `email` is None, the code is queued but never sent, so that the call's duration
+    does not reveal who is a member.
     """
 
     id: UUID
@@ -128,6 +129,6 @@ class MailStatusRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class MailStatus:
-    """Whether an outage or a pause currently stops codes from being mailed, for all recipients."""
+    """Whether sign-in codes cannot be mailed right now, because mail is down or paused."""
 
     is_stopped: bool

@@ -1,4 +1,4 @@
-"""The RPC calls that fetch counts and dates for the weekly mail of advice to a unit."""
+"""The RPC calls that fetch the data for the weekly mail that suggests what a unit should do."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -12,7 +12,7 @@ from infra.validation.fields import Text, UnitCode
 
 @dataclass(frozen=True, kw_only=True)
 class WeekRequest:
-    """Asks about `unit`, and with `children` also about each open unit directly below it."""
+    """Asks for the weekly mail's data on `unit`, and with `children` on its open child units."""
 
     unit: UnitCode
     children: bool = False
@@ -24,7 +24,7 @@ class WeekRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Group:
-    """A count of people who need attention, and their earliest date, such as a deadline."""
+    """The number of people who await something, such as a call, and their earliest date."""
 
     count: int
     first_on: date
@@ -32,13 +32,13 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class PeopleFacts:
-    """The people and vacant roles that need attention in a unit. An empty group is None.
+    """The people and vacant roles in a unit that need attention, for its weekly mail.
 
     `newcomers` and `prospects` are waiting for a call, `owed` must be offered member education, and
-    `willing` have offered to take a task. These four groups include the units below.
+    `willing` have offered to take a task. Each includes subunits, and is None if it is empty.
 
-    `without_members` lists the units, from `unit` down, that have no members. `just_started` lists
-    the units that got their first members in the last week.
+    `without_members` lists the units in this subtree that have no members. `just_started` lists the
+    units that got their first members in the last week.
     """
 
     unit: UnitCode
@@ -75,7 +75,7 @@ class Calendars:
 
 @dataclass(frozen=True, kw_only=True)
 class Seats:
-    """A session of member education with free seats. `free` is None if seats are unlimited.
+    """A member education course session that has free seats. `free` is None if there is no limit.
 
     `place` is None for an online session.
     """
@@ -102,7 +102,7 @@ WEEKLY_COUNTERS: Mapping[str, Remedy] = {
     "guests": "plan",
     "courses": "teach",
 }
-"""Maps each count that a unit can raise within a week to the action that its mail suggests."""
+"""Maps a counter to the action that the weekly mail suggests when a unit is behind on it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -118,7 +118,7 @@ class GoalPace:
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPaces:
-    """A unit's progress on this year's main goals, limited to those in `WEEKLY_COUNTERS`."""
+    """A unit's progress on those of this year's main goals that the weekly mail gives advice on."""
 
     items: list[GoalPace]
 
@@ -137,6 +137,6 @@ class Officer:
 
 @dataclass(frozen=True, kw_only=True)
 class Officers:
-    """The officers of the open branches in the requested unit, with one item for each role held."""
+    """The officers of all open branches in a unit's subtree, listed once for each role."""
 
     items: list[Officer]

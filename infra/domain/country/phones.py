@@ -38,7 +38,7 @@ def normalise_phone(text: str) -> str:
 
 
 def example_phone() -> str:
-    """Return the library's example of a mobile number, as the country writes it."""
+    """Return an example of a mobile number, in the national format of the party's country."""
     number = phonenumbers.example_number_for_type(REGION, PhoneNumberType.MOBILE)
     return phonenumbers.format_number(number, PhoneNumberFormat.NATIONAL) if number else ""
 

@@ -5,7 +5,7 @@ from stdnum.util import get_cc_module
 from infra.domain.programme.current import PROGRAMME
 
 MODULE = get_cc_module(PROGRAMME.country.code, "postal_code")
-"""python-stdnum knows the postcodes of only some countries."""
+"""The python-stdnum module for the country's postcodes, or None if there is none."""
 
 
 def normalise_postal_code(text: str) -> str:

@@ -12,7 +12,7 @@ LEVELS = ("party", "district", "branch")
 
 @dataclass(frozen=True, slots=True)
 class CommitmentKind:
-    """A commitment in the catalogue, required of every unit at the listed levels.
+    """A task that the programme requires of every unit at the listed levels.
 
     It must be fulfilled every year if `yearly` is true, and otherwise only once.
 

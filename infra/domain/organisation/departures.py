@@ -39,11 +39,11 @@ class LeftData(MemberData):
 
 
 class Departure:
-    """Mixin for the table of members who have left the party or had their dates corrected.
+    """Mixin for a table that records whether members have left the party.
 
-    `left_on` is the date when the member last left. When the member rejoins, `rejoined_after` is
-    set to the date of the preceding departure. The person is no longer a member if `left_on >
-    rejoined_after`. Both dates default to `date.min`.
+    `left_on` is the member's latest departure, and `rejoined_after` is the latest departure after
+    which they rejoined. Both default to `date.min`. The person is a former member if `left_on` is
+    the later date.
 
     Events with a lower `revision` than the row are ignored.
     """

@@ -40,8 +40,8 @@ class EndedData(RoleData):
 def may_owe_training(data: RoleData) -> bool:
     """Whether a role event can affect who must be offered leader education.
 
-    That is true for events about elected offices, except a start event marked `veteran`, which
-    means that the holder's earlier training is unknown.
+    Only elected offices count. A start event marked `veteran` (the holder's earlier training is
+    unknown) is ignored.
     """
     return data.role == ELECTED_OFFICE and not (isinstance(data, StartedData) and data.veteran)
 
@@ -58,7 +58,7 @@ class RolePeriod:
     revision: Mapped[int] = mapped_column(server_default="0")
 
     def apply(self, event: Event[RoleData]) -> bool:
-        """Apply a start, end or void event. Events with an outdated revision are ignored.
+        """Apply an event that starts, ends or voids the role, unless the event is outdated.
 
         Returns True if the event set the start date.
         """

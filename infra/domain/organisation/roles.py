@@ -7,7 +7,7 @@ from infra.security.caller import Caller
 OFFICER_ROLES = tuple(key for key, role in PROGRAMME.roles.items() if role.responsibilities)
 
 LEADERS = PROGRAMME.roles_with(LEADERSHIP)
-"""The roles that may appoint officers. They rank equally, and the code calls them chairs."""
+"""The roles that may appoint officers, such as chair and vice chair."""
 
 FIRST_LEADER = LEADERS[0]
 """The role to which `samtal setup` appoints the first officer."""

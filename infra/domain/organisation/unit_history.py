@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 class Place(NamedTuple):
-    """One entry in a unit's parent history: the parent, and the date it took effect."""
+    """One entry in a unit's history: its parent unit, and the date from which that applies."""
 
     valid_from: date
     parent: str | None

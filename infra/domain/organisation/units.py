@@ -63,7 +63,7 @@ class Unit(Base):
     version: Mapped[int]
     valid_from: Mapped[date]
     successor: Mapped[str | None] = mapped_column(String(64))
-    """The unit that this one was merged into, in the services that call `resolve_merge`."""
+    """The unit that this unit was merged into. Only `resolve_merge` sets it."""
 
 
 class TreeVersion(Base):
@@ -90,7 +90,7 @@ class Units:
         self._invalidated_at = 0.0
 
     def invalidate(self) -> None:
-        """Force a version check on the next read. Call this after changing the tree."""
+        """Make the next read check whether the cached unit tree is out of date."""
         self._checked_at = 0.0
         self._invalidated_at = time.monotonic()
 
@@ -176,7 +176,7 @@ def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit
 
 
 def resolve_merge(session: Session, merge: UnitMergeData) -> UnitMergeData:
-    """Record a merge of two units, and return it with `into` set to the unit that finally remains.
+    """Record a merge of two units, and return it with `into` set to the surviving unit.
 
     For example, if A merges into B, but B's merge into C was handled first, `into` becomes C.
     """

@@ -1,4 +1,4 @@
-"""The RPC calls about who may see an activity leader's name, and which names a leader sees."""
+"""The RPC calls that decide who sees an activity leader's name, and whose names the leader sees."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -9,7 +9,7 @@ from infra.validation.fields import Text
 
 @dataclass(frozen=True, kw_only=True)
 class LeadersRequest:
-    """Asks which leaders of these activities a reader may see. `reader_id` is null for the public.
+    """Asks which of these activities' leaders the member `reader_id` (null: the public) may see.
 
     `officer_unit` is the reader's unit if they have the scope `campaign:calendar`.
     """
@@ -23,8 +23,7 @@ class LeadersRequest:
 class Leader:
     """An activity's leader, whose name the requesting user may see.
 
-    `shows_details` lets officers and the unit's members see personal details until the activity
-    ends.
+    `shows_details` is true if the user may also see the leader's personal details.
     """
 
     activity_id: UUID
@@ -47,7 +46,7 @@ class BylineRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Byline:
-    """A leader's name and public offices, as one text. `text` is null for a former member."""
+    """An activity leader's name and public offices as one text, or null for a former member."""
 
     text: Annotated[str | None, Text(high=20_000)]
 

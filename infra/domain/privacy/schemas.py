@@ -11,9 +11,9 @@ Rows = list[Mapping[str, object]]
 
 @dataclass(frozen=True, kw_only=True)
 class PersonRequest:
-    """Asks a service for one person's data, by all the member and prospect ids that they have had.
+    """Asks a service for its data about one person. `ids` are all the ids that the person has had.
 
-    `is_own` is true if the person is asking. Only then is data that officers may not see included.
+    Data that is hidden from officers is included only if the person is asking (`is_own`).
     """
 
     ids: list[UUID]
@@ -56,7 +56,7 @@ class SeatsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Seats:
-    """The requested members whose names the organisers of a course session may read.
+    """Lists which of the requested members a course session's organisers may see by name.
 
     `unit` is the unit that holds the session, or None if there is no such session.
     """

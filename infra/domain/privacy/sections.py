@@ -13,10 +13,10 @@ from infra.domain.privacy.schemas import PersonRequest, Rows
 
 
 class Section:
-    """One section of a person's data export: the rows with their id in a `people` column.
+    """A query for one section of a person's data export. `people` are its person id columns.
 
-    `query` must select nothing about other people. A section that `is_secret` is only in the export
-    that members fetch themselves.
+    `query` must select nothing about other people. If `is_secret` is true, the section is left out
+    when an officer makes the export.
     """
 
     def __init__(

@@ -1,4 +1,4 @@
-"""The rules for a programme's kinds, topics, commitments, templates, guides and courses."""
+"""Validates a programme's activity kinds, topics, commitments, templates, guides and courses."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -16,7 +16,7 @@ from infra.domain.programme.vocabulary import (
 MAX_TITLE_LENGTH = 200
 MAX_TEXT_LENGTH = 10_000
 MAX_MATERIAL_LENGTH = 19_000
-"""The limit for a template's material in all languages together, which is stored as one text."""
+"""The maximum length of an activity template's material, in all languages together."""
 
 
 def find_content_faults(programme: Programme) -> Iterator[Fault]:

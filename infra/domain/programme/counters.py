@@ -32,17 +32,17 @@ class Counter:
 
     kind: Kind
     measures: tuple[str, ...]
-    """The counter's storage keys. An outer dot is a wildcard, as in `conversations.`."""
+    """The names under which the counts are stored. `guests.` matches any name with that prefix."""
     chapter: Chapter
     """The chapter of the annual report that shows the goals based on this counter."""
     _: KW_ONLY
     parts: Callable[[Programme], Iterable[str]] = lambda _: [TOTAL]
-    """Returns the parts of this counter that a goal can measure, such as `TOTAL` or `door`."""
+    """Returns the categories that a goal can count, such as `door` for conversations."""
     chapter_of_part: Mapping[str, Chapter] = field(default_factory=dict)
     counts_units: bool = False
-    """Whether the target follows from the number of units, as in "every branch has a chair"."""
+    """Whether the target is computed from the number of units, such as one chair per branch."""
     from_register: bool = False
-    """Whether the member register gives the count. If not, a zero is shown as "not reported"."""
+    """Whether the count comes from the member register. If not, zero means "not reported"."""
 
 
 COUNTERS = {
@@ -108,7 +108,7 @@ FIGURE_MEASURES = (
     *("prospects_asked", "prospects_joined", "first_task."),
     *("policy_inputs.", "policy_inputs_answered."),
 )
-"""The names of stored counts that no goal can use. They are only shown, without a target."""
+"""The names of counts that are stored and shown as statistics, but cannot be made goals."""
 
 
 def available_counts(programme: Programme) -> list[str]:

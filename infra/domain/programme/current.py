@@ -1,6 +1,6 @@
-"""The programme of this process.
+"""The programme (the organisation's units, roles and goals) that this process uses.
 
-It is read on import, because schemas list its roles and kinds. An invalid one raises ConfigError.
+It is loaded on import, because schemas depend on it. An invalid programme raises ConfigError.
 """
 
 import os

@@ -27,7 +27,7 @@ REMEDIES = {
     "Not a valid number.": "Not a number. Write it as 59.5, with a point.",
     "Not true or false.": "Write true or false, without quotes.",
 }
-"""Replacements for marshmallow's messages, which give no remedy."""
+"""Error messages that replace marshmallow's own, and say how to fix the error."""
 
 
 @dataclass(frozen=True)
@@ -53,7 +53,7 @@ def unknown(noun: str, word: str, known: Collection[str]) -> str:
 
 
 def explain(messages: Any, source: Any, key: str = "") -> Iterator[tuple[str, str]]:
-    """Yield each of marshmallow's messages with its dotted key.
+    """Yield `(key, message)` for each of marshmallow's nested errors, with keys such as `a.b`.
 
     `source` is the schema or field that gave the messages.
     """

@@ -70,7 +70,7 @@ def load_programme(folder: Path) -> Programme:
 
 
 def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
-    """Validate and return the languages first, because every text is checked against them."""
+    """Validate and return a programme's languages, which are needed to validate its texts."""
     languages, available = contents.get("languages"), available_languages()
     if not isinstance(languages, list) or not languages:
         message = 'Is missing. Begin the file with a list, such as languages = ["en"].'

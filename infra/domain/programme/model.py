@@ -85,8 +85,8 @@ class Country:
 class Elections:
     """Describes the files of election results: who publishes them, and their column names.
 
-    `code` and `name` also list the property names to look for in the map of election districts. An
-    election district's code begins with the code of its branch.
+    `code` and `name` list the possible column names for an election district's code and name, and
+    are also used for map files. Each district's code must begin with its branch's code.
     """
 
     source: str
@@ -108,7 +108,7 @@ class Features:
 
 @dataclass(frozen=True, kw_only=True)
 class Term:
-    """The period for which units plan their courses. One such term begins in `first_year`."""
+    """The length in years of a planning period for courses, and a year in which one begins."""
 
     first_year: Year
     years: Annotated[int, Count(1, 10)]
@@ -147,7 +147,7 @@ class Obligation:
     within_days: Annotated[int, Count(1, 365)] | None = None
     """The number of days within which a new member must get a welcome call."""
     within_months: Annotated[int, Count(1, 120)] | None = None
-    """The deadline for offering a course to a new member."""
+    """The number of months within which a new member must be offered the course."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -158,13 +158,13 @@ class Goal:
     meaning: Translated | None = None
     main: bool = False
     target: Annotated[float, Number()] | None = None
-    """The party's default yearly target. A target that is a percentage applies to every unit."""
+    """The default yearly target for the whole party. A percentage applies to each unit too."""
     baseline: Annotated[float, Number()] | None = None
     must_exceed: bool = False
     must_grow: bool = False
     """Whether each unit's target for this goal is the unit's result from the year before."""
     levels: list[LevelKey] = field(default_factory=list)
-    """For a goal that counts a role: the levels whose units should have a holder."""
+    """For a goal about filling a role, the unit levels (such as branch) that need the role."""
     first_year: Year | None = None
     last_year: Year | None = None
     years_without_target: list[Year] = field(default_factory=list)
@@ -197,7 +197,7 @@ class ActivityKind:
     about: Translated | None = None
     """The default description that members and guests see for an activity of this kind."""
     decides: bool = False
-    """Whether activities of this kind are decision meetings, not counted as local activities."""
+    """Whether this kind is a formal meeting, which the goal for local activities ignores."""
     board_only: bool = False
     """Whether only the unit's board can see activities of this kind."""
     members_only: bool = False
@@ -205,7 +205,7 @@ class ActivityKind:
     at_doors: bool = False
     """Whether activities of this kind can have areas for door-knocking."""
     at_workplace: bool = False
-    """Whether activities that are planned from a workplace's page get this kind."""
+    """Whether this kind is used when an activity is planned from a workplace's page."""
     signatures: bool = False
     """Whether activities of this kind record a number of collected signatures."""
     conference: bool = False
@@ -266,7 +266,7 @@ class Template:
     months: list[Annotated[list[Annotated[int, Count(1, 12)]], validate.Length(equal=2)]] = field(
         default_factory=list
     )
-    """The periods, as [first month, last month], for this activity in the first annual plan."""
+    """The periods in which the annual plan schedules this activity, as [first, last] months."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -274,7 +274,7 @@ class Templates:
     """The contents of `templates.toml`."""
 
     annual_plan: Translated | None = None
-    """The title of the first annual plan, in which `{year}` becomes the year."""
+    """The title of the annual plan that is built from the templates. It may contain `{year}`."""
     templates: list[Template] = field(default_factory=list)
 
 
@@ -289,7 +289,7 @@ class Guides:
     """The contents of `guides.toml`."""
 
     guides: dict[Key, Article] = field(default_factory=dict)
-    """The guides, by the key of a role, a task or a campaign method."""
+    """The written guides. Each key names the role, task or campaign method that a guide covers."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Puts the programme's names for levels and roles into a text, as `web/texts/language.js` does."""
+"""Fills in the organisation's names for unit levels and roles, like `web/texts/language.js`."""
 
 import re
 

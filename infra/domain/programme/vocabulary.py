@@ -1,7 +1,7 @@
 """The fixed values that a programme can use. Adding a value requires a change in the code."""
 
 LEVELS = ("party", "district", "branch", "association", "club", "side_organisation")
-"""The kinds of units. A programme names those that it has, and must have the first three."""
+"""The possible kinds of units. Every programme must define the first three."""
 
 PARENT_LEVEL = {
     "district": "party",
@@ -46,7 +46,7 @@ BUILT_IN_ROLES = (ELECTED_OFFICE, *TASK_ROLES, "harassment_recipient", "member",
 """The roles that every programme has. A programme cannot use these keys for its own roles."""
 
 TRAINING_OBLIGATIONS = (INTRODUCTION, "member_education", "leader_education")
-"""The kinds of training that the party can be obliged to offer. Each is also a kind of course."""
+"""The kinds of courses that the party can oblige itself to offer to members."""
 
 WELCOME_CALL = "welcome_call"
 
@@ -88,7 +88,7 @@ FACTS = (
     "district_target",
     "role_outside_board",
 )
-"""The fixed names of things that can fulfil a commitment automatically, such as a conversation."""
+"""The kinds of events that can automatically fulfil a unit's commitment, such as an activity."""
 
 COMMITMENT_KEY = "^[a-z_]+([.][a-z_]+)?$"
 """The pattern of a commitment's key. The part before a dot names a group of commitments."""

@@ -1,4 +1,4 @@
-"""The words that services show or store, from a catalogue for each language."""
+"""The translated texts that services show or store, with one catalogue per language."""
 
 import tomllib
 from collections.abc import Mapping

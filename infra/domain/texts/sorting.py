@@ -20,6 +20,6 @@ ALPHABET = str.maketrans(
 
 
 def name_key(name: str) -> str:
-    """Return a sort key that ignores case, and accents that do not form a separate letter."""
+    """Return a sort key that ignores case and accents, except in the alphabet's own letters."""
     letters = unicodedata.normalize("NFC", name.casefold()).translate(ALPHABET)
     return unicodedata.normalize("NFD", letters).translate(WITHOUT_ACCENTS)

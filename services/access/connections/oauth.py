@@ -19,7 +19,7 @@ from services.access.connections.models import Connection
 log = structlog.get_logger(__name__)
 
 CONNECTION_TOKEN_SECONDS = 60
-"""The lifetime of another system's token. It is short, since revocation waits for it to expire."""
+"""The lifetime of another system's token. It is short, because a token cannot be revoked."""
 
 
 @dataclass(frozen=True)

@@ -27,14 +27,14 @@ Secret = Annotated[str, Text(32, 200), IS_SECRET]
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionRequest:
-    """A connection to create. The caller chooses the secret, so the request can be retried."""
+    """A request to give another system access. The caller chooses its client `secret`."""
 
     name: Annotated[str, Text(1, 63), IS_NAME, IS_FREE]
     scopes: Scopes
     unit: UnitCode
     secret: Secret
     events: EventTypes = field(default_factory=list)
-    """The event types that the system may read. They are stored only with `events:read`."""
+    """The event types that the system may read. Ignored unless `scopes` has `events:read`."""
 
 
 @dataclass(frozen=True, kw_only=True)

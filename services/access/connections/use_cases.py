@@ -103,7 +103,7 @@ def _check_may_grant(caller: Caller, scopes: Iterable[str]) -> None:
 
 
 def _join_events(scopes: Iterable[str], events: Iterable[str]) -> str:
-    """Keep event types only with the scope for feeds, so that only the operator chooses them."""
+    """Return the event types as one string, which is empty unless `scopes` has `events:read`."""
     return _join(events) if "events:read" in scopes else ""
 
 

@@ -68,9 +68,10 @@ class InvitationEntrypoints(AccessBase):
 
     @route("POST", "/invitations/setup", "ops")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:
-        """Create a one-hour invitation that covers all units. `samtal setup` prints its link.
+        """Create the party's first chair's invitation to register a passkey, for `samtal setup`.
 
-        It revokes the member's passkeys, sessions and canvass links, and grants no role itself.
+        The invitation covers all units, is valid for one hour, and grants no role itself. The
+        member's existing passkeys, sessions and canvass links are revoked.
         """
         self.caller.require("membership:appoint")
         if not self.get_identities([body.member_id]):
@@ -121,7 +122,7 @@ class InvitationEntrypoints(AccessBase):
 
     @job(1)
     def send_invitations(self) -> bool:
-        """Mail the next invitation. Each attempt has a new token, as only a hash is stored."""
+        """Mail the next queued invitation, with a new token because tokens are not stored."""
         with self.database.read_only() as session:
             if not session.scalar(select(exists().where(use_cases.is_due()))):
                 return False
@@ -132,7 +133,7 @@ class InvitationEntrypoints(AccessBase):
         return False
 
     def _check_invitation(self, token: str, *, named: bool) -> tuple[Invitation, str]:
-        """Return the invitation and the member's name, unless their e-mail address has changed."""
+        """Return the invitation and the invitee's name, unless their e-mail address changed."""
         with self.database.read_only() as session:
             invitation = find_invitation(session, token)
         for member in self.get_identities([invitation.member_id], named=named):

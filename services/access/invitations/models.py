@@ -12,7 +12,7 @@ from services.access.events import AccessFact
 
 
 class Invitation(Base):
-    """An invitation to register a passkey for roles in `unit` and below. One per member at most.
+    """An invitation to register a passkey for roles in `unit` and below. A member has at most one.
 
     The `state` is `waiting` until the invitation is mailed, and then `invited`, or `no_address` if
     the member cannot be mailed. `due_at` is the next attempt to mail it. Only the token's hash is

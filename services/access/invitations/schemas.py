@@ -30,7 +30,7 @@ class InvitationResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class SetupInvitation(InvitationResponse):
-    """An invitation with its token. The link is the site's URL, `/start#i=` and the token."""
+    """An invitation with its token. The invitation's link is `<site URL>/start#i=<token>`."""
 
     token: str
 
@@ -57,9 +57,9 @@ class AcceptRequest(InvitationToken, PasskeySignInRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class HoldersQuery(UnitPageQuery):
-    """Filters for listing roles. `own` selects the roles in the unit itself.
+    """Filters for listing who holds which role. `own` selects the roles in `unit` itself.
 
-    `children` selects the roles one level down, and `leaders` those that may appoint officers.
+    `children` selects the roles one level down. `leaders` selects roles that may appoint officers.
     """
 
     own: QueryFlag | None = None
@@ -70,10 +70,11 @@ class HoldersQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class Holder:
-    """A held role, and whether its holder can sign in to use it.
+    """A role that a member holds, and whether the member can sign in to use it.
 
-    The `state` is `passkey`, `invited` (until `invited_until`), `waiting` (until the invitation is
-    mailed), `no_address` or `uninvited`. Single sign-on gives access to the role in every state.
+    The `state` is `passkey` (the member has one), `invited` (the invitation expires at
+    `invited_until`), `waiting` (the invitation is not yet mailed), `no_address` or `uninvited`.
+    Single sign-on gives access to the role in every state.
     """
 
     role_id: UUID

@@ -32,7 +32,7 @@ INVITATION_NOT_FOUND = (
 
 
 def is_open() -> ColumnElement[bool]:
-    """Return the SQL condition for valid invitations, such as that the role is still held."""
+    """Return the SQL condition that an invitation is unexpired and its member still has a role."""
     has_role = exists().where(
         KnownRole.member_id == Invitation.member_id,
         KnownRole.unit == Invitation.unit,
@@ -91,7 +91,7 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
 LIFETIME = timedelta(days=7)
 SETUP_LIFETIME = timedelta(hours=1)
 MAX_APPOINTMENT_AGE = timedelta(days=30)
-"""A role that started longer ago is treated as imported history, and causes no invitation."""
+"""The maximum time since a role began for its holder to be invited automatically to sign in."""
 
 LEASE = timedelta(seconds=30)
 
@@ -120,10 +120,9 @@ def invite(
 
 
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleData]]) -> None:
-    """Invite each newly appointed officer to register a passkey, unless they already have access.
+    """Invite each newly appointed officer to register a passkey, if they need one.
 
-    Corrections, imports, members who share an e-mail address, and events before `event_cutoff` are
-    skipped.
+    Imported officers and members who share an e-mail address are not invited.
     """
     earliest = event_cutoff(session)
     for event in events:
@@ -149,7 +148,7 @@ def event_cutoff(session: Session) -> datetime:
 
 
 def invite_if_needed(session: Session, tree: Tree, role: KnownRole) -> None:
-    """Invite the holder, unless a passkey or invitation covers the role. Needs `lock_member`."""
+    """Invite a role's holder to register a passkey, if they need one. Call `lock_member` first."""
     if describe_holders(session, tree, [role])[0].state == "uninvited":
         invite(session, role, "appointment")
 

@@ -94,12 +94,11 @@ class CanvassLinkRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CanvassLinkResponse(CanvassLinkRequest):
-    """A canvass link. `opened` is the number of devices that have used it.
+    """A link for volunteers at a canvass. `opened` is the number of devices that have used it.
 
-    `creator` is the id of the member who created it, or the subject of another system's token.
+    `creator` is the id of the member or the name of the system that created the link.
 
-    The `token` is returned only when the link is created. The link is the site's URL plus
-    `/start#k=` and that token.
+    The `token` is returned only when the link is created. The link is `<site URL>/start#k=<token>`.
     """
 
     opened: int
@@ -111,10 +110,7 @@ class CanvassLinkResponse(CanvassLinkRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class CanvassLinksQuery(UnitPageQuery):
-    """Filters for listing links.
-
-    The `open` flag selects links by whether they still grant access.
-    """
+    """Filters for listing canvass links. `open` selects them by whether they still grant access."""
 
     open: QueryFlag | None = None
     creator: Annotated[str | None, Text(high=64)] = None
@@ -193,13 +189,13 @@ def create_link(
 
 
 def end_links_of(session: Session, creator: str, *where: ColumnElement[bool]) -> None:
-    """Expire a creator's links now. Volunteers can still send their queued reports."""
+    """Expire the canvass links that `creator` made. Volunteers can still send queued reports."""
     links = update(CanvassLink).filter_by(creator=creator).where(gives_access(), *where)
     session.execute(links.values(until=clock.now()))
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:
-    """Expire the creators' links, and clear the creator and the label, which can contain a name."""
+    """Expire the canvass links of these creators, and erase each link's creator and label."""
     statement = update(CanvassLink).where(CanvassLink.creator.in_(creators))
     session.execute(statement.where(gives_access()).values(until=clock.now()))
     session.execute(statement.values(creator=None, label=None))

@@ -47,7 +47,7 @@ class AnswerTokenResponse:
 
 
 LIFETIME = timedelta(days=366)
-"""A link stays valid long enough for the member to answer and read the results."""
+"""How long a consultation link is valid: long enough to answer and to read the results."""
 
 
 def create_links(session: Session, request: AnswerLinksRequest) -> AnswerLinks:

@@ -35,9 +35,10 @@ class LinkEntrypoints(AccessBase):
     def create_canvass_link(
         self, session: Session, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
-        """Create a canvass link. The link's token is returned only in the first response.
+        """Create a link with which volunteers report conversations without an account.
 
-        The access token must also have the scope `campaign:report`, which the link passes on.
+        Only the first response has the link's token. The caller also needs the scope
+        `campaign:report`.
         """
         self.caller.require(VOLUNTEER)
         if self.caller.sources is not None:
@@ -117,7 +118,7 @@ class LinkEntrypoints(AccessBase):
 
     @route("POST", "/sessions", None, response=phones.SessionResponse)
     def open_phone_session(self, headers: BrowserHeaders, body: phones.SessionRequest) -> Raw:
-        """Start a session on this device from a link or code, and set the session cookie.
+        """Sign a volunteer's device in with a canvass link or a pairing code, and set its cookie.
 
         A client can try 30 codes in ten minutes. Further requests get status 429.
         """
@@ -134,7 +135,7 @@ class LinkEntrypoints(AccessBase):
     def preview_canvass_link(
         self, session: Session, tree: Tree, body: DeviceRequest
     ) -> CanvassLinkPreview:
-        """Show the access that a link grants, without opening the link."""
+        """Show the access that a canvass link grants, without signing the device in."""
         link = find_link(session, body.token)
         is_known = session.get(DeviceSession, (body.id, link.id)) is not None
         state = "open" if is_known and link.state == "used" else link.state
@@ -195,10 +196,7 @@ class LinkEntrypoints(AccessBase):
     def revoke_session(
         self, session: Session, session_id: UUID, body: EmptyRequest
     ) -> EmptyRequest:
-        """Revoke a device's access.
-
-        Browsers that share the device's session through a code are signed out too.
-        """
+        """Revoke the access of a volunteer's device, and of any browsers paired with it."""
         check_caller(session, self.caller)
         query = select(DeviceSession).where(DeviceSession.id == session_id)
         device = session.scalar(query)

@@ -128,7 +128,7 @@ MAX_BROWSERS = 3
 """The maximum number of browsers that can share one session by using codes."""
 
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
-"""Stops one member from multiplying their report limit, or filling a canvass with phones."""
+"""Limits how many phones a member can add to canvasses, as each has its own report quota."""
 
 SESSIONS = select(DeviceSession, CanvassLink).join(
     CanvassLink, CanvassLink.id == DeviceSession.link_id
@@ -159,7 +159,7 @@ def open_session(
 
 
 def join_link(session: Session, link: CanvassLink, device_id: UUID) -> tuple[DeviceSession, str]:
-    """Return the device's session for a link that the caller has locked, and its new secret."""
+    """Sign a device in with a link, and return its session and cookie secret. Lock `link` first."""
     device = session.get(DeviceSession, (device_id, link.id))
     if device is None:
         link.open()
@@ -181,10 +181,10 @@ def _renew_secret(session: Session, device: DeviceSession) -> str:
 
 
 def _check_browsers(session: Session, link: CanvassLink, subject: str) -> None:
-    """Raise Conflict if the user may not sign in on one more browser with a code.
+    """Raise Conflict if a volunteer may not pair another browser with their session.
 
-    That is the case if the user's access was revoked, or if MAX_BROWSERS is reached. The limit
-    stops a user from sharing access with many people.
+    That is the case if the volunteer's access was revoked, or if they have MAX_BROWSERS already.
+    The limit stops a volunteer from sharing access with many people.
     """
     query = select(DeviceSession).filter_by(link_id=link.id, subject=subject)
     browsers = session.scalars(query).all()
@@ -285,7 +285,7 @@ def close_session(session: Session, secret: str) -> None:
 
 
 CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
-"""The alphabet omits I, O, 0 and 1, which are easy to confuse."""
+"""The characters of a pairing code. I, O, 0 and 1 are omitted, as they are easy to confuse."""
 
 CODE_LENGTH = 8
 """The length of a pairing code, which gives 10^12 possible codes."""

@@ -26,8 +26,8 @@ from services.access.sessions.use_cases import lock_member
 class TokensRevoked(AccessFact, subject="member/{member_id}"):
     """A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
 
-    The links that they created as an officer were revoked too, except in `kept_units` and below. If
-    `includes_own` is true, their calendar URLs and the links in their mail were also revoked.
+    Links that the member created as an officer were revoked too, except in `kept_units` and below.
+    If `includes_own` is true, so were the member's calendar URLs and the links mailed to them.
     """
 
     member_id: UUID
@@ -39,9 +39,9 @@ class TokensRevoked(AccessFact, subject="member/{member_id}"):
 def revoke_tokens(
     session: Session, tree: Tree, member_id: UUID, ended: Literal["address", "role", "account"]
 ) -> None:
-    """Revoke a member's links, and publish the event that revokes their tokens everywhere.
+    """Revoke a member's links, and publish the event that revokes their tokens in all services.
 
-    End the sessions or the role first, so that no token with the old permissions is signed later.
+    The caller must first end the member's sessions or role, or a new token could still be issued.
     """
     # Take the locks to wait for requests that are signing a token or creating a link.
     sessions = select(PersonSession.id).filter_by(member_id=member_id)

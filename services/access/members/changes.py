@@ -1,6 +1,6 @@
-"""Applies changes in the register to sessions, passkeys, invitations and links.
+"""Applies changes in the member register to sessions, passkeys, invitations and links.
 
-Events can be late or redelivered, so sign-ins from after an event are left alone.
+An event can arrive late or twice, so it never revokes a sign-in that is newer than the event.
 """
 
 from collections.abc import Sequence
@@ -105,7 +105,7 @@ def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID,
 def sync_recipients(session: Session, tree: Tree, events: Sequence[Event[RecipientData]]) -> None:
     """Give each recipient of harassment reports an internal role, so that they get a passkey.
 
-    The role ends when they stop being a recipient. An outdated event changes nothing.
+    The role ends when the member stops being a recipient.
     """
     for event in events:
         member_id, at = event.data.member_id, datetime.fromisoformat(event.time)

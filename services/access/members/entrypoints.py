@@ -39,7 +39,7 @@ class MemberEntrypoints(Service):
     @subscribe("membership.report_recipient_changed.v1", RecipientData)
     @subscribe("membership.member_erased.v1", MemberData)
     def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
-        """Update the copied roles. Erasures go last, so no role event stores an erased id again."""
+        """Update this service's copy of the members' roles, and then remove erased members."""
         held_roles = [event for event in events if isinstance(event.data, RoleData)]
         if roles := cast("list[Event[RoleData]]", held_roles):
             for member_id in sorted(sync_roles(session, roles)):

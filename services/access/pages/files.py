@@ -54,9 +54,9 @@ PRELOADED = re.compile(
 
 @cache
 def read_files(is_demo: bool = False) -> dict[str, Raw]:
-    """Return the application's files as responses, by their path in `web/`.
+    """Return the web application's files as responses, by their path in `web/`.
 
-    Only the demo has the folder `demo/`, and a tag in its pages that says so.
+    With `is_demo`, the folder `demo/` is included, and each HTML page is marked as a demo.
     """
     files = {}
     for path in sorted(FOLDER.rglob("*")):
@@ -77,9 +77,9 @@ def read_files(is_demo: bool = False) -> dict[str, Raw]:
 
 
 def find_file(name: str, *, is_demo: bool = False) -> Raw:
-    """Return a file. Raises NotFound if there is none.
+    """Return a file of the web application, or raise NotFound.
 
-    The name may start with `@<version>/`. Browsers cache the current version's files for good.
+    If the name starts with `@<current version>/`, browsers may cache the file indefinitely.
     """
     version, _, rest = name.partition("/")
     file = read_files(is_demo).get(rest if version.startswith("@") else name)

@@ -25,7 +25,7 @@ DETAILS = (
 
 
 def programme_tag(*, with_details: bool) -> bytes:
-    """Return the HTML element that carries the programme, so that a page needs no request."""
+    """Return an HTML element that embeds the programme in a page, which saves a request."""
     decisions = asdict(PROGRAMME)
     contents = {key: decisions[key] for key in (*BASICS, *(DETAILS if with_details else ()))}
     contents["language_names"] = {key: texts["name"] for key, texts in CATALOGUES.items()}
@@ -54,7 +54,7 @@ def programme_tag(*, with_details: bool) -> bytes:
 
 
 def _list_built_in_texts() -> list[Mapping[str, str]]:
-    """Return the texts that services store in the first language, and that the pages translate."""
+    """Return all translations of the built-in texts that services store in only one language."""
     courses = PROGRAMME.courses.values()
     texts = [
         PROGRAMME.annual_plan,

@@ -19,7 +19,7 @@ Part = Literal["database", "broker", "services", "disk", "mail", "backup", "cert
 PARTS: tuple[Part, ...] = get_args(Part)
 
 State = Literal["well", "failing", "unused", "unknown"]
-"""A part is `unknown` if another part's failure prevents its check."""
+"""The state of a part of the installation. It is `unknown` if another failure prevents a check."""
 
 MAX_AGE = timedelta(minutes=2)
 MAX_PROBLEMS = 10
@@ -46,7 +46,10 @@ class PartProblem:
 
 @dataclass(frozen=True, kw_only=True)
 class PartStatus:
-    """The state of a part of the installation. `time` dates the last backup or the TLS expiry."""
+    """The state of one part of the installation, such as its database.
+
+    `time` is when the last backup was taken, or when the TLS certificate expires.
+    """
 
     name: Part
     state: State

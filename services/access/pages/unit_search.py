@@ -18,7 +18,7 @@ class Branch:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitSearchQuery:
-    """The search covers the unit `below` and its descendants. It ignores case."""
+    """A case-insensitive search for units by name, among the unit `below` and its descendants."""
 
     below: UnitCode = ROOT
     search: Annotated[str, Text(0, 100)] = ""

@@ -49,7 +49,7 @@ def held_roles(session: Session, tree: Tree, member_id: UUID) -> list[KnownRole]
 
 
 def opens(tree: Tree, reach: str | None, unit: str) -> bool:
-    """Whether a passkey, invitation or session for the unit `reach` covers a role in `unit`."""
+    """Whether access granted for the unit `reach` and its descendants includes `unit`."""
     return reach is not None and tree.within(unit, reach)
 
 

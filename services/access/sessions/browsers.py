@@ -43,7 +43,7 @@ class Cookie:
     samesite: Literal["Strict", "Lax"] = "Strict"
 
     def read(self, settings: Config, headers: BrowserHeaders) -> str:
-        """Return the secret, which is empty if the cookie is missing or unreadable."""
+        """Return the cookie's value, or an empty string if the cookie is missing or unreadable."""
         try:
             return parse_cookie(headers.cookie).get(self._full_name(settings), "")
         except UnicodeDecodeError:
@@ -72,7 +72,7 @@ def with_cookie(response: object, header: dict[str, str]) -> Raw:
 
 
 def _is_secure(settings: Config) -> bool:
-    """Whether cookies get the Secure flag, which browsers may reject if embedded mode lacks TLS."""
+    """Whether cookies get the Secure flag. They do, except in embedded mode without HTTPS."""
     return not settings.embedded or settings.site.startswith("https://")
 
 
@@ -91,7 +91,7 @@ SYSTEMS = ("iPhone", "iPad", "Android", "Windows", "Mac", "Linux")
 
 
 def describe_device(user_agent: str) -> str | None:
-    """Return a text such as "Firefox, Android", made of known words only."""
+    """Return the browser and operating system in a User-Agent, such as "Firefox, Android"."""
     browser = next((name for mark, name in BROWSERS.items() if mark in user_agent), None)
     system = next((name for name in SYSTEMS if name in user_agent), None)
     return ", ".join(filter(None, (browser, system))) or None

@@ -19,7 +19,7 @@ class PersonSession(Base):
     """A browser in which a member has signed in. Only the hash of its cookie is stored.
 
     The session grants the member's roles in the unit `reach` and below, or no role if `reach` is
-    None. It expires at `ends_at`, which each use postpones, but never past `expires_at`.
+    None. `ends_at` is the idle timeout, and `expires_at` is the absolute timeout.
     """
 
     __tablename__ = "person_session"

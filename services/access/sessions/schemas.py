@@ -41,7 +41,7 @@ class PersonTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class HeldRoleResponse:
-    """A member's role. If `is_open` is false, they need a passkey or a new invitation to use it."""
+    """A member's role. If `is_open` is false, this session does not grant its permissions."""
 
     role: Annotated[str, Word(*OFFICER_ROLES)]
     unit: UnitCode

@@ -52,7 +52,7 @@ def is_open() -> ColumnElement[bool]:
 def open_session(
     session: Session, settings: Config, headers: BrowserHeaders, proof: Proof
 ) -> dict[str, str]:
-    """Replace the browser's session. Returns the header that sets its cookie."""
+    """Sign a member in, ending any earlier session in the browser. Returns the cookie header."""
     end_browser_session(session, settings, headers)
     secret, now = new_token(), clock.now()
     opened = PersonSession(id=uuid4(), digest=digest(secret), **vars(proof))

@@ -21,7 +21,7 @@ from services.access.sessions.limits import Limit, client_address, keyed_hash
 
 
 class SignInCode(MailedCode):
-    """A mailed sign-in code, with hashes of the e-mail `address` and the `browser`'s cookie."""
+    """A mailed sign-in code, with hashes of the e-mail address and of the browser's cookie."""
 
     __tablename__ = "sign_in_code"
 
@@ -77,7 +77,7 @@ class VerifyResponse:
 COOKIE = Cookie("samtal_code")
 
 CLIENT_LIMIT = Limit("codes of a client", 60, timedelta(minutes=10))
-"""The limit per IP address. It is high because everybody at a meeting can share one."""
+"""How many sign-in codes one IP address may request. It is high, as a meeting may share Wi-Fi."""
 
 GUESS_LIMIT = Limit("typed codes of a client", 300, timedelta(minutes=10))
 
@@ -87,11 +87,11 @@ CLIENT_LIMITS_PER_ADDRESS = (
 )
 
 ADDRESS_LIMIT = Limit("codes of an address", 10, timedelta(hours=1))
-"""The limit per e-mail address. One client alone cannot exhaust it, and it resets in an hour."""
+"""How many sign-in codes one e-mail address may get. It is more than one client may request."""
 
 
 def count_request(session: Session, settings: Config, address: AddressOwners) -> None:
-    """Count a request for a code. Raises TooManyRequests alike for members and non-members."""
+    """Count a request for a sign-in code against the rate limits, even for a non-member."""
     for limit in CLIENT_LIMITS_PER_ADDRESS:
         limit.count(session, settings, f"{client_address()} {address.blind_index}")
     ADDRESS_LIMIT.count(session, settings, address.blind_index)

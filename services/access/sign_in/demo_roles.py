@@ -66,7 +66,7 @@ class DemoSignInRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoSignInResponse:
-    """The result of a demo sign-in. A volunteer gets a link's `token`, and other roles a cookie."""
+    """The result of a demo sign-in. For a volunteer, it has the `token` of a canvass link."""
 
     token: str | None
 

@@ -113,7 +113,7 @@ class SignInEntrypoints(AccessBase):
 
     @route("POST", "/sign-in/joining", None, response=SignedIn)
     def sign_in_after_joining(self, headers: BrowserHeaders, body: JoinerRequest) -> Raw:
-        """Sign in the unconfirmed member whom `POST /membership/joining/confirm` has just made.
+        """Sign in a new member who has just joined with `POST /membership/joining/confirm`.
 
         This works once. The session gives access to the member's own pages, but grants no role.
         """
@@ -310,7 +310,7 @@ class SignInEntrypoints(AccessBase):
         return client, IdentityProvider(client, self.settings.site)
 
     def _identify(self, secret: str, parameters: Mapping[str, str]) -> Proof:
-        """Ask the provider who the user is, and the register whether that is a member."""
+        """Complete a single sign-on, and look up the user in the member register."""
         client, provider = self._provider()
         # Check this before the OAuth state, because some providers omit the state from error
         # responses.

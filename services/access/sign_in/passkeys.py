@@ -83,7 +83,7 @@ class PasskeySignInRequest(CredentialRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class OwnPasskey:
-    """A passkey for the owner's roles in the unit `reach` and below. It was created on `device`."""
+    """A passkey for its owner's roles in the unit `reach` and below. It was created on `device`."""
 
     id: UUID
     reach: UnitCode
@@ -105,7 +105,7 @@ CLIENT_LIMIT = Limit("challenges of a client", 300, timedelta(minutes=10))
 
 MAX_PASSKEYS = 10
 GRACE_PERIOD = timedelta(hours=1)
-"""How long a passkey outlives its owner's last role, which may have been ended by mistake."""
+"""How long a passkey is kept after its owner's last role ends, in case that was a mistake."""
 
 
 def list_passkeys(session: Session, member_id: UUID) -> Sequence[Passkey]:
@@ -142,7 +142,7 @@ def add_passkey(
 
 
 def authenticate(session: Session, site: str, credential: str) -> Passkey:
-    """Return the passkey that made the credential. Raises NotFound if it is not registered."""
+    """Verify a sign-in `credential`, and return its passkey. Raises NotFound for an unknown one."""
     is_same = Passkey.credential_id == credential_id_of(credential)
     if member_id := session.scalar(select(Passkey.member_id).where(is_same)):
         lock_member(session, member_id)
@@ -161,7 +161,7 @@ def remove_passkeys(session: Session, *where: ColumnElement[bool]) -> None:
 
 
 def remove_unused_passkeys(session: Session) -> None:
-    """Remove the passkeys of members without a role, so that they do not work for a later role."""
+    """Remove the passkeys of members who no longer hold a role, so a later role needs a new one."""
     earlier = clock.now() - GRACE_PERIOD
     is_recent = KnownRole.is_held() | (KnownRole.changed_at > earlier)
     has_role = exists().where(KnownRole.member_id == Passkey.member_id, is_recent)

@@ -23,7 +23,7 @@ from services.access.webhooks.sender import TOTAL_SECONDS, SendFailed, send
 from services.access.webhooks.url_policy import Network
 
 RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
-"""The retry delays, nearly three days in total. After the last, delivery waits for a replay."""
+"""The delays between retries, nearly three days in total. Delivery then stops until resumed."""
 
 PAGE_SIZE = 100
 POLL_SECONDS = 1.0
@@ -31,7 +31,7 @@ ERROR_PAUSE_SECONDS = 5.0
 """The pause after an error in reading a feed or using the database."""
 
 LEASE = timedelta(seconds=2 * TOTAL_SECONDS)
-"""If a replica dies while it sends an event, another one repeats the event after this time."""
+"""How long a replica reserves an event that it is sending. If it dies, another then resends it."""
 
 log = structlog.get_logger(__name__)
 
@@ -167,7 +167,7 @@ def _is_due() -> ColumnElement[bool]:
 
 
 def _schedule_retry(failures: int, error: SendFailed) -> dict[str, Any]:
-    """Return the values that record the failure and schedule the retry, if one is left."""
+    """Return the column values that record a failed delivery and when, if ever, to retry it."""
     is_stopped = error.gone or failures > len(RETRY_DELAYS_SECONDS)
     retry_at = None
     if not is_stopped:

@@ -44,7 +44,7 @@ class DelivererProvider(Provider):
         return self._deliverer
 
     def stop(self) -> None:
-        """Finish the events that are being sent."""
+        """Stop the deliverer, after waiting for the events that it is sending."""
         self._deliverer.stopping.set()
         self._thread.wait()
 
@@ -92,7 +92,7 @@ class WebhookEntrypoints(Service):
     ) -> schemas.WebhookSecret:
         """Create a new signing secret for a webhook. Needs recent authentication.
 
-        During the overlap, requests are also signed with the earlier secrets.
+        For `overlap_seconds`, requests are also signed with the earlier secrets.
         """
         cipher, overlap = self.deliverer.cipher, body.overlap_seconds
         secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
@@ -110,7 +110,7 @@ class WebhookEntrypoints(Service):
         return use_cases.describe(session, webhook)
 
     def _check_webhook(self, request: schemas.WebhookChange) -> dict[str, Page]:
-        """Validate a webhook request, and return the last feed page of each service in it."""
+        """Validate a webhook request, and return the end of each event feed that it follows."""
         with self.database.read_only() as session:
             check_manager(session, self.caller)
         use_cases.check_may_follow(self.caller, request.events)

@@ -65,5 +65,5 @@ class FeedPosition(Base):
 
     @property
     def is_stopped(self) -> bool:
-        """Whether delivery has stopped until a replay."""
+        """Whether delivery has been given up, and must be resumed by hand."""
         return self.failures > 0 and self.retry_at is None

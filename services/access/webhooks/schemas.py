@@ -39,7 +39,7 @@ class RotationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReplayRequest:
-    """Resumes delivery, optionally `after` a given position in order to resend or skip events."""
+    """A request to resume a webhook. Set `after` to a feed position to resend or skip events."""
 
     source: Annotated[str | None, Word(*SERVICES)] = None
     after: Annotated[int | None, Count(0, END_OF_FEED)] = None
@@ -47,14 +47,14 @@ class ReplayRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class WebhookSecret:
-    """The signing secret, which cannot be read again."""
+    """A webhook's signing secret. It is shown only once."""
 
     secret: str
 
 
 @dataclass(frozen=True, kw_only=True)
 class FeedDelivery:
-    """The status of sending a service's events to a webhook. A success resets `failures`."""
+    """The status of sending one service's events to a webhook. A success resets `failures`."""
 
     source: Source
     position: int
@@ -71,7 +71,7 @@ class WebhookResponse:
     url: str
     events: list[str]
     has_operator_events: bool
-    """Whether the webhook gets events reserved for the operator, who alone can then change it."""
+    """Whether the webhook gets sensitive events. If so, only the operator can change it."""
     feeds: list[FeedDelivery]
 
 

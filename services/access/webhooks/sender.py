@@ -18,7 +18,7 @@ from services.access.webhooks.url_policy import Network, UrlRefused, parse, reso
 
 TIMEOUT = Timeout(connect=5, read=15)
 TOTAL_SECONDS = 25.0
-"""The limit for a whole attempt. The read timeout restarts whenever data arrives."""
+"""The time limit for sending one event, including a response that arrives slowly."""
 
 
 class SendFailed(Exception):

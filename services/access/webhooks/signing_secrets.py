@@ -23,9 +23,9 @@ def generate() -> SigningSecrets:
 
 
 def rotate(stored: SigningSecrets, now: datetime, overlap_seconds: int) -> SigningSecrets:
-    """Add a new secret. Each earlier one signs for at most `overlap_seconds` more.
+    """Add a new signing secret, and make the earlier ones expire within `overlap_seconds`.
 
-    A second rotation keeps the first secret too, because the receiver may still use it.
+    All unexpired secrets are kept, because the receiver may still use any of them.
     """
     end = now.timestamp() + overlap_seconds
     ends = {stored["secret"]: end, **stored.get("expiring", {})}

@@ -1,4 +1,4 @@
-"""Publishes the events that cause mail to participants, grouped so that a series sends one mail."""
+"""Publishes the events that trigger mail to participants, grouped to send one mail per series."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ PENDING = "pending_announcements"
 
 
 def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> None:
-    """Append the events to the outbox. Inside a `one_change` block, wait until the block ends."""
+    """Append the events to the outbox, or hold them until the current `one_change` block ends."""
     if PENDING not in session.info:
         outbox.append(session, *facts)
         return
@@ -28,7 +28,7 @@ def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> Non
 def one_change(session: Session) -> Iterator[None]:
     """Group the events announced in the `with` block, so that a series causes only one mail.
 
-    Events are grouped by type, series and person. Each lists its whole group in `activity_ids`.
+    Events are grouped by type, series and person. `activity_ids` lists the group's activities.
     """
     groups: dict[object, list[AnnouncedFact]] = defaultdict(list)
     session.info[PENDING] = groups

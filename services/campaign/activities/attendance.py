@@ -1,4 +1,4 @@
-"""Records the attendance of activities: members by id, guests as a number."""
+"""Records who attended an activity. Members are recorded by id, and guests are only counted."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
@@ -54,7 +54,7 @@ class JoinedProspect(Base):
 
 @dataclass(frozen=True)
 class Attendees:
-    """The ids of the people who attended. The counts of the activity also include erased people."""
+    """The ids of the people who attended an activity, except people whose data was erased."""
 
     members: list[UUID]
     """The ids of the members."""
@@ -177,8 +177,8 @@ def get_attendees(session: Session, activity: Activity) -> Attendees:
 def list_regulars(session: Session, activity: Activity) -> Regulars:
     """Return the current members who came most often to the unit's activities in the past year.
 
-    Attendance in the activity's own series ranks first. Board meetings and other activities are
-    counted separately, because only the unit's board may know who came to its meetings.
+    Members who came to the same series as `activity` are listed first. Board meetings are counted
+    separately from other activities, because only the board may know who came to them.
     """
     in_series = func.count(Activity.series_id).filter(Activity.series_id == activity.series_id)
     query = (
@@ -215,7 +215,7 @@ def erase_attendance(session: Session, member_ids: Collection[UUID]) -> None:
 def reassign_attendance(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's attendance to the surviving member, `into_id`.
 
-    If both members attended the same activity, one of the two attendances is voided.
+    If both members attended the same activity, the duplicate attendance is voided.
     """
     is_theirs = Attendance.member_id == member_id
     of_other = select(Attendance.activity_id).where(Attendance.member_id == into_id)

@@ -1,4 +1,4 @@
-"""Who sits on a unit's board. Nobody else sees its board meetings, not even the units above."""
+"""Tracks who sits on each unit's board, because only they may see that board's meetings."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -38,8 +38,8 @@ class EndedSeatData(SeatData, held_roles.EndedData):
 class BoardSeat(held_roles.RolePeriod, Base):
     """A role or elected office that a member holds, which may give a seat on the unit's board.
 
-    Roles outside the board are stored too, because a new programme can add them to the board.
-    `member_id` is not updated when members are merged, so queries must resolve it.
+    All roles are stored, because the party may later change which roles make up a board.
+    `member_id` is not updated when members are merged, so queries must look up the current id.
     """
 
     __tablename__ = "board_seat"

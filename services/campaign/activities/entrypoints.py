@@ -145,14 +145,14 @@ class ActivityEntrypoints(Service):
     def list_activity_counts(
         self, session: Session, tree: Tree, query: schemas.OrganiserQuery
     ) -> Page[StageCounts]:
-        """Count the activities of a unit and all units below it, by year and stage."""
+        """Count the activities in a unit and below it, by year and by stage, such as `held`."""
         return Page(count_stages(session, tree, query, boards_of_caller(self.caller)), None)
 
     @route("GET", "/activities/open", None)
     def list_open_activities(
         self, session: Session, tree: Tree, query: schemas.OpenActivitiesQuery
     ) -> Page[schemas.OpenActivity]:
-        """List upcoming public activities in a unit, its sub-units, ancestors and siblings."""
+        """List upcoming public activities of a unit and the units above, below and beside it."""
         tree.check_known(query.unit)
         page = queries.list_open_activities(session, tree, query)
         items = []
@@ -229,7 +229,7 @@ class ActivityEntrypoints(Service):
 
     @route("GET", "/activities/<uuid:activity_id>/regulars", "campaign:activities")
     def list_regulars(self, session: Session, activity: OrganisedActivity) -> Regulars:
-        """List the members who usually come to the organiser's activities."""
+        """List the members who most often attend the activities of this activity's unit."""
         return list_regulars(session, activity)
 
     @route(
@@ -315,9 +315,9 @@ class ActivityEntrypoints(Service):
 
     @route("POST", "/activities/series", "campaign:activities", response=ActivityResponse)
     def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
-        """Plan a series of activities, and return its first date.
+        """Plan a series of repeating activities, and return the first activity.
 
-        `GET /activities?series_id=` lists all dates.
+        `GET /activities?series_id=` lists all activities in the series.
         """
         check_may_plan(self.caller, body)
         with one_change(session):
@@ -340,11 +340,11 @@ class ActivityEntrypoints(Service):
         activity: Annotated[OrganisedActivity, UNLOCKED],
         body: ActivityChange,
     ) -> Activity:
-        """Change a planned activity and the later dates of its series.
+        """Change a planned activity and the later activities in its series.
 
-        A later date that was edited individually keeps the edited values. For example, a date that
-        was moved is not moved again, but does get a new title. If a monthly series moves to another
-        week of the month, the later dates move to that week too.
+        A later activity that was edited individually keeps the edited values. For example, an
+        activity that was moved is not moved again, but does get a new title. If a monthly series
+        moves to another week of the month, the later activities move to that week too.
         """
         series.change_series(session, tree, activity, body)
         if body.entry_id is not UNSET:
@@ -363,7 +363,7 @@ class ActivityEntrypoints(Service):
         activity: Annotated[OrganisedActivity, UNLOCKED],
         body: ActivityCancelRequest,
     ) -> Activity:
-        """Cancel an activity and the later dates of its series."""
+        """Cancel an activity and the later activities in its series."""
         series.cancel_series(session, activity, body.reason)
         return activity
 
@@ -425,7 +425,7 @@ class ActivityEntrypoints(Service):
 
     @route("GET", "/me/activities", "me")
     def list_own_activities(self, session: Session, tree: Tree, query: Paging) -> Page[OwnActivity]:
-        """List the upcoming activities near the caller, with their own sign-ups, soonest first."""
+        """List the activities that the caller can attend, soonest first, with their sign-ups."""
         member = signed_in_member(session, self.caller)
         return own_activities.list_activities(session, tree, member, query)
 
@@ -481,7 +481,7 @@ class ActivityEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
-        """List the activities planned for a given day and have at least one participant."""
+        """List the activities that are planned for a given day and have participants."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return OccasionIds(ids=mail_lookups.ids_with_participants(session, body.day))

@@ -32,9 +32,9 @@ Guests = Annotated[int, Count(0, MAX_GUESTS)]
 class AnnouncedFact(CampaignFact):
     activity_id: UUID
     activity_ids: list[UUID] | None = None
-    """The ids of all activities in a series that the same change affected, if there are several.
+    """The ids of all the activities that were changed together, if a series was changed.
 
-    For a sign-up, the activities where the person is on the waiting list come last.
+    In a sign-up event, the activities where the person is on the waiting list come last.
     """
 
 
@@ -61,10 +61,10 @@ class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
-    """An activity was held, or its attendance was changed afterwards.
+    """An activity was held, or its attendance was corrected afterwards.
 
-    `corrected` is true for a change, and is otherwise left out. Of several events about one
-    activity, the event with the highest `version` is current.
+    `corrected` is true for a correction, and is otherwise left out. If an activity has several
+    events, the event with the highest `version` is current.
     """
 
     corrected: bool | None = None
@@ -85,7 +85,7 @@ class ActivityCancelled(ActivityFact, AnnouncedFact, subject="activity/{activity
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityMoved(AnnouncedFact, subject="activity/{activity_id}"):
-    """An activity got another time, place, link or mode, or was restored after a cancellation."""
+    """An activity's time, place, link or `mode` changed, or its cancellation was undone."""
 
     version: Version
 
@@ -106,9 +106,9 @@ class SignupFact(AnnouncedFact):
 
 @dataclass(frozen=True, kw_only=True)
 class SignupRecorded(SignupFact, subject="activity/{activity_id}"):
-    """A member or a prospect signed up for an activity, or is on its waiting list (`waiting`).
+    """A member or a prospect signed up for an activity, or joined its waiting list (`waiting`).
 
-    Also published when a sign-up is restored because a member's departure was a mistake.
+    Also published when a member who was wrongly recorded as having left gets a sign-up back.
     """
 
     waiting: bool
@@ -121,9 +121,9 @@ class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(SignupFact, subject="activity/{activity_id}"):
-    """A member or a prospect lost their seat in an upcoming activity. Not published on erasure.
+    """A member or prospect lost their seat in an upcoming activity, unless they were erased.
 
-    `seat_changes` counts the events about the activity's sign-ups, including this one.
+    `seat_changes` is the number of sign-up events for the activity so far, including this event.
     """
 
     seat_changes: int
@@ -131,7 +131,7 @@ class SeatReleased(SignupFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
-    """A member attended an activity of the unit, perhaps as a guest before joining."""
+    """A member attended a unit's activity, possibly as a guest before they joined the party."""
 
     activity_id: UUID
     member_id: UUID
@@ -141,7 +141,7 @@ class ActivityAttended(CampaignFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class AttendanceVoided(ActivityAttended, subject="activity/{activity_id}"):
-    """A member's attendance at an activity was voided, as a mistake or a duplicate.
+    """A member's attendance at an activity was voided, because it was a mistake or a duplicate.
 
-    This reverses one `activity_attended` event of the member, or of a member merged into them.
+    This reverses one `activity_attended` event, which may have the member's id from before a merge.
     """

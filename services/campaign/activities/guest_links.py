@@ -1,4 +1,4 @@
-"""The link in a guest's mail, with which they withdraw a sign-up without an account.
+"""The link that is mailed to a guest, so that they can cancel a sign-up without an account.
 
 The link's token is the encrypted id of the sign-up, so no token needs to be stored, and the links
 in earlier messages keep working.
@@ -41,9 +41,9 @@ class GuestWithdrawalRequest(GuestTokenRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class GuestSignup:
-    """A guest's sign-up for an activity. `is_over` means that it has ended or was cancelled.
+    """A guest's sign-up for an activity. `is_over` is true if the activity ended or was cancelled.
 
-    `later_dates` counts the guest's sign-ups for later dates of the series.
+    `later_dates` counts the guest's sign-ups for later activities in the same series.
     """
 
     title: str
@@ -104,7 +104,7 @@ def withdraw_guest_signup(
 def _later_signups(
     session: Session, activity: Activity, signup: Signup
 ) -> list[tuple[Activity, Signup]]:
-    """Return the guest's sign-ups for the later dates of the series that are still to come."""
+    """Return the guest's sign-ups for upcoming activities later in the same series."""
     if activity.series_id is None or signup.prospect_id is None:
         return []
     query = select(Activity, Signup).join(Signup).order_by(Activity.starts_at)

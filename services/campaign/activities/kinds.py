@@ -1,4 +1,4 @@
-"""The kinds of activity, which the party's programme defines or head office adds later."""
+"""The kinds of activity. The party's programme defines them, and head office can add more."""
 
 from dataclasses import dataclass
 from typing import Annotated
@@ -60,9 +60,9 @@ def check_kind(session: Session, word: str) -> None:
 
 
 def find_faults(session: Session, programme: Programme) -> list[Fault]:
-    """Report the activity kinds that a new programme removes and only non-public activities use.
+    """Report each kind of activity that `programme` lacks, if only non-public activities use it.
 
-    Those may be decision meetings, which would wrongly count towards goals without their kind.
+    They may be decision meetings, which would wrongly count towards goals if the kind was removed.
     """
     removed = (
         select(Activity.kind, func.count())

@@ -33,7 +33,7 @@ MAX_TOPICS = 200
 
 
 class LeaderOffer(Base):
-    """A member's offer to lead activities in any unit, valid while they hold a public office."""
+    """A member's offer to lead activities in any unit, valid while they hold public office."""
 
     __tablename__ = "leader_offer"
 
@@ -79,7 +79,7 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
 
 
 def list_offers(session: Session, topic: str | None) -> list[Offer]:
-    """Return the offers to lead on a topic. The caller must check who still holds an office."""
+    """Return the offers to lead activities on a topic, even from former office holders."""
     return [
         from_attributes(Offer, offer)
         for offer in session.scalars(select(LeaderOffer))
@@ -90,7 +90,7 @@ def list_offers(session: Session, topic: str | None) -> list[Offer]:
 def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
     """Raise Invalid unless the chosen leader may be asked to lead the activity.
 
-    The error does not reveal whether the member exists. The caller must have locked merges.
+    The error does not reveal whether the member exists. Call `lock_merges` first.
     """
     member_id = activity.leader_id
     if member_id is None:
@@ -119,7 +119,7 @@ def announce_request(session: Session, activity: Activity) -> None:
 
 
 def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[Leader]:
-    """Return the leaders of the requested activities whose names the reader may see.
+    """Return the leaders of the requested activities, if the reader may see the leaders' names.
 
     Organisers see every leader whom they asked, and members see leaders who have accepted. The
     public sees only leaders who have also agreed to be named.
@@ -141,7 +141,7 @@ def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[
 def release_leaders(
     session: Session, member_ids: Collection[UUID], *only: ColumnElement[bool]
 ) -> None:
-    """Delete the members' offers, and remove them as leaders of their activities."""
+    """Delete these members' offers to lead activities, and remove the members as leaders."""
     led = update(Activity).where(Activity.leader_id.in_(member_ids), *only)
     session.execute(led.values(leader_id=None, leader_answer=None, leader_is_public=False))
     session.execute(delete(LeaderOffer).where(LeaderOffer.member_id.in_(member_ids)))
@@ -150,7 +150,7 @@ def release_leaders(
 def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's offer to lead, and the activities they lead, to member `into_id`.
 
-    The surviving member must accept again, or a mistaken merge would publish their name.
+    That member is asked again to lead, so that a mistaken merge cannot publish their name.
     """
     led = update(Activity).filter_by(leader_id=member_id)
     coming = led.filter_by(leader_answer="accepted").where(Activity.status != "held")

@@ -43,7 +43,7 @@ def _names_leader(activity: Activity) -> bool:
 
 
 def later_dates(session: Session, activity: Activity) -> Sequence[Activity]:
-    """Return the later dates of the series that an invitation to this activity may mention."""
+    """Return the later activities in the series that an invitation to `activity` may mention."""
     if activity.series_id is None:
         return []
     query = select(Activity).where(
@@ -82,7 +82,7 @@ def ids_with_participants(session: Session, day: date) -> list[UUID]:
 
 
 def next_open_activity(session: Session, tree: Tree, unit: str) -> Activity | None:
-    """Return the next public activity of the unit or its branch, or else of its district."""
+    """Return the next public activity of the unit or its branch, falling back to its district."""
     upcoming = (
         select(Activity)
         .where(Activity.open, Activity.status == "planned", Activity.starts_at > clock.now())

@@ -29,17 +29,18 @@ STATUSES = tuple(EVENT_OF_STATUS)
 class Activity(Replayable):
     """An activity organised by a unit.
 
-    `held_on` is the local start date, unless the attendance report gives another date. `members`
-    and `guests` are attendee counts. `grade`, `worked` and `improve` hold the unit's evaluation.
+    `held_on` is the local start date, unless the attendance was recorded for another date.
+    `members` and `guests` count the attendees. `grade`, `worked` and `improve` are the unit's
+    evaluation.
 
-    `entry_id` links the activity to an entry in the annual plan. Each date of a series is an
-    activity of its own, whose `series_id` is the id of the first date.
+    `entry_id` links the activity to an entry in an annual plan. In a repeating series, each date is
+    a separate activity, and `series_id` is the id of the first activity.
 
-    `leader_id` is the member who was asked to lead. `leader_is_public` is their agreement to be
-    named on the public page.
+    `leader_id` is the member who was asked to lead. `leader_is_public` is true if the leader has
+    agreed to be named on the public page.
 
-    `board_only` marks a board meeting. It is stored here, so that a later change to the rules for
-    the activity's kind cannot reveal the meeting.
+    `board_only` marks a board meeting. The flag is stored on each activity, so that changing the
+    rules for a kind of activity cannot reveal existing meetings.
 
     `version` counts the changes to the activity, and `seat_changes` counts the events about its
     sign-ups. The mail service uses their sum as the version of its calendar invitations.
@@ -142,7 +143,7 @@ class Activity(Replayable):
         self.grade, self.worked, self.improve = grade, worked, improve
 
     def reopen(self) -> None:
-        """Make a held activity planned again, without its counts and evaluation."""
+        """Mark a held activity as planned again, clearing its attendee counts and evaluation."""
         self.evaluate(None, None, None)
         self.status, self.members, self.guests, self.signatures = "planned", 0, 0, None
 
@@ -162,16 +163,15 @@ class Signup(Replayable):
     `number` is the position in the sign-up order, starting at 1. Erasing a member clears
     `member_id` but keeps the row.
 
-    `public` marks a sign-up made on the public page. These do not count towards the participant
-    limit, so anonymous visitors cannot fill an activity. A public sign-up for a series has one row
-    per date, and `first_signup_id` refers to the first row.
+    `public` marks a sign-up made on the public page. Public sign-ups do not count towards the
+    participant limit, so anonymous visitors cannot fill an activity. A public sign-up for a series
+    has one row per date, and `first_signup_id` refers to the first row.
 
-    `cancelled_by_departure` marks a sign-up that was cancelled because the member left the party.
-    `cancelled_by_guest` marks a sign-up that a guest withdrew through the link in their mail.
+    `status_at_cancellation` is the status that the sign-up had when the activity was cancelled. It
+    decides whether the person is told of the cancellation.
 
-    `status_at_cancellation` is the sign-up's status when the activity was cancelled, and decides
-    whether the person is notified. `merged_from` is the member who had the seat before a merge, and
-    who is notified if the merge is undone.
+    If a merge of two members moved the sign-up, `merged_from` is the member who had it before. That
+    member is notified if the merge is undone.
     """
 
     __tablename__ = "signup"
@@ -196,7 +196,7 @@ class Signup(Replayable):
 
 
 class ConferenceYear(Base):
-    """Maps a calendar year to its conference. There is at most one per year."""
+    """Records which activity is a year's conference, so that a year has at most one conference."""
 
     __tablename__ = "conference_year"
 

@@ -1,4 +1,4 @@
-"""The activities near a signed-in member, and the member's own sign-ups."""
+"""Lets a signed-in member list upcoming local activities, sign up and cancel sign-ups."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -56,10 +56,10 @@ class OwnSignup:
 class OwnActivity:
     """An upcoming activity, as a member sees it.
 
-    `organiser` is null if the member's own unit holds the activity. The online meeting's `link` is
-    given only to the leader and to members with a seat. `free_seats` is null if seats are
-    unlimited. `waiting_position` counts from 1. `public_path` is the activity's public page, if it
-    has one.
+    `organiser` is null if the member's own unit organises the activity. The online meeting's `link`
+    is given only to the leader and to members with a seat. `free_seats` is null if seats are
+    unlimited. `waiting_position` is the member's place on the waiting list, starting at 1.
+    `public_path` is the URL path of the activity's public page, if it has one.
     """
 
     id: UUID
@@ -109,7 +109,7 @@ def sign_up(
 
 
 def _lock_dates(session: Session, activity_id: UUID, *, series: bool) -> list[Activity]:
-    """Lock and return the activity, plus the upcoming later dates of its series if `series`."""
+    """Lock and return the activity. If `series` is true, also include its upcoming later dates."""
     later = lock_later_dates(session, get_activity(session, activity_id)) if series else []
     first = get_activity(session, activity_id, lock=True)
     return [first, *(each for each in later if each.ends_at > clock.now())]
@@ -157,9 +157,9 @@ def list_activities(
 ) -> Page[OwnActivity]:
     """Return the upcoming activities that a member can attend or has signed up for.
 
-    They are the activities of the member's units, the open activities of the branch's associations,
-    and the meetings of any board on which the member sits. An unconfirmed member is offered only
-    open activities. A cancelled activity is still listed for members who had signed up.
+    A member can attend the activities of their unit and the units above it, public activities
+    anywhere in their branch, and the meetings of any board on which they sit. A member whose
+    membership is not yet confirmed is offered only public activities.
     """
     if member.unit is None:
         return Page([], None)

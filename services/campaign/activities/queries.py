@@ -52,10 +52,10 @@ EXPORT_COLUMNS = (
 
 
 def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> Activity:
-    """Return the activity.
+    """Return the activity with this id.
 
-    If `lock` is true, the activity's row is locked until the transaction ends. Member merges are
-    blocked for the same time.
+    If `lock` is true, the activity's row is locked, and members cannot be merged, until the
+    transaction ends.
     """
     if lock:
         Activity.before_lock(session)
@@ -63,7 +63,7 @@ def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> 
 
 
 def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
-    """Lock the activity and its whole series. Return the planned dates after it, earliest first."""
+    """Lock the activity's whole series, and return its later planned activities, earliest first."""
     lock_merges(session)
     query = select(Activity).where(
         Activity.series_id == activity.series_id
@@ -80,9 +80,9 @@ def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
 def list_activities(
     session: Session, tree: Tree, query: ActivitiesQuery, boards: Collection[str] = ()
 ) -> Page[Activity]:
-    """Return a page of matching activities, earliest first, or latest first for a past `stage`.
+    """Return a page of matching activities, earliest first unless `query` asks for past ones.
 
-    `boards` are the units whose board meetings the caller may see.
+    `boards` lists the units whose board meetings the caller may see.
     """
     statement = select(Activity).where(
         is_organised_by(tree, query),
@@ -126,7 +126,7 @@ def export_rows(
 
 @dataclass(frozen=True, kw_only=True)
 class StageCounts:
-    """The number of activities in each stage in one year."""
+    """One year's number of activities in each stage, such as upcoming or held."""
 
     year: int
     upcoming: int

@@ -74,7 +74,7 @@ Areas = Annotated[list[UUID], Length(max=MAX_AREAS), check_distinct]
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityRequest:
-    """A request to plan an activity. It is public by default, unless its kind is members-only."""
+    """A request to plan an activity. The activity is public by default, if its kind allows that."""
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
@@ -97,14 +97,14 @@ class ActivityRequest:
     open: bool | None = None
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = None
-    """Why the activity is not open to the public. Members-only kinds need no reason."""
+    """Why the activity is not open to the public. Not needed if its kind is for members only."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = None
     """The entry of an annual plan that the activity carries out."""
     template_id: UUID | None = None
     leader_id: UUID | None = None
-    """The member who is asked to lead. They must belong to the unit, or have offered to lead."""
+    """The member who is asked to lead, who must belong to the unit or have offered to lead."""
     partners: Partners = field(default_factory=list)
     """The partner organisations that take part, chosen from the list in the party's programme."""
     other_partners: OtherPartners = field(default_factory=list)
@@ -112,7 +112,7 @@ class ActivityRequest:
     areas: Areas = field(default_factory=list)
     """The ids of the areas to assign to volunteers, if this is a door-knocking activity."""
     campaign_id: UUID | None = None
-    """The campaign in which the visits of a door-knocking activity count."""
+    """The campaign that the visits count towards, if this is a door-knocking activity."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -123,16 +123,16 @@ class ActivityResponse(ActivityRequest):
     series_id: UUID | None
     """The id of the first activity in the series, or null if the activity does not repeat."""
     all_day: bool
-    """Whether it starts and ends at local midnight."""
+    """Whether the activity starts and ends at local midnight."""
     held_on: date
-    """The local date on which the activity starts, or the date recorded with its attendance."""
+    """The local date on which the activity starts, unless its attendance gives another date."""
     open: bool
     board_only: bool
-    """Whether only the unit's board sees it."""
+    """Whether the activity is a board meeting, which only the unit's board can see."""
     status: Annotated[str, Word(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
     leader_answer: Annotated[str | None, Word(*LEADER_ANSWERS)]
-    """The leader's answer to the request to lead. It is hidden from callers in other units."""
+    """Whether the member who was asked to lead has accepted. Hidden from callers in other units."""
     cancel_reason: str | None
     """Why it was cancelled."""
     members: int
@@ -144,22 +144,22 @@ class ActivityResponse(ActivityRequest):
     grade: Annotated[int | None, Count(1, 5)]
     """The organising unit's rating of how the activity went, from 1 to 5."""
     worked: Annotated[str | None, Text(high=1000)]
-    """What worked well, from the evaluation."""
+    """What worked well, according to the organisers' evaluation of the activity."""
     improve: Annotated[str | None, Text(high=1000)]
-    """What to do better, from the evaluation."""
+    """What to do better, according to the organisers' evaluation of the activity."""
     version: Annotated[int, Count(1)]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ListedActivity(ActivityResponse):
-    """An activity with its numbers of sign-ups."""
+    """An activity, with the number of members and prospects who have signed up."""
 
     unit_name: str
     """The name of the organising unit."""
     signed_up_members: int
-    """The number of members who signed up, without the waiting list."""
+    """The number of members who signed up, excluding those on the waiting list."""
     signed_up_prospects: int
-    """The number of prospects who signed up, without the waiting list."""
+    """The number of prospects who signed up, excluding those on the waiting list."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -176,10 +176,10 @@ class Organiser:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenActivity:
-    """The public details of an open activity. The meeting link is only given on sign-up.
+    """The public details of an activity that anyone may attend, without its online meeting link.
 
-    `organiser` is the unit that organises the activity. The field is null for activities of the
-    queried unit and the units below it.
+    `organiser` is the unit that organises the activity. It is null if that unit is the one in the
+    request, or is below it.
     """
 
     id: UUID
@@ -223,7 +223,7 @@ class ActivitiesExportQuery(DaysQuery, OrganiserQuery):
 @dataclass(frozen=True, kw_only=True)
 class ActivitiesQuery(ActivitiesExportQuery, Paging):
     series_id: UUID | None = None
-    """Only the dates of this series."""
+    """Only the activities in this series."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -245,13 +245,13 @@ class ActivityChange:
     open: bool = UNSET
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
-    """Why the activity is not open to the public. Members-only kinds need no reason."""
+    """Why the activity is not open to the public. Not needed if its kind is for members only."""
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = UNSET
     """The entry of an annual plan that the activity carries out."""
     leader_id: UUID | None = UNSET
-    """The member who is asked to lead. They must belong to the unit, or have offered to lead."""
+    """The member who is asked to lead, who must belong to the unit or have offered to lead."""
     partners: Partners = UNSET
     """The partner organisations that take part, chosen from the list in the party's programme."""
     other_partners: OtherPartners = UNSET
@@ -259,13 +259,13 @@ class ActivityChange:
     areas: Areas = UNSET
     """The ids of the areas to assign to volunteers, if this is a door-knocking activity."""
     campaign_id: UUID | None = UNSET
-    """The campaign in which the visits of a door-knocking activity count."""
+    """The campaign that the visits count towards, if this is a door-knocking activity."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
     reason: Annotated[str, Word(*CANCEL_REASONS)]
-    """Why the activity is cancelled. A `mistake` is left out of lists that filter by `stage`."""
+    """Why the activity is cancelled. If it was a `mistake`, lists filtered by `stage` omit it."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Series of repeating activities. Each date is an activity of its own, at the same local time."""
+"""Series of repeating activities. Each date is a separate activity, at the same local time."""
 
 from collections import Counter
 from collections.abc import Callable, Sequence
@@ -34,11 +34,11 @@ GROUPS = (TIMES, ("mode", "place", "link"), ("open", "closed_reason"))
 
 @dataclass(frozen=True, kw_only=True)
 class SeriesRequest(ActivityRequest):
-    """The first date of a series, and how it repeats. `count` includes the first date.
+    """A request to plan a series: its first activity, how often it repeats, and the total `count`.
 
-    All dates have the same weekday and local times, regardless of daylight saving time. `month`
-    repeats in the same week of the month, such as the second Tuesday. The fifth week means the
-    last.
+    All activities have the same weekday and local times, regardless of daylight saving time. A
+    monthly series repeats in the same week of the month, such as on the second Tuesday. A series
+    that starts in a fifth week uses each month's last week.
     """
 
     every: Interval
@@ -59,7 +59,7 @@ class Hours(NamedTuple):
         return cls(start.time(), length)
 
     def on(self, day: date) -> dict[str, datetime]:
-        """Return `starts_at` and `ends_at` on `day`, moving past any daylight saving gap."""
+        """Return the start and end on `day`. Times that daylight saving skips are moved forward."""
         local = datetime.combine(day, self.start, clock.TIME_ZONE)
         start, end = local.astimezone(UTC), (local + self.length).astimezone(UTC)
         return {"starts_at": start, "ends_at": end if end > start else start + self.length}
@@ -76,7 +76,7 @@ def nth_day(first: date, every: Interval, number: int) -> date:
 
 
 def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[Activity, bool]:
-    """Plan all dates of a series, and return the first. Its id is also the id of the series."""
+    """Plan all activities in a series, and return the first, whose id is also the series' id."""
     first = from_attributes(ActivityRequest, request)
     stored, is_new = plan_activity(session, tree, first, request.id, request.every)
     dates = select(func.count()).where(Activity.series_id == request.id)
@@ -93,10 +93,10 @@ def plan_series(session: Session, tree: Tree, request: SeriesRequest) -> tuple[A
 
 
 def change_series(session: Session, tree: Tree, first: Activity, request: ActivityChange) -> None:
-    """Change an activity and the later dates of its series.
+    """Change an activity and the later activities in its series.
 
-    A later date keeps any value in which it differs from most dates, because it was edited
-    individually. For example, a date that was moved is not moved again.
+    If a later activity has a value that differs from most of the series, it was edited individually
+    and keeps that value. For example, an activity that was moved is not moved again.
     """
     later = lock_later_dates(session, first)
     groups = {_group_of(name) for name in dict(provided_fields(request))}
@@ -132,7 +132,7 @@ def _new_days(first: Activity, old_day: date, later: Sequence[Activity]) -> dict
 
 
 def _shift_of_later(old_day: date, new_day: date, later_day: date) -> timedelta:
-    """Return how far to move a series' later activities so they fall on `new_day`'s weekday."""
+    """Return how far to move a series' later activities, so that they get `new_day`'s weekday."""
     if old_day.weekday() == later_day.weekday():
         return new_day - old_day
     # The changed date was already on another weekday than the series, so shift the later dates to
@@ -155,7 +155,7 @@ def _values(group: tuple[str, ...], activity: Activity) -> str:
 def _followers(
     first: Activity, later: Sequence[Activity], values_of: Callable[[Activity], str]
 ) -> list[Activity]:
-    """Return the activities in `later` whose `values_of` result is the series' most common one."""
+    """Return the activities in `later` whose `values_of` matches the series' most common value."""
     [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
     return [each for each in later if values_of(each) == usual]
 
@@ -170,7 +170,7 @@ def _new_values(group: tuple[str, ...], first: Activity, day: date) -> dict[str,
 
 
 def cancel_series(session: Session, first: Activity, reason: str) -> None:
-    """Cancel an activity and the later dates of its series that are still planned."""
+    """Cancel an activity, and the later activities in its series that are still planned."""
     with one_change(session):
         for activity in (first, *lock_later_dates(session, first)):
             cancel_activity(session, activity, reason)

@@ -28,7 +28,7 @@ from services.campaign.known_members import has_left, is_erased, resolve_known_m
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
 public_id = func.coalesce(Signup.first_signup_id, Signup.id)
-"""The id by which the membership service knows a sign-up from the public page."""
+"""SQL for the id that the membership service gave to a sign-up made on the public page."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,7 +122,7 @@ def announce_signup(session: Session, activity: Activity, signup: Signup) -> Non
 def announce_release(
     session: Session, activity: Activity, signup: Signup, member_id: UUID | None = None
 ) -> None:
-    """Publish SeatReleased if the activity is upcoming. `member_id` defaults to the sign-up's."""
+    """Publish that a member (by default the sign-up's) lost a seat, if the activity is upcoming."""
     if activity.status == "planned" and activity.ends_at > clock.now():
         ids = _count_change(activity, signup) | {"member_id": member_id or signup.member_id}
         announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
@@ -145,14 +145,14 @@ def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
 def is_participant(session: Session, activity: Activity, signup: Signup) -> bool:
     """Return whether the sign-up belongs to somebody who is allowed to see the activity.
 
-    A member who leaves a unit's board keeps their sign-ups, which count again after a re-election.
+    Former board members keep their sign-ups for board meetings, in case they are re-elected.
     """
     person_id = signup.member_id or signup.prospect_id
     return person_id is not None and not is_hidden_from_member(session, activity, person_id)
 
 
 def store_participants(session: Session, activity: Activity) -> None:
-    """Store who must be told of a cancellation, even if they leave before the mail is sent."""
+    """Record who is signed up when an activity is cancelled, so that they can be told by mail."""
     for signup in session.scalars(select(Signup).where(Signup.activity_id == activity.id)).all():
         is_told = is_participant(session, activity, signup)
         signup.status_at_cancellation = signup.status if is_told else None
@@ -163,8 +163,7 @@ def sign_up_prospect(
 ) -> None:
     """Sign up a prospect from the public page. `series` includes the later dates of a series.
 
-    Invalid sign-ups are silently ignored. They are expected, because anyone can submit any ids on
-    that page.
+    Invalid sign-ups are silently ignored, because anyone can submit any ids on that page.
     """
     if is_erased(session, prospect_id) or (first := session.get(Activity, activity_id)) is None:
         return
@@ -207,9 +206,9 @@ def _add_public(session: Session, activity: Activity, signup: Signup) -> None:
 
 
 def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
-    """Cancel a sign-up made on the public page, on all its dates.
+    """Cancel a sign-up made on the public page, for every activity in the series that it covers.
 
-    This also works if the withdrawal event arrives before the sign-up event.
+    This also works if the event about the withdrawal arrives before the event about the sign-up.
     """
     if (first := session.get(Activity, activity_id)) is None:
         return

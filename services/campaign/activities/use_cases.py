@@ -59,7 +59,7 @@ def plan_activity(
     series_id: UUID | None = None,
     series_every: str | None = None,
 ) -> tuple[Activity, bool]:
-    """Plan an activity. It is public by default, unless its kind is members-only."""
+    """Plan an activity. The activity is public by default, unless its kind is for members only."""
     activity = Activity(**_columns(request), status="planned", members=0, guests=0, version=1)
     if request.open is None:
         activity.open = not activity.rules.is_closed
@@ -140,7 +140,7 @@ def _check_new_activity(session: Session, tree: Tree, activity: Activity) -> Non
 def _check_change(session: Session, tree: Tree, changed: Activity, names: Set[str]) -> None:
     """Validate a changed activity. `names` are the fields that the request changes.
 
-    Only those fields are checked against the kind's rules, which a new programme may have changed.
+    Only those fields must follow the rules for this kind of activity, since the rules can change.
     """
     _check_activity(session, tree, changed)
     if names & {"open", "closed_reason"}:
@@ -227,7 +227,7 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
 
 
 def restore_activity(session: Session, activity: Activity) -> None:
-    """Make a cancelled activity planned again, with its sign-ups. Ignores other activities."""
+    """Undo an activity's cancellation, if it is cancelled. Its sign-ups are kept."""
     if activity.status == "cancelled":
         activity.status, activity.cancel_reason = "planned", None
         publish_activity(session, activity)
@@ -239,7 +239,7 @@ def restore_activity(session: Session, activity: Activity) -> None:
 def publish_activity(session: Session, activity: Activity, *, corrected: bool = False) -> None:
     """Increment the activity's version and publish an event with its current state.
 
-    The caller must hold the activity's row lock. `corrected` means that it was already held.
+    The caller must have locked the activity. Set `corrected` when changing recorded attendance.
     """
     activity.version += 1
     append_event(session, activity, corrected=corrected)
@@ -275,10 +275,10 @@ def unlist_area(session: Session, area_id: UUID) -> None:
 
 
 def reserve_conference_year(session: Session, activity_id: UUID, held_on: date | None) -> None:
-    """Reserve a calendar year for a conference, and release its previous year.
+    """Reserve the year of `held_on` for a conference, and release any year that it had before.
 
-    The year is taken from the date `held_on`. If `held_on` is None, no new year is reserved. Raises
-    Conflict if another conference has reserved that year.
+    If `held_on` is None, no new year is reserved. Raises Conflict if another conference has
+    reserved the year.
     """
     query = select(ConferenceYear.year).where(ConferenceYear.activity_id == activity_id)
     reserved_year = session.scalar(query)

@@ -1,4 +1,4 @@
-"""Lets a unit override (adapt) a plan's entries, and shows the plan with those overrides."""
+"""Lets a unit override the entries of an annual plan, and shows the plan with the overrides."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -24,9 +24,9 @@ from services.campaign.annual_plans.schemas import AdaptationRequest, EntryPlann
 from services.campaign.annual_plans.templates import Template, get_version
 
 Adaptations = Mapping[UUID, list[AnnualPlanAdaptation]]
-"""Maps each plan entry's id to the overrides (adaptations) that apply to one unit.
+"""Maps the id of each annual plan entry to the overrides that apply to one unit.
 
-Each list is sorted nearest first: the unit, then its parent, and so on.
+Each list starts with the unit's own overrides, followed by its parent's, and so on.
 """
 
 
@@ -68,7 +68,7 @@ def adapt_entry(
 def adaptations_for_unit(
     session: Session, tree: Tree, entries: Iterable[AnnualPlanEntry], unit: str
 ) -> Adaptations:
-    """Return the adaptations made by a unit and its ancestors, by entry id."""
+    """Return a unit's and its ancestors' overrides of annual plan entries, by entry id."""
     path = tree.path(unit)
     by_entry: dict[UUID, list[AnnualPlanAdaptation]] = {entry.id: [] for entry in entries}
     query = select(AnnualPlanAdaptation).where(
@@ -95,10 +95,9 @@ class AdaptedEntry(NamedTuple):
 def apply_adaptations(
     entry: AnnualPlanEntry, adaptations: Sequence[AnnualPlanAdaptation]
 ) -> AdaptedEntry:
-    """Return the entry's values with the nearest unit's overrides applied.
+    """Return an annual plan entry's values, with the first item of `adaptations` applied.
 
-    `adaptations` must be sorted nearest first: the unit, then its parent, and so on. Only the first
-    item is used.
+    `adaptations` must start with the unit's own overrides, followed by its parent's, and so on.
     """
     if not adaptations:
         return AdaptedEntry(entry.title, entry.from_on, entry.to_on, False, None)

@@ -36,10 +36,10 @@ WORDS = TEXTS["calendars"]
 
 
 class CalendarToken(Replayable):
-    """The link token of a unit's calendar feed, stored as a hash.
+    """The secret token in the URL of a unit's calendar feed, stored as a hash.
 
-    The secret is in the URL, because calendar apps cannot send an access token. `creator` is the
-    member who created the link token, or None for another system.
+    The token is in the URL because calendar apps cannot send an access token. `creator` is the
+    member who created the token, or None if another system did.
     """
 
     __tablename__ = "calendar_token"
@@ -67,7 +67,7 @@ class CalendarTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class CalendarTokenResponse(CalendarTokenRequest):
-    """A calendar token. `creator` is the member who created it, or null for another system."""
+    """A calendar feed's token. `creator` is the member who created it, or null if a system did."""
 
     unit: UnitCode
     creator: UUID | None
@@ -110,7 +110,7 @@ def create_token(
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
-    """Revoke the calendar tokens that these members created, and overwrite their `creator`."""
+    """Revoke the calendar tokens that these members created, and attribute them to `creator`."""
     theirs = update(CalendarToken).where(CalendarToken.creator.in_(member_ids))
     session.execute(theirs.where(CalendarToken.revoked_at.is_(None)).values(revoked_at=clock.now()))
     session.execute(theirs.values(creator=creator))
@@ -126,7 +126,7 @@ def revoke_tokens_of(
 
 
 def check_token(session: Session, token: str, unit: str) -> None:
-    """Raise Unauthorized unless the link token is valid for this unit's calendar."""
+    """Raise Unauthorized unless the token from the URL is valid for this unit's calendar."""
     query = select(CalendarToken.unit).where(
         CalendarToken.digest == digest(token), CalendarToken.revoked_at.is_(None)
     )
@@ -230,7 +230,7 @@ def _activities(
 
 
 def _how_to_take_part(tree: Tree, activity: Activity, site: str | None) -> str:
-    """Describe an activity without its online meeting link, as calendars are shared widely."""
+    """Describe how to attend an activity. The meeting link is omitted, as calendars get shared."""
     node = tree.get(activity.unit)
     paragraphs = [
         node.name if node else None,

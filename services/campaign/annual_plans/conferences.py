@@ -74,10 +74,10 @@ class ConferenceAttended(CampaignFact, subject="activity/{activity_id}"):
 def attend_conference(
     session: Session, tree: Tree, activity_id: UUID, units: Sequence[str], *, by_party: bool
 ) -> Activity:
-    """Record that units attended a conference.
+    """Record that units attended a conference, and mark the conference as held if it has ended.
 
-    If the conference has ended, it is also marked as held. `by_party` means that the caller has a
-    party-wide token. The conference is then marked as held even if it has not ended.
+    If `by_party` is true, the caller has access to the whole party, and the conference is marked as
+    held even if it has not ended.
     """
     activity = get_activity(session, activity_id, lock=True)
     if not activity.rules.conference:

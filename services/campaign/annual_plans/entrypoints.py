@@ -76,7 +76,7 @@ from services.campaign.known_members import lock_merges, signed_in_member
 
 
 def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
-    """Refuse access to a draft plan unless the caller covers its unit, or is one level below."""
+    """Allow a draft plan only to callers with access to the plan's unit, or from a child unit."""
     if plan.published_at is None and tree.path(caller.unit)[1:2] != (plan.unit,):
         caller.must_reach(tree, plan.unit)
 
@@ -111,7 +111,7 @@ class AnnualPlanEntrypoints(Service):
         plan: Annotated[AnnualPlan, check_annual_plan_visible],
         query: schemas.AnnualPlanQuery,
     ) -> schemas.AnnualPlanWhole:
-        """Show an annual plan and its entries, with the overrides of `unit` if it is given."""
+        """Show an annual plan and its entries, including any changes that apply only to `unit`."""
         unit = self._viewing_unit(tree, plan, query.unit)
         entries = plan_for_unit(session, tree, plan, unit)
         return from_attributes(schemas.AnnualPlanWhole, plan, entries=entries)
@@ -137,7 +137,7 @@ class AnnualPlanEntrypoints(Service):
     def unpublish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
     ) -> AnnualPlan:
-        """Make an annual plan a draft again. The units keep their activities and adaptations."""
+        """Make an annual plan a draft again. Units keep their activities and local changes."""
         plan.published_at = None
         return plan
 
@@ -179,7 +179,7 @@ class AnnualPlanEntrypoints(Service):
         entry_id: UUID,
         query: schemas.AnnualPlanQuery,
     ) -> schemas.EntryWhole:
-        """Show a plan entry and its material, with the overrides of `unit` if it is given."""
+        """Show a plan entry and its material, including any changes that apply only to `unit`."""
         unit = self._viewing_unit(tree, plan, query.unit)
         entry = queries.get_entry(session, plan.id, entry_id)
         return entry_for_unit(session, tree, plan, entry, unit)
@@ -194,7 +194,7 @@ class AnnualPlanEntrypoints(Service):
     def change_annual_plan_entry(
         self, session: Session, plan: AnnualPlan, entry_id: UUID, body: schemas.EntryChange
     ) -> AnnualPlanEntry:
-        """Change, withdraw or restore an entry. It keeps its activities and adaptations."""
+        """Change, withdraw or restore a plan entry, keeping the units' activities and changes."""
         return change_entry(session, plan, entry_id, body)
 
     @route(
@@ -232,7 +232,7 @@ class AnnualPlanEntrypoints(Service):
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
-        """Create a template."""
+        """Create an activity template."""
         template, new = templates.add_template(session, tree, body)
         return Created(describe_template(session, template), new)
 
@@ -417,7 +417,7 @@ class AnnualPlanEntrypoints(Service):
         return calendar
 
     def _viewing_unit(self, tree: Tree, plan: AnnualPlan, unit: str | None) -> str | None:
-        """Return the unit whose overrides to apply, or None to show the plan without any."""
+        """Return the unit whose version of an annual plan to show, or None to show the original."""
         if unit is None and not self.caller.reaches(tree, plan.unit):
             unit = self.caller.unit
         if unit is not None and not tree.within(unit, plan.unit):

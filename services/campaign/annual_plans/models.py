@@ -11,12 +11,12 @@ from infra.errors import invalid
 
 
 class AnnualPlan(Replayable):
-    """An annual plan of activities for a unit and the units below it, over one term.
+    """A plan of the activities that a unit and the units below it are to hold during a period.
 
     The units below can see the plan once it is published.
 
     `phases` is an ordered list of non-overlapping `{"name", "from_on", "to_on"}` objects, with ISO
-    dates. `digest` is a hash of the create request, used to detect replays.
+    dates. `digest` is a hash of the request that created the plan, used to recognise retries.
     """
 
     __tablename__ = "annual_plan"
@@ -76,7 +76,7 @@ class AnnualPlanEntry(Replayable):
         return not set(self.units).isdisjoint(tree.path(unit))
 
     def reaches(self, tree: Tree, unit: str) -> bool:
-        """Return whether the entry targets this unit, or any unit above or below it."""
+        """Return whether the plan entry applies to the unit, or to a unit above or below it."""
         return any(tree.within(unit, each) or tree.within(each, unit) for each in self.units)
 
 

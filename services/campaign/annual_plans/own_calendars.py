@@ -1,4 +1,4 @@
-"""The secret URL with which a calendar app subscribes to a member's own activities and courses."""
+"""Lets a member subscribe to their own activities and courses in a calendar app, by secret URL."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -45,7 +45,7 @@ class OwnCalendar:
 
 
 class MemberCalendar(Base):
-    """The link token of a member's own calendar, stored as a hash. A member has at most one."""
+    """The secret token in the URL of a member's calendar, stored as a hash. One per member."""
 
     __tablename__ = "member_calendar"
 

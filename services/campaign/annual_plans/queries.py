@@ -19,7 +19,7 @@ from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptati
 from services.campaign.annual_plans.schemas import AdoptionResponse, UnitAdoption
 
 EntriesByTarget = Mapping[tuple[str, str | None], set[UUID]]
-"""Maps (unit code, unit kind) to the ids of the plan entries that target it."""
+"""Maps (unit code, unit kind) to the ids of the annual plan entries meant for those units."""
 
 
 def list_annual_plans(
@@ -61,7 +61,7 @@ def active_entries(session: Session, plan_id: UUID) -> list[AnnualPlanEntry]:
 
 
 def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) -> None:
-    """Raise Invalid unless an activity of the unit can belong to the entry. None passes."""
+    """Raise Invalid unless `entry_id` is None or an annual plan entry that applies to the unit."""
     if entry_id is None:
         return
     entry = session.get(AnnualPlanEntry, entry_id)
@@ -72,7 +72,7 @@ def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) 
 
 
 class ActivityCount(NamedTuple):
-    """The number of activities for one unit, entry and status."""
+    """The number of activities with one status that one unit has for one annual plan entry."""
 
     unit: str
     entry_id: UUID
@@ -128,7 +128,7 @@ def count_activities(
 def _units_that_dropped(
     session: Session, tree: Tree, entry_ids: Collection[UUID], unit: str
 ) -> Sequence[str]:
-    """Return the unit code of each opt-out from these plan entries in a unit's subtree.
+    """Return the codes of the units, in or below `unit`, that opted out of these plan entries.
 
     A unit appears several times if it opted out of several entries.
     """

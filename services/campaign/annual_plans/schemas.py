@@ -97,10 +97,10 @@ class EntryResponse(EntryRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class EntryPlanned(EntryResponse):
-    """A plan entry as one unit sees it, with counts of planned and held activities.
+    """An annual plan entry as one unit sees it, with counts of planned and held activities.
 
-    `adapted_by` is the unit whose overrides were applied, if any. This can be the requested unit or
-    one of its ancestors.
+    `adapted_by` is the unit whose local changes to the entry are shown, if any. It is either the
+    requested unit or a unit above it.
     """
 
     kind: str | None
@@ -134,7 +134,7 @@ class EntryChange:
 
 @dataclass(frozen=True, kw_only=True)
 class AdaptationRequest:
-    """A unit's changes to an entry. Omitted fields fall back to the entry's values."""
+    """A unit's local changes to an annual plan entry. Omitted fields keep the plan's values."""
 
     title: Annotated[str | None, ImpersonalText()] = None
     material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
@@ -154,10 +154,10 @@ class AdaptationResponse(AdaptationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitAdoption:
-    """Entry and activity counts for a unit and the units below it.
+    """How much of an annual plan a unit and the units below it have carried out.
 
-    `planned` counts the entries that have a planned or held activity. `held` counts the entries
-    that have a held activity.
+    `planned` counts the plan's entries that have a planned or held activity. `held` counts the
+    entries that have a held activity.
     """
 
     unit: UnitCode

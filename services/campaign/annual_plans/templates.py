@@ -156,7 +156,7 @@ UNUSED = Usage(activities=0, participants=0, guests=0)
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateResponse(TemplateRequest, Usage):
-    """A template. `grade` is the average of all reviews, across all versions."""
+    """An activity template. `grade` is the average grade in the reviews of all its versions."""
 
     version: int
     created_at: datetime
@@ -196,12 +196,12 @@ class TemplateListed(Usage):
 
 @dataclass(frozen=True, kw_only=True)
 class TemplatesQuery(UnitPageQuery, DaysQuery):
-    """Filters for templates. `from`, `to` and `own_activities` affect only their usage counts."""
+    """Filters for templates. The dates and `own_activities` select which uses are counted."""
 
     kind: KindWord | None = None
     shared: QueryFlag | None = None
     own_activities: QueryFlag = False
-    """Whether a template's usage counts include only `unit` and the units below it."""
+    """Whether to count only the uses of each template by `unit` and the units below it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -301,7 +301,7 @@ def get_version(session: Session, template_id: UUID, version: int) -> TemplateVe
 
 
 def check_template(session: Session, tree: Tree, template_id: UUID | None, unit: str) -> None:
-    """Raise Invalid unless the unit can use the template. None passes."""
+    """Raise Invalid unless `template_id` is None or a template that the unit can use."""
     if template_id is None:
         return
     template = session.get(Template, template_id)
@@ -387,7 +387,7 @@ def _grades_by(
 def _usage(
     session: Session, template_ids: Collection[UUID], *conditions: ColumnElement[bool]
 ) -> dict[UUID | None, Usage]:
-    """Return each template's usage, without board meetings, which other units must not see."""
+    """Count each template's uses. Board meetings are excluded, as other units must not see them."""
     sums = (func.count(), func.sum(Activity.members + Activity.guests), func.sum(Activity.guests))
     query = select(Activity.template_id, *sums).group_by(Activity.template_id)
     query = query.where(Activity.template_id.in_(template_ids), *conditions)

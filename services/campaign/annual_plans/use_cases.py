@@ -1,6 +1,6 @@
 """Creates, publishes and copies annual plans, and adds and changes their entries.
 
-The caller must hold the row lock of any stored plan that it passes in.
+Callers must lock an existing plan's row before passing the plan to these functions.
 """
 
 from collections.abc import Sequence

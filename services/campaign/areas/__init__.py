@@ -1,1 +1,1 @@
-"""Areas for door-knocking: their borders, doors, rounds and assignments."""
+"""Areas for door-knocking: their borders, their doors, and their assignment to volunteers."""

@@ -194,9 +194,9 @@ def end_assignments(
 
 
 def expire_assignments(session: Session, now: datetime, limit: int) -> int:
-    """End up to `limit` expired assignments and return how many were ended.
+    """Mark up to `limit` expired area assignments as ended, and return how many were marked.
 
-    An area is free as soon as its assignment expires. This only records and publishes the expiry.
+    An area is free as soon as its assignment expires, even before this function has run.
     """
     query = (
         select(AreaAssignment)

@@ -1,4 +1,4 @@
-"""Converts the published border of an election district to degrees, and simplifies it."""
+"""Converts an election district's official border to longitude and latitude, and simplifies it."""
 
 from dataclasses import dataclass
 from itertools import pairwise
@@ -23,12 +23,12 @@ MAX_PARTS = 20
 MAX_CROSSINGS = 50
 """The most self-intersections that a border may have. Repairing more would take too long."""
 MIN_SQUARE_METRES = 100
-"""Smaller parts of a district are left out, because they are slivers between two borders."""
+"""The minimum size of a district's polygon. Smaller ones are slivers, and are left out."""
 DECIMALS = 6
 FIRST_TOLERANCE_DEGREES = 0.000_01
 MAX_TOLERANCE_DEGREES = 0.01
 STRETCH_POINTS = 200
-"""A border is simplified in stretches of this many points, as a zigzag takes quadratic time."""
+"""How many points of a border are simplified at a time, since it can take quadratic time."""
 PROJECTION = PROGRAMME.country.projection
 # Created at import, because pyproj frees its context when the green thread that first used it
 # exits.
@@ -51,7 +51,7 @@ def _check_list(coordinates: object) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class DistrictGeometry:
-    """A GeoJSON geometry, in the country's projection or in degrees. East comes first."""
+    """A GeoJSON geometry. Points are (east, north), in degrees or the country's map projection."""
 
     type: Annotated[str, Word("Polygon", "MultiPolygon")]
     coordinates: Annotated[Any, fields.Raw(validate=_check_list, metadata=NESTED_LISTS)]

@@ -1,4 +1,4 @@
-"""The doors of an area in walking order, which are created from its building entrances."""
+"""Creates an area's doors from its building entrances, and lists the doors in walking order."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
@@ -65,8 +65,8 @@ def area_summaries(
 ) -> dict[UUID, AreaSummary]:
     """Return a summary of each area, by area id.
 
-    If `lock` is true, the area rows are locked until the transaction ends. This blocks new visits
-    in those areas. Member merges are blocked for the same time.
+    If `lock` is true, the area rows are locked until the transaction ends. Until it ends, no visits
+    can be logged in those areas, and no members can be merged.
     """
     if lock:
         lock_merges(session)
@@ -195,8 +195,8 @@ def entrances_as_json(entrances: Sequence[Entrance]) -> list[dict[str, Any]]:
 def door_count_of_entrances(entrances: Sequence[Entrance], door_count: int | None) -> int | None:
     """Return the number of doors in an area, or None if it is unknown.
 
-    `door_count` is the number that the request states, and defaults to the number of doors in the
-    entrances. Raises Invalid if the entrances have more doors than stated, or too many doors.
+    The result is `door_count` if given, and otherwise the number of doors in `entrances`. Raises
+    Invalid if the entrances have more doors than `door_count`, or than an area may have.
     """
     doors = sum(sum(entrance.floor_doors) for entrance in entrances)
     if doors > MAX_LISTED_DOORS:

@@ -1,4 +1,4 @@
-"""A branch's election districts and their results, from which officers draw areas to knock on."""
+"""A branch's election districts and results, which officers use to choose where to knock doors."""
 
 import time
 from collections import Counter
@@ -91,10 +91,10 @@ class ElectionResultsRequest:
 class DistrictResponse(NamedDistrict):
     """An election district with its election result, which is null until results are imported.
 
-    `borders` is empty if the imported border was unusable. `areas` counts its door-knocking areas.
-
-    `turnout` and the party's `share` of the votes are from 0 to 1. `potential` estimates the votes
-    that the party could gain, as the number of non-voters times `share`.
+    `borders` is empty if the imported border was unusable. `areas` is the number of door-knocking
+    areas in the district. `turnout` and the party's `share` of the votes are from 0 to 1.
+    `potential` estimates the votes that the party could gain: the number of non-voters times
+    `share`.
     """
 
     borders: list[GeoPolygon]
@@ -135,7 +135,7 @@ def read_districts(request: DistrictsRequest) -> list[ElectionDistrict]:
 def replace_districts(
     session: Session, tree: Tree, unit: str, districts: list[ElectionDistrict]
 ) -> None:
-    """Replace the unit's election districts. Results are kept only if all codes and names match."""
+    """Replace the unit's election districts, deleting their results if any code or name changes."""
     tree.check_active_on(unit, clock.today())
     lock_unit(session, unit)
     stored = _districts_by_code(session, unit)
@@ -148,10 +148,10 @@ def replace_districts(
 
 
 def replace_results(session: Session, request: ElectionResultsRequest) -> None:
-    """Store a result for each of the unit's election districts, or raise Invalid on a mismatch.
+    """Store each election district's result. Raises Invalid if they are not the unit's districts.
 
-    Names are compared as well as codes, because the files do not say which election they are from,
-    and districts are redrawn and their codes reused between elections.
+    Both names and codes must match, because districts are redrawn between elections and their codes
+    are reused.
     """
     lock_unit(session, request.unit)
     stored = _districts_by_code(session, request.unit)

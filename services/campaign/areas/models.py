@@ -28,7 +28,7 @@ MAX_BACKDATING = timedelta(days=7)
 RELEASE_REASONS = ("done", "unfinished", "mistake")
 STATUSES = ("free", "assigned", "done")
 ERASED_ASSIGNEE = "forgotten"
-"""The placeholder that replaces the id of an erased assignee."""
+"""The placeholder that replaces a volunteer's id in area assignments when they are erased."""
 
 RETURN_LATER = "return_later"
 OUTCOMES = ("no_answer", "declined", RETURN_LATER, "conversation")
@@ -37,15 +37,15 @@ OUTCOMES = ("no_answer", "declined", RETURN_LATER, "conversation")
 class Area(Replayable):
     """A door-knocking area of a unit.
 
-    `round` is the current door-knocking round, starting at 1. `mode` sets whether volunteers report
-    each door or only totals. `campaign_id` is the campaign that the visits count towards.
+    `round` numbers the current pass through the area, starting at 1. `mode` sets whether volunteers
+    report each door or only totals. The visits count towards the campaign `campaign_id`.
 
     `polygon` is GeoJSON, or empty if the area is not on the map. `west`, `south`, `east` and
     `north` are its bounding box. Two areas of a unit cannot overlap if both have the `exclusive`
     flag.
 
     `door_count` is None if nobody has counted the doors. `district` is the code of the election
-    district that the area was cut from.
+    district that the area is part of.
     """
 
     __tablename__ = "area"
@@ -80,7 +80,7 @@ class AreaAssignment(Replayable):
     background job shortly after the expiry.
 
     `assignee` is an opaque reference to the volunteer. `activity_id` is the door-knocking activity
-    where the area was handed out. `campaign_id` is the campaign that the visits and tallies count
+    where the area was handed out. `campaign_id` is the campaign that the volunteer's reports count
     towards.
     """
 

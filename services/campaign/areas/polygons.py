@@ -20,7 +20,7 @@ BOUNDS = {"longitude": (WEST, EAST), "latitude": (SOUTH, NORTH)}
 MIN_SQUARE_METRES = 1.0
 
 MAX_OVERLAP_METRES = 1.0
-"""Overlaps narrower than this are allowed.
+"""The width by which two areas may overlap without it counting as an overlap.
 
 A corner drawn on a neighbouring area's border can be a few centimetres off, because map projections
 bend long borders slightly.

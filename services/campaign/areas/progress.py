@@ -1,7 +1,4 @@
-"""An area's status, and its visited doors by round.
-
-Officers' lists and the hand-out to volunteers use the same status, so they always agree.
-"""
+"""Computes whether an area is free, assigned or done, and how many doors have been visited."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
@@ -61,7 +58,7 @@ DOORS_LEFT = case((_UNVISITED < 0, 0), else_=_UNVISITED)
 
 
 class RoundProgress(NamedTuple):
-    """The amounts to add to an AreaRound's counts."""
+    """The amounts to add to the totals of an area's door-knocking round."""
 
     area_id: UUID
     round: int

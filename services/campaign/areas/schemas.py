@@ -54,7 +54,7 @@ class DoorResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class DoorsResponse:
-    """The next doors to visit. `truncated` is true if more than `limit` remain."""
+    """The next doors to visit. `truncated` is true if the request's `limit` cut the list short."""
 
     area_id: UUID
     round: Annotated[int, Count(1)]
@@ -80,8 +80,8 @@ class RoundResponse:
 class UnitProgressResponse:
     """The door-knocking progress of a unit. `free`, `assigned` and `done` count areas by status.
 
-    `doors_left` is summed over each area's current round. `doors_left` and `door_count` leave out
-    the `uncounted` areas, whose number of doors is unknown.
+    `doors_left` is the number of doors not yet visited in the areas' current rounds. `uncounted` is
+    the number of areas whose doors nobody has counted, and which the door totals leave out.
     """
 
     unit: UnitCode
@@ -123,8 +123,8 @@ class Entrance:
     """A building entrance.
 
     `floors` is the number of floors, and `doors` is the number of doors per floor. If the floors
-    differ, send `doors_by_floor` instead of `doors`, from the lowest floor. If the doors are
-    unknown, send only the `label`.
+    have different numbers of doors, list them in `doors_by_floor` instead, lowest floor first. If
+    the doors are unknown, send only the `label`.
     """
 
     label: Annotated[str, ImpersonalText(high=100)]
@@ -182,7 +182,7 @@ class AreaRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AreaChange:
-    """Changes to an area. A new campaign or mode takes effect from the next assignment.
+    """Changes to an area. A new campaign or mode applies from the next time the area is assigned.
 
     Entrance labels can be changed at any time. Floors and doors can be changed only while the area
     is unassigned and has no visits.

@@ -70,7 +70,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
 
 
 def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:
-    """Raise Invalid if doors are to be reported one by one, but the entrances do not list them."""
+    """Raise Invalid if `mode` needs a report for each door, but the entrances list no doors."""
     if mode == "visits" and not has_counted_doors(entrances):
         raise invalid("mode", "Needs entrances with their doors. Send them, or use `tally`.")
 
@@ -84,7 +84,7 @@ def _map_columns(geojson: GeoPolygon | None, polygon: Polygon | None) -> dict[st
 
 
 def _check_overlap(session: Session, area: Area, polygon: Polygon) -> None:
-    """Raise Invalid if the area overlaps another area of its unit and both are `exclusive`.
+    """Raise Invalid if the area overlaps another area of its unit, and both forbid overlaps.
 
     The error includes the other area's `area_id`.
     """
@@ -155,7 +155,7 @@ def delete_area(session: Session, area: Area) -> None:
 
 
 def reopen_area(session: Session, area: Area) -> None:
-    """Remove the `done` mark of the current round. The caller must hold the area's row lock."""
+    """Undo marking an area as done in its current round. The caller must have locked the area."""
     done = update(AreaAssignment).filter_by(
         area_id=area.id, round=area.round, release_reason="done"
     )

@@ -39,8 +39,8 @@ class Campaign(Replayable):
 
     `ends_on` is the planned last day, and `ended_on` is the actual one. If `topics` is set, the
     campaign's conversations are limited to those topics. `text` is shown to door-knocking
-    volunteers, and `share_texts` and `arguments` to members who talk online. `digest` is a hash of
-    the create request, used to detect replays.
+    volunteers. `share_texts` and `arguments` are shown to members who campaign online. `digest` is
+    a hash of the request that created the campaign, used to recognise retries.
     """
 
     __tablename__ = "campaign"
@@ -229,7 +229,7 @@ def list_campaigns(session: Session, tree: Tree, query: CampaignsQuery) -> Page[
 
 
 def list_online_campaigns(session: Session, units: Collection[str]) -> list[Campaign]:
-    """Return the units' ongoing campaigns that have texts for online use, latest start first."""
+    """Return the units' ongoing campaigns that have texts for campaigning online, newest first."""
     query = select(Campaign).where(Campaign.unit.in_(units), Campaign.ended_on.is_(None))
     return [
         campaign

@@ -93,7 +93,7 @@ class CampaignEntrypoints(Service):
 
     @route("GET", "/me/campaigns", "me", response=OwnCampaign)
     def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
-        """List the caller's ongoing campaigns that have texts or arguments for use online."""
+        """List the ongoing campaigns that offer the caller texts or arguments to use online."""
         units = signed_in_member(session, self.caller).confirmed_path(tree)
         return Page(campaigns.list_online_campaigns(session, units), None)
 
@@ -111,13 +111,13 @@ class CampaignEntrypoints(Service):
 
     @route("PATCH", "/topics/<word>", "campaign:write", response=TopicResponse)
     def change_topic(self, session: Session, word: str, body: TopicChange) -> Topic:
-        """Retire or reinstate a topic for the whole party. Its statistics are kept."""
+        """Retire or reinstate a conversation topic for the whole party, keeping its statistics."""
         self.authorise_unit(session, ROOT)
         return topics.retire_topic(session, word, retired=body.retired)
 
     @route("GET", "/guides", "me")
     def list_guides(self, session: Session, query: Paging) -> Page[GuideResponse]:
-        """List the guides to roles and campaign methods, for officers and confirmed members."""
+        """List the guides to roles and campaign methods. For officers and confirmed members."""
         if not self.caller.require_person().roles:
             signed_in_member(session, self.caller).require_confirmed_unit()
         return list_guides(session, query)

@@ -19,7 +19,7 @@ from services.campaign.fields import ImpersonalText
 
 
 class Guide(Base):
-    """A guide as the party has edited it. A guide without a row uses the programme's text."""
+    """The party's edited text of a guide. Unedited guides have no row, and use a default text."""
 
     __tablename__ = "guide"
 
@@ -31,7 +31,7 @@ class Guide(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class GuideRequest:
-    """A guide's title and text, each by language."""
+    """A guide's title and text, in each language."""
 
     title: Annotated[dict[str, Annotated[str, ImpersonalText()]], check_languages]
     text: Annotated[
@@ -41,10 +41,9 @@ class GuideRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class GuideResponse(GuideRequest):
-    """A guide.
+    """A guide that explains a member role or a campaign method.
 
-    `word` identifies its subject: a member role or a campaign method. `changed_at` is null while
-    the guide has the programme's text.
+    `word` identifies the role or method. `changed_at` is null if the default text is unedited.
     """
 
     word: str
@@ -66,7 +65,7 @@ def replace_guide(session: Session, word: str, request: GuideRequest) -> GuideRe
 
 
 def _describe(word: str, changed: Guide | None) -> GuideResponse:
-    """Build a guide's response, using the programme's text for each unedited language."""
+    """Build a guide's response, using the default text for each language that was not edited."""
     first = PROGRAMME.guides[word]
     own = changed or Guide(title={}, text={})
     return GuideResponse(

@@ -29,9 +29,9 @@ _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
 class Topic(Base):
-    """A conversation topic. If it is `retired`, forms hide it, but reports may still use it.
+    """A conversation topic. Forms hide a `retired` topic, but reports may still use it.
 
-    A topic from the programme has no `added_at`, and has a row only if it has been retired.
+    A predefined topic has no `added_at`, and is stored in this table only if it has been retired.
     """
 
     __tablename__ = "topic"
@@ -60,7 +60,7 @@ class TopicResponse:
     word: str
     """The topic's name, as it is written in conversation reports."""
     alias_of: str | None
-    """The topic that replaces this one, if it is outdated."""
+    """The topic to use instead, if this topic is outdated."""
     added_at: datetime | None
     """When the topic was added, or null if it is predefined in the party's programme."""
     retired: bool

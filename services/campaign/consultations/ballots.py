@@ -1,7 +1,7 @@
-"""The secret ballot of a consultation: who has answered, and each unit's encrypted sums.
+"""Stores who has answered a consultation, and each unit's encrypted answer counts.
 
-The two are stored without links or timestamps, so that nobody can tell how a member answered. Both
-are deleted when the consultation closes or is withdrawn.
+Respondents and counts are not linked and have no timestamps, so that nobody can tell how a member
+answered. Both are deleted when the consultation closes or is withdrawn.
 """
 
 from collections.abc import Collection
@@ -55,7 +55,7 @@ class BallotBox(Base):
 
 
 def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> None:
-    """Record that the member has answered. Raises Conflict on a repeat, even a concurrent one."""
+    """Record that the member has answered the consultation. Raises Conflict if they already had."""
     row = Respondent(consultation_id=consultation_id, member_id=member_id)
     is_repeat = has_answered(session, consultation_id, member_id)
     if is_repeat or not insert_ignore(session, Respondent, [row], "member_id"):
@@ -78,7 +78,7 @@ def add_ballot(
 
 
 def has_answered(session: Session, consultation_id: UUID, member_id: UUID) -> bool:
-    """Whether the member has answered, under their own id or that of a merged duplicate."""
+    """Whether the member has answered the consultation, perhaps under an id from before a merge."""
     query = select(Respondent.member_id).where(
         Respondent.consultation_id == consultation_id,
         Respondent.member_id.in_(with_merged_ids(session, [member_id])),
@@ -96,7 +96,7 @@ def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def rotate_sums(session: Session, cipher: Cipher) -> int:
-    """Encrypt all sums with the newest key, and return how many changed."""
+    """Re-encrypt the stored answer counts with the newest key. Return how many rows changed."""
     boxes = session.scalars(select(BallotBox).with_for_update())
     outdated = [box for box in boxes if not cipher.is_current(box.sums)]
     for box in outdated:

@@ -92,7 +92,7 @@ class ConsultationEntrypoints(Service):
         consultation: Consultation,
         body: schemas.CloseConsultationRequest,
     ) -> Consultation:
-        """Close a consultation before its time, and publish its results."""
+        """Close a consultation early, and publish its results."""
         close_early(session, tree, self._cipher(), consultation)
         return consultation
 
@@ -100,7 +100,7 @@ class ConsultationEntrypoints(Service):
     def get_consultation_question(
         self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
     ) -> schemas.QuestionResponse:
-        """Show a member the question and any published results.
+        """Show a member a consultation's question, and its results once they are published.
 
         Requires the token from the member's personal link.
         """
@@ -124,7 +124,7 @@ class ConsultationEntrypoints(Service):
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation, using the token from the member's personal link.
 
-        An answer is final. A repeat gets status 409.
+        An answer is final. A second answer gets status 409.
         """
         return self._answer(session, tree, consultation_id, body, self._member_with_link())
 
@@ -153,7 +153,7 @@ class ConsultationEntrypoints(Service):
         consultation: Annotated[Consultation, check_concerned],
         query: UnitQuery,
     ) -> schemas.ResultsResponse:
-        """Show the results for a unit and its direct children.
+        """Show a consultation's results for a unit and its direct children.
 
         Results are hidden for units with too few answers.
         """
@@ -167,7 +167,7 @@ class ConsultationEntrypoints(Service):
         consultation: Annotated[Consultation, check_concerned],
         query: UnitQuery,
     ) -> Raw:
-        """Export the results as an Excel file."""
+        """Export a consultation's results as an Excel file."""
         return exports.table_as_workbook(
             results_table(show_results(session, tree, consultation, query.unit))
         )

@@ -46,8 +46,8 @@ class OptionCount:
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
     """A consultation has closed. `results` covers the whole party and each district.
 
-    Units with fewer than 5 answers are left out. If their results could be worked out from the
-    party's totals, the smallest remaining unit is left out too.
+    Units with fewer than 5 answers are left out. If subtracting from the party's totals would
+    reveal their results, the smallest of the other units is left out too.
     """
 
     consultation_id: UUID

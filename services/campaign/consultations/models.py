@@ -15,18 +15,18 @@ MAX_DURATION = timedelta(days=366)
 Results = dict[str, list[int | None]]
 """Maps a unit code to [total answers, count for option 0, count for option 1, ...].
 
-The option counts are None if small-cell suppression hides the unit's results.
+The option counts are None if showing them could reveal how a small group answered.
 """
 
 
 class Consultation(Replayable):
     """A multiple-choice question to members.
 
-    `unit` is the unit that asks the question. `units` lists the units whose members can answer, and
-    implies their descendants.
+    `unit` is the unit that asks the question. Members of `units`, and of the units below them, can
+    answer.
 
     `opens_at` and `closes_at` are the scheduled times. `opened_at` and `closed_at` are set when the
-    corresponding events are published. The final `results` are stored at the close.
+    corresponding events are published. `results` is stored when the consultation closes.
 
     A withdrawn consultation has a `withdrawal_reason` and no results.
     """
@@ -91,7 +91,7 @@ class Consultation(Replayable):
 
 
 class AskedUnit(Base):
-    """One row per entry in a consultation's `units`, so that queries can filter by unit."""
+    """A unit whose members a consultation asks. Copied from its `units`, for use in queries."""
 
     __tablename__ = "consultation_unit"
 

@@ -59,7 +59,7 @@ def final_results(
 ) -> Results:
     """Compute the results to store when the consultation closes.
 
-    Units hidden by small-cell suppression get a total but no counts per option.
+    If a unit's results could reveal how a small group answered, only its total is stored.
     """
     counts = _count_answers(session, tree, cipher, consultation)
     answers = {unit: sum(of_unit) for unit, of_unit in counts.items()}
@@ -131,9 +131,9 @@ def _unit_result(node: Node, answers: int | None, *counts: int | None) -> UnitRe
 
 
 def results_table(results: ResultsResponse) -> list[Sequence[Any]]:
-    """Return the results as a table, with one row for the unit and one for each child.
+    """Return the results as a table, with one row for the unit and one for each child unit.
 
-    The first row is a header. Suppressed cells are empty.
+    The first row is a header. Counts that are hidden for privacy are empty.
     """
     units = (results, *results.children)
     rows = ((each.unit, each.name, each.answers, *each.counts) for each in units)

@@ -69,7 +69,7 @@ class ConsultationResponse(ConsultationRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationAnswerRequest:
-    """A member's answer. The token identifies the member."""
+    """A member's answer to a consultation. `token` is from the member's personal link."""
 
     option: Annotated[int, Count(0, MAX_OPTIONS - 1)]
 
@@ -87,7 +87,8 @@ class QuestionResponse:
 
     `answers` is the total number of answers, and `counts` holds the number for each option. Both
     are null until the results are published. If there are fewer than 5 answers, every item in
-    `counts` is null. `has_answered` is false after the close, when that is no longer stored.
+    `counts` is null. `has_answered` becomes false at closing, when the list of respondents is
+    deleted.
     """
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
@@ -105,7 +106,7 @@ class QuestionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationsQuery(UnitPageQuery):
-    """Filters for consultations. `local` selects those that ask only units below `unit`."""
+    """Filters for consultations. `local` selects those sent only to units below `unit`."""
 
     local: QueryFlag | None = None
     status: Annotated[str | None, Word(*STATUSES)] = None
@@ -113,11 +114,11 @@ class ConsultationsQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class UnitResult:
-    """One unit's results. `counts` holds the number of answers for each option.
+    """One unit's results in a consultation. `counts` is the number of answers for each option.
 
     The counts are null until the consultation closes. They stay null for a unit with fewer than 5
-    answers. If those hidden counts could be worked out from the parent unit's totals, the counts of
-    the smallest remaining unit are null too.
+    answers. If subtracting from the parent unit's totals would reveal those hidden counts, the
+    counts of the smallest other unit are null too.
     """
 
     unit: UnitCode
@@ -128,7 +129,7 @@ class UnitResult:
 
 @dataclass(frozen=True, kw_only=True)
 class ResultsResponse(UnitResult):
-    """A consultation's results. `is_final` becomes true a few seconds after it closes."""
+    """A consultation's results. `is_final` becomes true a few seconds after the closing time."""
 
     is_final: bool
     consultation_id: UUID

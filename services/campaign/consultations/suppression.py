@@ -1,4 +1,4 @@
-"""Small-cell suppression for consultation results, to keep members' answers private."""
+"""Hides the consultation results of units with few answers, to keep members' answers private."""
 
 from collections.abc import Mapping
 

@@ -54,7 +54,7 @@ def plan_consultation(
 
 
 def _is_replay(stored: Consultation, new: Consultation) -> bool:
-    """Return whether `new` repeats the request for `stored`, which may since have closed early."""
+    """Return whether `new` is a retry of the request that created the consultation `stored`."""
     closed_early = stored.closed_at == stored.closes_at and stored.closes_at < new.closes_at
     same_end = closed_early or stored.closes_at == new.closes_at
     return same_end and consultation_values(stored) == consultation_values(new)
@@ -116,9 +116,10 @@ def answer_consultation(
     option: int,
     member_id: UUID,
 ) -> None:
-    """Add a member's answer to the sums of their current unit. A member can answer only once.
+    """Add a member's answer to the counts of their current unit. A member can answer only once.
 
-    A repeat raises Conflict whatever its option, so nobody can find the first answer by guessing.
+    A second answer raises Conflict even if it is the same, so that guessing cannot reveal the
+    first.
     """
     lock_merges(session)
     consultation = get_row(session, Consultation, consultation_id)

@@ -1,4 +1,4 @@
-"""A campaign's progress by unit, and the branches and campaigns without conversations."""
+"""Shows a campaign's progress by unit, finds inactive branches and deletes unused campaigns."""
 
 from collections import Counter
 from dataclasses import dataclass
@@ -142,13 +142,11 @@ def _count_distinct(session: Session, query: Select[Any]) -> int:
 def list_inactive_branches(
     session: Session, tree: Tree, campaign: Campaign, unit: str, days: int
 ) -> list[SilentResponse]:
-    """Return a unit's open branches that have had no recent conversation in the campaign.
+    """Return a unit's branches that have had no conversation in the campaign for `days` days.
 
-    `days` is the minimum number of days without a conversation. For a campaign that has ended, days
-    are counted only up to its last day.
-
-    Branches with no conversations at all count from the campaign's start. The branch that has been
-    inactive longest comes first.
+    Closed branches are left out. A branch without any conversations has been inactive since the
+    campaign started. Days after the campaign ended do not count. The branch that has been inactive
+    longest comes first.
     """
     check_unit_in_campaign(tree, campaign, unit)
     today = min(clock.today(), campaign.last_day or date.max)

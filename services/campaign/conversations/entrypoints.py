@@ -86,7 +86,7 @@ class ConversationEntrypoints(Service):
 
     @route("POST", "/conversations/batch", "campaign:report", public=True)
     def log_conversations(self, body: ConversationsBatch) -> schemas.ConversationReportsResponse:
-        """Log up to 1,000 reports and return a result for each."""
+        """Log up to 1,000 conversation reports and return a result for each."""
         return self._log_all(body.items)
 
     @route(
@@ -95,18 +95,18 @@ class ConversationEntrypoints(Service):
     def list_conversations(
         self, session: Session, tree: Tree, query: schemas.ConversationsQuery
     ) -> Page[Conversation]:
-        """List the reports of a unit and the units below it, newest day first."""
+        """List the conversation reports of a unit and the units below it, newest day first."""
         return queries.list_conversations(session, tree, query)
 
     @route("GET", "/conversations.csv", "campaign:read", public=True)
     def export_conversations(self, query: schemas.ExportQuery) -> Raw:
-        """Export the reports of a unit and the units below it as CSV."""
+        """Export the conversation reports of a unit and the units below it as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
     @route("GET", "/conversations.xlsx", "campaign:read", public=True)
     def export_conversation_workbook(self, query: schemas.ExportQuery) -> Raw:
-        """Export the reports of a unit and the units below it as an Excel file."""
+        """Export the conversation reports of a unit and the units below it as an Excel file."""
         read = self.whole_list(queries.export_rows, schemas.ConversationsQuery, query)
         return exports.as_workbook(queries.EXPORT_COLUMNS, read)
 
@@ -123,9 +123,9 @@ class ConversationEntrypoints(Service):
         conversation: Annotated[Conversation, UNLOCKED],
         body: schemas.VoidRequest,
     ) -> Conversation:
-        """Void a report so that it no longer counts.
+        """Void a conversation report so that it no longer counts.
 
-        If the report came from a visit, the visit is voided too.
+        If the report came from a visit to a door, the visit is voided too.
         """
         check_own(self.caller, conversation.logged_by)
         check_day(self.caller, "id", conversation.held_on)
@@ -139,7 +139,7 @@ class ConversationEntrypoints(Service):
         conversation: Annotated[Conversation, UNLOCKED],
         body: schemas.CorrectionRequest,
     ) -> Created[schemas.LoggedResponse]:
-        """Void a report as a mistake and log its replacement."""
+        """Void a mistaken conversation report and log its replacement."""
         stored, new = use_cases.correct_conversation(session, tree, conversation.id, body)
         return Created(_response(body, stored), new)
 
@@ -153,7 +153,7 @@ class ConversationEntrypoints(Service):
     def log_own_conversation(
         self, session: Session, tree: Tree, body: OwnConversationRequest
     ) -> Created[OwnConversation]:
-        """Report conversations that the caller has had, up to 100 a day, in the caller's unit."""
+        """Report the caller's conversations with voters (up to 100 a day) in the caller's unit."""
         member = signed_in_member(session, self.caller)
         return Created(*own_conversations.log_conversation(session, tree, member, body))
 
@@ -166,7 +166,7 @@ class ConversationEntrypoints(Service):
     def void_own_conversation(
         self, session: Session, conversation_id: UUID, body: OwnVoidRequest
     ) -> OwnConversation:
-        """Void one of the caller's reports as a mistake."""
+        """Void one of the caller's conversation reports as a mistake."""
         member = signed_in_member(session, self.caller)
         report = own_conversations.get_voidable_report(session, member, conversation_id)
         if report.voided_at is None:
@@ -175,7 +175,7 @@ class ConversationEntrypoints(Service):
 
     @route("GET", "/me/conversation-topics", "me", response=TopicResponse)
     def list_own_conversation_topics(self, session: Session, query: Paging) -> Page[Topic]:
-        """List the topics that the caller's reports can have."""
+        """List the topics that the caller can choose from when reporting conversations."""
         signed_in_member(session, self.caller)
         return list_topics(session, query)
 
@@ -236,14 +236,14 @@ class ConversationEntrypoints(Service):
     def get_workplace(
         self, session: Session, tree: Tree, workplace: Annotated[Workplace, check_related]
     ) -> WorkplaceResponse:
-        """Show a workplace, with the activities there that the caller's token covers."""
+        """Show a workplace, and the activities there that the caller has access to."""
         return workplaces.describe_workplace(session, tree, workplace, self.caller.unit)
 
     @route("PATCH", "/workplaces/<uuid:workplace_id>", "campaign:write", response=WorkplaceRequest)
     def rename_workplace(
         self, session: Session, tree: Tree, workplace: Workplace, body: WorkplaceChange
     ) -> Workplace:
-        """Rename a workplace, also in its reports and activities."""
+        """Rename a workplace, and update the conversation reports and activities that name it."""
         workplaces.rename_workplace(session, tree, workplace, body.name)
         return workplace
 

@@ -11,7 +11,7 @@ from infra.errors import Conflict
 
 VOID_REASONS = ("mistake", "duplicate", "withdrawn")
 UNNAMED = ""
-"""The placeholder volunteer for reports that have no `logged_by`."""
+"""The value that stands in for the volunteer when a conversation report has no `logged_by`."""
 
 REQUEST_FIELDS = ("unit", "arena", "held_on", "count", "campaign_id", "topics", "workplace")
 
@@ -23,12 +23,11 @@ class Conversation(Replayable):
     or erasure changed that reference. `corrects` is the id of the voided report that this one
     replaces.
 
-    For door-knocking, `door_report_id` is the visit or tally that created the report. `area_id` and
-    `round` are copied from that visit or tally.
+    For door-knocking, `door_report_id` is the door visit, or the day's totals for an area, that the
+    report was created from. `area_id` and `round` are copied from there.
 
-    The `topics` column is used only to detect replays and is never shown. It is empty for reports
-    from an area. Topic statistics are stored in `TopicCount`, and `topic_group` refers to this
-    report's group there.
+    `topics` is used only to recognise retried requests. It is never shown, and is empty for reports
+    from an area. Topic statistics are stored in the `TopicCount` rows with this `topic_group`.
     """
 
     __tablename__ = "conversation"

@@ -1,4 +1,4 @@
-"""The conversations that members report on their own pages."""
+"""Lets signed-in members report their own conversations with voters."""
 
 from dataclasses import dataclass, field
 from datetime import date, timedelta
@@ -97,7 +97,7 @@ def _check_limits(session: Session, report: ConversationRequest) -> None:
 def get_voidable_report(
     session: Session, member: SignedInMember, conversation_id: UUID
 ) -> Conversation:
-    """Return a report of the member that is recent enough to void, or is voided already."""
+    """Return the member's conversation report. Raises Conflict if it is too old to be voided."""
     conversation = session.get(Conversation, conversation_id)
     if conversation is None or conversation.logged_by != str(member.id):
         raise NotFound("You have no such report. Choose one from your list.")

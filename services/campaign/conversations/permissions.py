@@ -12,12 +12,12 @@ from infra.security.caller import Caller, LinkSession
 
 
 def phone_session(caller: Caller) -> LinkSession | None:
-    """Return the caller's session if it is a phone using a volunteer link, otherwise None."""
+    """Return the caller's session if the caller is a volunteer who signed in with a link."""
     return caller.session if is_volunteer(caller) else None
 
 
 def check_day(caller: Caller, field: str, day: date) -> None:
-    """Raise Invalid if the caller's volunteer link was not valid on the given day.
+    """Raise Invalid if the caller is a volunteer whose sign-in link was not valid on `day`.
 
     `field` is the request field to name in the error.
     """
@@ -50,5 +50,5 @@ def is_volunteer(caller: Caller) -> bool:
 
 
 def lock_phone(session: Session, subject: str) -> None:
-    """Serialise one phone's requests until the commit. Take this lock before any other."""
+    """Take a lock so that one phone's requests run one at a time. Take it before any other lock."""
     advisory_lock_by_hash(session, sha256(subject.encode()).digest()[:8])

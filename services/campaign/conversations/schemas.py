@@ -45,12 +45,12 @@ class ConversationRequest(ConversationFields):
     """A report of conversations."""
 
     topics: Topics = field(default_factory=list)
-    """The topics discussed, from `GET /topics`. They appear only in statistics, a day later."""
+    """The topics discussed, from `GET /topics`. They are shown only in statistics, a day later."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorConversations(ConversationRequest):
-    """A conversation report that the server builds from a door visit or a tally."""
+    """A conversation report that the server creates from reported door-knocking."""
 
     area_id: UUID
     round: int
@@ -77,7 +77,7 @@ class LoggedResponse(ConversationResponse):
     """A conversation report that has just been logged."""
 
     dropped_topics: list[str]
-    """The topics that were ignored because they are not on the party's or the campaign's list."""
+    """The topics that were ignored, because the party's or the campaign's topic list lacks them."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -74,8 +74,8 @@ def list_topic_months(
 ) -> Page[Any]:
     """Return conversation counts by topic and month for a unit and the units below it.
 
-    Rows are sorted by topic. Reports logged or voided today do not affect the counts until
-    tomorrow, except in the demo, whose households are invented.
+    Rows are sorted by topic. To protect households, reports logged or voided today do not affect
+    the counts until tomorrow. If `is_demo` is true, there is no such delay.
     """
     first_month, last_month = query.first_day.replace(day=1), query.last_day.replace(day=1)
     total = func.sum(TopicCount.conversations).label("conversations")
@@ -93,9 +93,9 @@ def list_topic_months(
 
 
 def is_topic_visible() -> ColumnElement[bool]:
-    """Build a SQL filter for the `TopicCount` rows that were valid at the last midnight.
+    """Return a SQL filter for the topic counts that may be shown, as of the last midnight.
 
-    Each row sums a group of conversation reports, and is valid until all of them are voided.
+    Each count covers a group of conversation reports, and is shown until the whole group is voided.
     Otherwise, voiding one report would reveal which topics were raised at that door.
     """
     today = clock.today()

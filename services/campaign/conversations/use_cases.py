@@ -1,4 +1,4 @@
-"""Logs, voids and corrects reports, and updates them when a member is erased or merged."""
+"""Logs, voids and corrects conversation reports, and handles erased and merged volunteers."""
 
 import re
 from collections import Counter
@@ -149,12 +149,10 @@ class _ReportBatch:
 def _changed_references(
     session: Session, references: Collection[str | None]
 ) -> dict[str | None, str | None]:
-    """Map each outdated volunteer reference to its replacement.
+    """Map the ids of merged volunteers to their current ids, and erased volunteers to None.
 
-    Phones can keep sending the id of a merged or erased member for a long time. A merged member's
-    id maps to the surviving member's id. An erased member's id maps to None.
-
-    Merges and erasures are blocked until this transaction commits.
+    This is needed because phones can keep sending an outdated id for a long time. Merges and
+    erasures are blocked until this transaction commits.
     """
     ids = {each: UUID(each) for each in references if each and MEMBER_ID.fullmatch(each)}
     if not ids:
@@ -213,7 +211,7 @@ def void_conversation(
 
 
 def void_door_reports(session: Session, report_ids: Collection[UUID], reason: str | None) -> None:
-    """Void the conversations that were created from the given visits and tallies.
+    """Void the conversation reports that were created from these door-knocking reports.
 
     The caller must hold the row locks of the affected areas.
     """

@@ -1,4 +1,4 @@
-"""The party's workplaces. Reports and activities refer to a workplace by its name."""
+"""The workplaces that the party visits. Conversation reports and activities use their names."""
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -60,7 +60,7 @@ class WorkplaceActivity:
 
 @dataclass(frozen=True, kw_only=True)
 class WorkplaceResponse(WorkplaceRequest):
-    """A workplace, with the `activities` whose place is the workplace's name, latest first."""
+    """A workplace. `activities` lists the activities that have it as their place, latest first."""
 
     activities: list[WorkplaceActivity]
 
@@ -131,7 +131,7 @@ def describe_workplace(
 
 
 def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: str) -> None:
-    """Rename a workplace, also in its reports and activities. The caller must hold its row lock."""
+    """Rename a locked workplace, and update the conversation reports and activities naming it."""
     if name == workplace.name:
         return
     check_name_is_free(session, name)

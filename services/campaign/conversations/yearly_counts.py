@@ -18,7 +18,7 @@ COUNTED_KINDS = ("party", "district", "branch")
 
 
 class YearCount(Base):
-    """The published counts for one unit and year."""
+    """The last published numbers of volunteers and workplaces for one unit and year."""
 
     __tablename__ = "year_count"
 
@@ -45,7 +45,7 @@ class YearCounted(CampaignFact, subject="unit/{unit}"):
 
 
 def years_to_count(session: Session, today: date) -> list[int]:
-    """Return the years to count.
+    """Return the years whose volunteers and workplaces need to be counted.
 
     The current year is always included. The previous year is included in January, or if it was
     never counted.
@@ -56,7 +56,7 @@ def years_to_count(session: Session, today: date) -> list[int]:
 
 
 def count_year(session: Session, year: int) -> int:
-    """Recount a year, publish the changed counts and return how many changed."""
+    """Recount a year's volunteers and workplaces. Publish the changes, and return how many."""
     advisory_lock(session, AdvisoryLock.YEARLY_COUNTS)
     published_rows = session.scalars(select(YearCount).where(YearCount.year == year))
     published = {row.unit: row for row in published_rows}

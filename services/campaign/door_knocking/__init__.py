@@ -1,1 +1,1 @@
-"""Door-knocking during a canvass: handing out areas, and logging visits, tallies and results."""
+"""Door-knocking: handing out areas to volunteers, and logging and summing their results."""

@@ -85,7 +85,7 @@ def door_report(
     topics: list[str],
     part: str = "conversation",
 ) -> DoorConversations:
-    """Build the conversation report for a door visit or a tally."""
+    """Build the report of the conversations held at one door, or in one area during a day."""
     return DoorConversations(
         id=uuid5(report_id, part),
         area_id=assignment.area_id,

@@ -15,9 +15,9 @@ from services.campaign.door_knocking.tallies import Tally
 def find_dropped_topics(
     session: Session, reports: Iterable[tuple[VisitRequest | TallyRequest, Visit | Tally | None]]
 ) -> dict[UUID, list[str]]:
-    """Map each report id to the report's topics that were not counted.
+    """Map the id of each door-knocking report to its conversation topics that were not counted.
 
-    Each item in `reports` pairs a request with the stored visit or tally, or with None if the
+    Each item in `reports` pairs a request with the row that was stored for it, or with None if the
     request was rejected. Reports whose topics were all counted are left out of the result.
     """
     with_topics = [

@@ -104,7 +104,7 @@ class DoorKnockingEntrypoints(Service):
 
     @route("POST", "/visits/batch", "campaign:report")
     def log_visits(self, body: VisitsBatch) -> ConversationReportsResponse:
-        """Log up to 1,000 visits and return a result for each.
+        """Log up to 1,000 visits to doors and return a result for each.
 
         A visit with the outcome `conversation` also logs a conversation report.
         """
@@ -166,7 +166,7 @@ class DoorKnockingEntrypoints(Service):
         checks_itself=("tally_id",),
     )
     def void_tally(self, session: Session, tally_id: UUID, body: VoidRequest) -> Tally:
-        """Void a tally and its conversations."""
+        """Void a tally (one area's door-knocking totals for a day) and its conversations."""
         tally, area = void.lock_report(session, Tally, tally_id)
         self.authorise_unit(session, area.unit)
         self._check_own(session, tally)
@@ -178,7 +178,7 @@ class DoorKnockingEntrypoints(Service):
     def void_device_reports(
         self, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:
-        """Void all visits, tallies and conversations that one device reported on one day."""
+        """Void all door-knocking and conversations that one device reported on one day."""
         with self.database.read_only() as session:
             area_ids = void.list_areas_of_device(session, tree, body)
         voided = Counter(visits=0, tallies=0, conversations=0)
@@ -196,7 +196,7 @@ class DoorKnockingEntrypoints(Service):
     def get_door_results(
         self, session: Session, tree: Tree, query: DoorResultsQuery
     ) -> DoorResultsResponse:
-        """Show one day's doors, conversations and topics, for a unit and the units below it."""
+        """Show one day's door-knocking results for a unit and the units below it."""
         return door_results(session, tree, query.unit, query.on)
 
     @job(3600)

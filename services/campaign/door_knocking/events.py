@@ -19,15 +19,15 @@ class VisitsFact(CampaignFact):
 
 @dataclass(frozen=True, kw_only=True)
 class VisitsLogged(VisitsFact, subject="area/{area_id}"):
-    """Visits or a tally were logged for one day in one area.
+    """Door-knocking was logged for one day in one area, either door by door or as totals.
 
-    The event has a count for each outcome.
+    The event has the number of doors with each outcome.
     """
 
 
 @dataclass(frozen=True, kw_only=True)
 class VisitsVoided(VisitsFact, subject="area/{area_id}"):
-    """Visits or a tally were voided for one day in one area.
+    """Door-knocking that had been logged for one day in one area was voided.
 
-    The event has a count for each outcome.
+    The event has the number of doors with each outcome.
     """

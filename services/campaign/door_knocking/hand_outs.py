@@ -44,7 +44,7 @@ from services.campaign.campaigns.topics import known_topics, offered_topics
 from services.campaign.fields import ImpersonalText
 
 MAX_DOORS = 200
-"""The maximum number of doors listed for an area in `tally` mode.
+"""The maximum number of an area's doors to list for a volunteer who reports only totals.
 
 No volunteer visits this many doors in one canvass.
 """
@@ -52,7 +52,7 @@ No volunteer visits this many doors in one canvass.
 
 @dataclass(frozen=True, kw_only=True)
 class HandOutRequest(AreaAssignmentRequest):
-    """A request for the next free area, either of a unit or of an activity."""
+    """A request to assign a volunteer the next free area of a unit or a door-knocking activity."""
 
     unit: UnitCode | None = None
     activity_id: UUID | None = None
@@ -101,7 +101,7 @@ class HeldAreaResponse:
     """An area that is currently assigned to a volunteer. The assignment expires at `until`.
 
     `doors` lists the next doors to visit. `topics` lists the topics allowed in a conversation
-    report. `polygon` is the outline of an area without entrances.
+    report. `polygon` is the area's outline, and is given only if no building entrances are listed.
     """
 
     area_id: UUID

@@ -1,4 +1,4 @@
-"""Limits the reports and areas of volunteers who signed in with a link.
+"""Limits how much volunteers who signed in with a link can report, and what areas they can take.
 
 Volunteer links are shared openly, so their users are not fully trusted.
 """
@@ -29,7 +29,7 @@ from services.campaign.door_knocking.tallies import Tally
 MAX_CONVERSATIONS_PER_DAY = 300
 """The daily limit on conversations reported from one phone.
 
-A report voided with the reason `withdrawn` still counts. Other voided reports do not.
+Voided reports do not count, unless they were voided with the reason `withdrawn`.
 """
 
 MAX_REPORTS_PER_DAY = 1000

@@ -1,4 +1,4 @@
-"""Sums up a day's visits, tallies and conversations at doors."""
+"""Sums up one day's door-knocking: the doors visited and the conversations held."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
@@ -49,7 +49,8 @@ class ResultArea:
 class ReporterResult:
     """One volunteer's door-knocking totals. `logged_by` is null for anonymous reports.
 
-    `reported_on` lists the days when the reports arrived, which `POST /conversations/void` needs.
+    `reported_on` lists the days when the reports arrived. To void a day's reports, pass that day to
+    `POST /conversations/void`.
     """
 
     logged_by: str | None
@@ -69,8 +70,9 @@ class TopicResult:
 class DoorResultsResponse:
     """One day's door-knocking. `earlier` and `later` are the nearest other days with results.
 
-    Only doors in areas are counted. Visits to single doors are deleted 30 days after their round,
-    but their conversations still count. Topics appear on the day after they were reported.
+    Only doors in areas are counted. Records of individual doors are deleted 30 days after the
+    area's round ends, but their conversations still count. Topics appear a day after being
+    reported.
     """
 
     on: date
@@ -96,7 +98,7 @@ class _Reporter:
 
 @dataclass(frozen=True)
 class _Reports:
-    """The sum of one volunteer's visits, tallies or conversation reports in one area."""
+    """The totals of one kind of report, such as door visits, from one volunteer in one area."""
 
     logged_by: str | None
     area_id: UUID | None
@@ -218,7 +220,7 @@ def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicRes
 def _nearest_day(
     session: Session, tree: Tree, unit: str, day: date, *, is_later: bool
 ) -> date | None:
-    """Return the nearest day before or after `day` with an area assignment or door conversation."""
+    """Return the nearest day with door-knocking before `day`, or after it if `is_later`."""
     held_on, assigned_at = Conversation.held_on, AreaAssignment.assigned_at
     nearest = func.min if is_later else func.max
     talked = select(nearest(held_on)).where(

@@ -25,10 +25,10 @@ MAX_DOORS_PER_OUTCOME = 10_000
 
 
 ReportTopics = Topics
-"""The conversation topics of a visit or a tally.
+"""The conversation topics in a door-knocking report.
 
-Topics are never stored with the report. They appear only in totals per area and day, from the
-next day onwards.
+Topics are never stored with the report. They appear only in totals per area and day, from the next
+day onwards.
 """
 
 
@@ -89,7 +89,7 @@ class TallyResponse(TallyFields):
 
 @dataclass(frozen=True, kw_only=True)
 class LoggedTallyResponse(TallyResponse):
-    """A tally of doors that has just been logged.
+    """A tally (one area's door-knocking totals for a day) that has just been logged.
 
     `dropped_topics` lists the topics that were ignored because they are not on the party's or the
     campaign's topic list.
@@ -102,8 +102,8 @@ class LoggedTallyResponse(TallyResponse):
 class DeviceVoidRequest(VoidRequest):
     """A request to void one device's reports in a unit and the units below it.
 
-    `logged_by` identifies the device. A visit or tally belongs to the device if the `assignee` of
-    its area assignment equals `logged_by`.
+    `logged_by` identifies the device. A door-knocking report counts as the device's if the area was
+    assigned with that value as its `assignee`.
     """
 
     unit: UnitCode
@@ -121,7 +121,7 @@ class DeviceVoidRequest(VoidRequest):
 class DeviceVoidResponse:
     """The number of voided reports of each kind.
 
-    `conversations` counts only the reports that did not come from a visit or a tally.
+    `conversations` excludes the conversation reports that were created from `visits` or `tallies`.
     """
 
     visits: int

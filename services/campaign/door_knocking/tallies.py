@@ -54,7 +54,7 @@ class Tally(Replayable):
 def log_tally(
     session: Session, tree: Tree, area: AreaSummary, request: TallyRequest
 ) -> tuple[Tally, bool]:
-    """Log a tally, report its conversations and update the round's progress.
+    """Log an area's door totals for a day, with their conversations, and update its progress.
 
     The caller must have locked the area.
     """
@@ -78,7 +78,7 @@ def log_tally(
 
 
 def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> None:
-    """Validate a new tally and link it to the area's assignment for the tally's date."""
+    """Validate an area's door totals for a day, and link them to that day's area assignment."""
     check_not_future("on", tally.on)
     tree.check_active_on(area.unit, tally.on, "on")
     assignments = assignments_of_areas(session, [area.id]).get(area.id, [])
@@ -100,7 +100,7 @@ def _prepare(session: Session, tree: Tree, area: AreaSummary, tally: Tally) -> N
 
 
 def _report_conversations(session: Session, tree: Tree, tally: Tally, topics: list[str]) -> None:
-    """Log the tally's conversations, split into reports of at most `MAX_COUNT` each."""
+    """Log the conversations in a day's door totals, as reports of at most `MAX_COUNT` each."""
     assignment = session.get_one(AreaAssignment, tally.assignment_id)
     reports = []
     for part, start in enumerate(range(0, tally.conversation, MAX_COUNT)):

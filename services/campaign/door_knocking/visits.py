@@ -1,4 +1,4 @@
-"""Logs visits, and derives each door's state from them in any order of arrival."""
+"""Logs visits to doors, and updates each door's state, whatever order the visits arrive in."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence

@@ -1,4 +1,4 @@
-"""Voids visits and tallies, along with their conversations."""
+"""Voids door visits and tallies (an area's totals for a day), along with their conversations."""
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
@@ -30,7 +30,7 @@ DoorReport = TypeVar("DoorReport", Visit, Tally)
 def lock_report(
     session: Session, model: type[DoorReport], report_id: UUID
 ) -> tuple[DoorReport, AreaSummary]:
-    """Lock and return a visit or tally, and its area."""
+    """Lock and return a door-knocking report and its area."""
     report = get_row(session, model, report_id)
     assignment = session.get_one(AreaAssignment, report.assignment_id)
     areas = area_summaries(session, [assignment.area_id], lock=True)
@@ -68,7 +68,7 @@ def void_visits(
 
 
 def void_tally(session: Session, area: AreaSummary, tally: Tally, reason: str | None) -> None:
-    """Void a tally. The caller must have locked the area."""
+    """Void an area's door totals for a day. The caller must have locked the area."""
     if tally.voided_at is not None:
         return
     tally.voided_at = clock.now()
@@ -104,9 +104,9 @@ def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidReques
 
 
 def void_in_area(session: Session, area_id: UUID, request: DeviceVoidRequest) -> Counter[str]:
-    """Void a device's visits and tallies for one area and day.
+    """Void one device's door-knocking reports for one area and day.
 
-    Returns the number voided, under the keys `visits` and `tallies`.
+    Returns the number voided of each kind, under the keys `visits` and `tallies`.
     """
     areas = area_summaries(session, [area_id], lock=True)
     visits = _reports_of_device(session, Visit, area_id, request)

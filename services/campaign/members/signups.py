@@ -74,7 +74,7 @@ def erase_signups(session: Session, member_ids: Collection[UUID]) -> None:
 def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's sign-ups to the surviving member, `into_id`.
 
-    If both signed up for the same activity, a seat is kept, or else the earlier sign-up.
+    If both signed up for an activity, the sign-up with a seat is kept, or else the earlier one.
     """
     seats = update(Signup).where(Signup.member_id == member_id, HAS_SEAT)
     session.execute(seats.where(Signup.merged_from.is_(None)).values(merged_from=member_id))
@@ -99,7 +99,7 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def announce_unmerged(session: Session, member_id: UUID) -> None:
-    """After a merge is undone, publish that the member has lost the seats that the merge moved."""
+    """Publish SeatReleased for a member whose merge was undone, as their seats are not returned."""
     with one_change(session):
         for activity, signups in _lock_upcoming(session, Signup.merged_from == member_id):
             for signup in signups:
@@ -108,7 +108,7 @@ def announce_unmerged(session: Session, member_id: UUID) -> None:
 
 
 def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
-    """Store changes to units' boards, and publish who lost or regained a seat at board meetings."""
+    """Store changes to who sits on boards, and publish the effects on board meeting sign-ups."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
     is_for_board = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))

@@ -1,4 +1,4 @@
-"""Moves a merged unit's upcoming activities, workplaces and proposals to its successor.
+"""Moves a unit's upcoming activities, workplaces and proposals to the unit it is merged into.
 
 Areas, election districts, campaigns and consultations remain with the closed unit, because their
 results count there.

@@ -23,9 +23,9 @@ from services.campaign.proposals.policy_inputs import STATUSES, PolicyInput
 
 
 class Support(Base):
-    """A member's secret support for a proposal.
+    """A member's secret vote of support for a proposal.
 
-    Merges and erasures leave the count unchanged, because a change would reveal who supports it.
+    Merging or erasing a member does not change the vote count, as that would reveal their vote.
     """
 
     __tablename__ = "policy_input_support"
@@ -41,7 +41,7 @@ class ConsentRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceRequest:
-    """The unit whose members may see a proposal: the proposal's unit, an ancestor, or null."""
+    """Chooses whose members may see a proposal: its own unit's, a higher unit's, or none (null)."""
 
     unit: UnitCode | None
 
@@ -53,7 +53,7 @@ class SupportRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PublishedProposal(SupportRequest):
-    """A proposal as other members see it. When it was sent is omitted, to protect its author."""
+    """A proposal as other members see it. Its submission time is omitted, to protect its author."""
 
     id: UUID
     topic: str
@@ -69,7 +69,7 @@ class PublishedProposal(SupportRequest):
 def set_consent(
     session: Session, member_id: UUID, input_id: UUID, *, may_show: bool
 ) -> PolicyInput:
-    """Store whether the author lets members see a proposal. Refusing also deletes its support."""
+    """Store whether the author lets members see a proposal. Refusing deletes its support votes."""
     proposal = session.get(PolicyInput, input_id, with_for_update=True)
     if proposal is None or proposal.member_id not in own_ids(session, member_id):
         raise NotFound("You have no such proposal. Choose one from your list.")

@@ -57,7 +57,7 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_involved],
         body: PassRequest,
     ) -> PolicyInputResponse:
-        """Pass a proposal to another unit, which is then to answer it.
+        """Pass a proposal to another unit, which becomes responsible for answering it.
 
         A unit can take back a proposal that it passed upwards, until the other unit starts to
         consider it.
@@ -73,7 +73,7 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_addressed],
         body: TakeUpRequest,
     ) -> PolicyInputResponse:
-        """Mark a proposal as under consideration. The token must cover its `to_unit`."""
+        """Mark a proposal as under consideration. Needs access to the unit that must answer it."""
         policy_input.take_up()
         return describe_input(tree, policy_input)
 
@@ -85,7 +85,7 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_addressed],
         body: PolicyAnswerRequest,
     ) -> PolicyInputResponse:
-        """Answer a proposal. The token must cover its `to_unit`."""
+        """Answer a proposal. The caller needs access to the unit that must answer (`to_unit`)."""
         policy_inputs.answer_input(session, policy_input, body.text, body.answered_on)
         return describe_input(tree, policy_input)
 
@@ -99,8 +99,8 @@ class ProposalEntrypoints(Service):
     ) -> PolicyInputResponse:
         """Show a proposal and its answer to a unit's confirmed members, or hide it.
 
-        A proposal that a member wrote needs that member's consent. The token must cover the chosen
-        unit, and any unit to which the proposal is already shown.
+        If a member wrote the proposal, that member must have consented. The caller needs access to
+        the chosen unit, and to any unit whose members already see the proposal.
         """
         debate.set_audience(tree, self.caller, policy_input, body.unit)
         return describe_input(tree, policy_input)

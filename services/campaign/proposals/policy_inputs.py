@@ -42,7 +42,7 @@ class PolicyInput(Replayable):
     """A proposal or an opinion from a unit, and the answer to it.
 
     `to_unit` is the unit that must answer. `member_id` is the author, who is hidden from officers.
-    If the author consents (`may_show`), the proposal can be shown to the members of `shown_to`.
+    If the author consents (`may_show`), the members of the unit `shown_to` can see the proposal.
     """
 
     __tablename__ = "policy_input"
@@ -137,7 +137,7 @@ class OwnInputRequest(InputText):
 
 @dataclass(frozen=True, kw_only=True)
 class PolicyInputRequest(InputText):
-    """A unit's proposal. `to_unit` is the unit that must answer: `unit` (default) or one above."""
+    """A unit's proposal. `to_unit` must answer it, and is `unit` (the default) or a unit above."""
 
     unit: UnitCode
     to_unit: UnitCode | None = None
@@ -234,7 +234,7 @@ def _check_daily_limit(session: Session, member_id: UUID) -> None:
 def receive_own_input(
     session: Session, tree: Tree, request: OwnInputRequest, member_id: UUID, unit: str
 ) -> tuple[PolicyInput, bool]:
-    """Store a member's proposal under their branch, since a smaller unit could identify them."""
+    """Store a member's proposal as their branch's, since a smaller unit could reveal the author."""
     branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
     of_branch = PolicyInputRequest(
         id=request.id,

@@ -39,16 +39,15 @@ WEEKS = UUID("7c0e5f1a-3b52-4d86-9a47-e1d20c6b8f35")
 
 
 def new_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Data]]:
-    """Skip the events before `event_cutoff`. Their mail may have been sent already."""
+    """Return the events since this database was created or restored. Older ones cause no mail."""
     end = event_cutoff(session)
     return [event for event in events if datetime.fromisoformat(event.time) >= end]
 
 
 def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> None:
-    """Queue one welcome for each membership that began recently.
+    """Queue a welcome message for each member who has recently joined.
 
-    An event with a revision but no earlier departure is a correction, and is skipped. Imported
-    members are skipped too, since the previous system may have welcomed them.
+    Corrections are skipped, and so are imported members, whom an earlier system may have welcomed.
     """
     for event in new_events(session, events):
         join = event.data
@@ -117,7 +116,7 @@ def invite_panel(session: Session, event: Event[DrawData]) -> None:
 
 
 def reminder_day(session: Session) -> date | None:
-    """Return tomorrow's date if its reminders are due: after 09:00, and with no restore since."""
+    """Return tomorrow's date if it is time to send tomorrow's reminders, and otherwise None."""
     morning, restored = morning_of(clock.today()), restored_at(session)
     if clock.now() < morning or (restored is not None and restored >= morning):
         return None
@@ -125,7 +124,7 @@ def reminder_day(session: Session) -> date | None:
 
 
 def queue_reminders(session: Session, source: str, occasion_ids: Sequence[UUID], day: date) -> None:
-    """Remind the participants of each occasion, once for each day on which it is planned."""
+    """Queue a reminder to the participants of each activity or course session held on `day`."""
     messages = [
         new_message(
             id=automatic_id(each, f"reminder {day}"), kind="reminder", source=source, about_id=each
@@ -136,13 +135,13 @@ def queue_reminders(session: Session, source: str, occasion_ids: Sequence[UUID],
 
 
 def is_monday_mail_due(session: Session) -> bool:
-    """Whether it is Monday after 09:00, and the database was not created or restored since."""
+    """Whether it is time for the weekly mail to officers, which is sent on Mondays from 09:00."""
     today = clock.today()
     return today.weekday() == 0 and event_cutoff(session) < morning_of(today) <= clock.now()
 
 
 def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
-    """Queue one message to each branch's officers. Idempotent within a day."""
+    """Queue the weekly mail to each branch's officers. A second call that day adds nothing."""
     member_ids: dict[str, set[UUID]] = defaultdict(set)
     for officer in officers:
         member_ids[officer.unit].add(officer.member_id)

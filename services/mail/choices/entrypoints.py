@@ -27,12 +27,12 @@ from services.mail.choices.unsubscribe_links import (
 class ChoiceEntrypoints(Service):
     @route("GET", "/me/choices", "me")
     def get_my_choices(self, session: Session) -> Choices:
-        """Get the choices of the member who has signed in."""
+        """Get the signed-in member's choices of which mail and calls to receive."""
         return Choices(**read_choices(session, self.caller.require_person().member_id))
 
     @route("PATCH", "/me/choices", "me")
     def update_my_choices(self, session: Session, body: ChoicesPatch) -> Choices:
-        """Change the choices of the member who has signed in."""
+        """Change the signed-in member's choices of which mail and calls to receive."""
         own_id = self.caller.require_person().member_id
         lock_choices(session)
         member_id = follow_merges(session, MergedPerson, [own_id])[own_id].last_id
@@ -41,7 +41,7 @@ class ChoiceEntrypoints(Service):
 
     @route("POST", "/unsubscribe", None)
     def unsubscribe(self, session: Session, query: LinkTokenRequest) -> ChoicesResponse:
-        """Unsubscribe from the group of mail that the token's message belongs to (RFC 8058).
+        """Unsubscribe in one click (RFC 8058) from mail like the message that held the token.
 
         Mail programs send a form as the body. It is ignored, in any encoding.
         """

@@ -23,7 +23,7 @@ CHOICES = (*MAIL_CHOICES, "calls")
 
 
 class Choice(Base):
-    """Whether a member or prospect wants one of CHOICES. Without a row, they do."""
+    """Whether a person accepts one group of mail, or calls. Without a row, they accept it."""
 
     __tablename__ = "choice"
 
@@ -42,7 +42,7 @@ class MergedPerson(Merge, Base):
 
 @dataclass(frozen=True, kw_only=True)
 class ChoicesPatch:
-    """False turns a choice off, and true turns it on. A choice that is left out stays as it is."""
+    """Changes to the mail and calls that a person accepts. Omitted fields are unchanged."""
 
     reminders: bool = UNSET
     invitations: bool = UNSET
@@ -66,7 +66,7 @@ class Choices:
 
 @dataclass(frozen=True, kw_only=True)
 class CallChoiceChanged(MailFact, subject="person/{person_id}"):
-    """A member or prospect asked not to be called, or took that back.
+    """A member or prospect asked not to be called, or agreed to be called again.
 
     The event with the highest `version` is the current one.
     """

@@ -41,14 +41,15 @@ class LinkTokenRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ChoicesRequest(ChoicesPatch, LinkTokenRequest):
-    """False turns a choice off, and true turns it on. A choice that is left out stays as it is."""
+    """An unsubscribe link's token, and the mail choices to change. Omitted ones are unchanged."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class ChoicesResponse(Choices):
-    """The recipient's choices. `group` is the choice, if any, that covers the token's message.
+    """The mail and calls that the recipient of an unsubscribe link accepts.
 
-    A recipient who `is_prospect` withdraws their consent by unsubscribing, and is then erased.
+    `group` names the choice, if any, that turns off mail like the message with the link. If
+    `is_prospect` is true, unsubscribing withdraws the person's consent, and their data is erased.
     """
 
     group: Literal["reminders", "invitations", "questions", "mailings", "week"] | None

@@ -44,11 +44,7 @@ def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
 def count_audience(
     database: Database, lookups: Lookups, audience: AudienceRequest
 ) -> dict[str, int]:
-    """Count the members who would get a mailing, and the others by the reason why they would not.
-
-    Only the ids of unsubscribed people are sent to membership, since they are far fewer than a
-    list.
-    """
+    """Count the members who would get a mailing, and those who would not, by reason."""
     counts = lookups.audience_counts(audience)
     query = select(Choice.person_id).where(Choice.name == KINDS["mailing"].choice, ~Choice.wanted)
     if audience.member_ids:

@@ -96,7 +96,10 @@ class MailingEntrypoints(MailBase):
 
     @route("GET", "/me/mailings", "me")
     def list_my_mailings(self, tree: Tree) -> Page[news.OwnMailing]:
-        """List the latest mailings to all members, for a confirmed member who has signed in."""
+        """List the latest mailings that the signed-in member's units sent to all their members.
+
+        The list is only for confirmed members.
+        """
         units = self.lookups().senders(self.caller.require_person().member_id)
         with self.database.read_only() as session:
             return Page(news.list_news(session, tree, units), None)

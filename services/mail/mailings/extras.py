@@ -1,4 +1,4 @@
-"""What a mailing and an invitation can both have: files, and a time to send."""
+"""Validates the attachments and the scheduled time of a mailing or an invitation."""
 
 from datetime import datetime, timedelta
 from typing import Any

@@ -52,15 +52,15 @@ TEXT_SCRIPTS = (
     re.compile(r"<(?i:!doctype|html|svg|script)\b"),
     re.compile(r"=\w++\|'"),
 )
-"""Separate patterns are searched several times faster than one pattern with alternatives."""
+"""Patterns that reveal a script in a text file. They are faster apart than as one pattern."""
 MACRO_PART = re.compile(r"(?im)vbaProject|macrosheet|activeX|oleObject|^(Basic|Scripts)/.*[^/\n]$")
 MAX_MANIFEST_BYTES = 1_000_000
 MAX_DIRECTORY_BYTES = 250_000
-"""The largest list of parts in an office document, which is enough for about 3,000 parts."""
+"""The size limit of an office document's ZIP directory, which allows about 3,000 entries."""
 
 
 class _PackageFile(BytesIO):
-    """Refuses a long directory, which `ZipFile` reads in one piece and parses without a pause."""
+    """An in-memory ZIP file that refuses large reads, as parsing a huge directory would block."""
 
     def read(self, size: int | None = -1, /) -> bytes:
         if size and size > MAX_DIRECTORY_BYTES:

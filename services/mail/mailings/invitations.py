@@ -1,4 +1,4 @@
-"""Checks an invitation against the service that knows its occasion or question."""
+"""Builds an invitation, after checking the activity, course or consultation that it is for."""
 
 from dataclasses import replace
 from datetime import datetime

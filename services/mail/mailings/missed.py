@@ -37,7 +37,7 @@ ADDRESS_FAULTS = (
 )
 """The delivery failures after which an officer may send the member a letter instead.
 
-An officer cannot cause any of them, and so cannot use letters to read anybody's postal address.
+An officer cannot cause these failures, so cannot misuse letters to see a chosen postal address.
 """
 
 
@@ -121,7 +121,10 @@ def _is_outdated(lookups: Lookups, message: Message) -> bool:
 
 
 def _reopen(session: Session, message: Message) -> None:
-    """Make the message due now, without resuming deliveries that were waiting before a restore."""
+    """Make a message due again, even if it was stopped.
+
+    Deliveries that were waiting before a restore are not resumed, as they may have been sent.
+    """
     if (outcome := outcome_for_all(message, restored_at(session))) and outcome != EXPIRED:
         settle_waiting(session, Delivery.message_id == message.id, outcome.state, outcome.reason)
     if message.stopped_at:
@@ -141,7 +144,7 @@ def count_letters(message: Message, counts: Counts) -> int:
 
 
 def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> PaperCopy | None:
-    """Return the text and recipients for printing a message as a letter, or None if it has none."""
+    """Return the text and recipients of a message's paper version, or None if there is none."""
     with database.read_only() as session:
         message = session.get(Message, message_id)
         if not message or not message.unit or not _has_letters(message):

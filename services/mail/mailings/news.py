@@ -21,7 +21,7 @@ FILTERS = ("role", "interest", "competence", "member_ids")
 
 @dataclass(frozen=True, kw_only=True)
 class OwnMailing:
-    """A mailing as a member sees it. Attachments are only named, since only the e-mail has them."""
+    """A mailing as a member sees it on their own page, with only the names of its attachments."""
 
     id: UUID
     unit_name: str
@@ -32,7 +32,7 @@ class OwnMailing:
 
 
 def list_news(session: Session, tree: Tree, units: Collection[str]) -> list[OwnMailing]:
-    """Return what these units last sent to all their members, without stopped mailings."""
+    """Return the latest mailings that these units sent to all members, except stopped ones."""
     query = select(Message).where(
         Message.kind == "mailing",
         Message.unit.in_(units),

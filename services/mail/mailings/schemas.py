@@ -18,7 +18,7 @@ MAX_TEXT_LENGTH = 20_000
 MAX_FILES = 20
 
 MAX_BODY = 8_000_000
-"""The body limit: 5 MB of files grow by a third in base64. The gateway's limit must be higher."""
+"""The request limit in bytes, which fits 5 MB of files in base64. The gateway must allow it."""
 
 Role = Annotated[str | None, Word(*PROGRAMME.roles)]
 Reason = Annotated[str | None, Word(*(each for words in REASONS.values() for each in words))]
@@ -112,7 +112,7 @@ class SentTestResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationRequest(Addressees):
-    """An invitation to the activity, course session or consultation `about_id`, as `kind` says.
+    """An invitation to an activity, course session or consultation (`kind`) with the id `about_id`.
 
     It goes to the members in `unit` and below who match all the filters. `text` adds the sender's
     own words. `text`, `files` and `send_at` work as in a mailing.
@@ -145,13 +145,14 @@ class DeliveryCount:
 
 @dataclass(frozen=True, kw_only=True)
 class MessageResponse:
-    """A mailing or an invitation. The `subject` of an invitation is the title of its occasion.
+    """A mailing or an invitation that an officer or another system has sent, and its progress.
 
-    Nothing is sent before `due_at`. The counts in `deliveries` grow until `is_prepared` is true.
-    `is_finished` is true once no delivery waits, although a bounce can still come later. `GET
-    /transport` says why deliveries wait. `member_list` is null if the recipients were chosen by id.
-    `creator` is the member who sent the message, or null if another system did. `without_address`
-    counts the members who can get it only as a letter.
+    Sending starts at `due_at`. `is_prepared` is true once `deliveries` counts every recipient, and
+    `is_finished` once no delivery is waiting, although bounces can still arrive. `without_address`
+    is the number of members who can get the message only as a letter.
+
+    An invitation's `subject` is the title of what it invites to. `member_list` is null if the
+    recipients were chosen by id. `creator` is the sender's member id, or null for another system.
     """
 
     id: UUID

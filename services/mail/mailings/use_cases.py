@@ -94,9 +94,9 @@ def stop_message(session: Session, message: Message) -> None:
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:
-    """Give a merged unit's scheduled mail to its successor, which now has its members.
+    """Transfer a merged unit's scheduled mail to the unit that it was merged into.
 
-    Mail to the unit's board or about its consultations is stopped, because neither is transferred.
+    Mail to the old unit's board, or about its consultations, is stopped instead.
     """
     query = select(Message).where(
         Message.unit == merge.code, Message.kind.in_(SENT_BY_OFFICERS), ~Message.is_prepared

@@ -44,7 +44,7 @@ def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
 
 
 def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
-    """Give members the choices that they made as prospects. `member_ids` is by prospect id."""
+    """Give new members their earlier mail choices. `member_ids` maps prospect ids to member ids."""
     if member_ids:
         lock_choices(session)
         rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
@@ -66,7 +66,7 @@ def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
 
 
 def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Move waiting notices about sign-ups to the new ids, since the sign-ups move there too."""
+    """Readdress unsent mail about people's sign-ups from their old ids to their new ids."""
     query = select(Delivery, Message).join(Message).where(Delivery.person_id.in_(new_ids))
     notices = query.where(Message.audience.is_(None), Message.about_id.is_not(None))
     for delivery, message in session.execute(notices.with_for_update(of=Delivery)).all():

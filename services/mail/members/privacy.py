@@ -1,4 +1,4 @@
-"""Mail's part of a person's export and history. Codes, invitations and tokens are left out."""
+"""The mail service's part of a person's data export and history. Secrets are left out."""
 
 from collections.abc import Collection
 from uuid import UUID

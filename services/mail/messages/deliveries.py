@@ -19,7 +19,7 @@ from services.mail.messages.kinds import CODE, INVITATION, KINDS
 from services.mail.messages.models import Message
 
 SENDING = "sending"
-"""The stored state during the transfer to the mail server. Callers see it as waiting."""
+"""A delivery's state while it is being sent to the mail server. The API shows it as waiting."""
 
 STATES = ("waiting", "sent", "unknown", "bounced", "suppressed", "failed")
 REASONS = {
@@ -48,13 +48,13 @@ class StoredSecret(TypedDict):
 class Delivery(Base):
     """One message to one member or prospect.
 
-    The id is random, because it is part of the return address. `person_id` is None after an
-    erasure. `due_at` is the earliest time of the next attempt. `offered_id` is the course session
-    that the message offered. `token_digest` is the hash of the token in the unsubscribe link.
-    `restarts` counts how often the SMTP relay recovered while this delivery waited for a retry.
+    The id is part of the e-mail's return address, and is random so that bounces cannot be forged.
+    `person_id` is None after an erasure. `due_at` is the earliest time of the next attempt.
+    `offered_id` is the course session that the message offered. `token_digest` is the hash of the
+    token in the unsubscribe link. `restarts` counts the relay outages that the delivery outlasted.
 
-    `secret` is an encrypted code or invitation. It is deleted when the delivery stops waiting, and
-    never sent after `expires_at`.
+    `secret` is an encrypted sign-in code or invitation link. It is deleted when the delivery stops
+    waiting, and is never sent after `expires_at`.
     """
 
     __tablename__ = "delivery"
@@ -88,7 +88,7 @@ class CourseOffered(MailFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class CourseOfferBounced(CourseOffered, subject="member/{member_id}"):
-    """The message of an earlier `course_offered` came back, so the member never got the offer."""
+    """A mailed invitation to a course bounced, so the earlier `course_offered` does not count."""
 
 
 SETTLED = Counter("samtal_mail_deliveries_total", "Deliveries that reached a state", ["state"])
@@ -101,7 +101,7 @@ for state in STATES:
 
 
 LEASE = timedelta(seconds=20)
-"""How long a sender reserves a delivery. Even after that, `begin` prevents sending it twice."""
+"""How long a sender reserves a delivery before another sender may take it."""
 
 SENDING_TIMEOUT = timedelta(seconds=20)
 """How long to wait for the mail server's reply before a delivery's state becomes `unknown`."""
@@ -167,7 +167,7 @@ def claim(
 
 
 def release(session: Session, ids: Collection[UUID]) -> None:
-    """Put claimed deliveries back in the queue. Their messages have not left."""
+    """Put reserved deliveries back in the queue, unsent."""
     unsent = Delivery.id.in_(ids) & (Delivery.state == "waiting")
     due_at = select(Message.due_at).where(Message.id == Delivery.message_id).scalar_subquery()
     session.connection().execute(update(Delivery).where(unsent).values(due_at=due_at))
@@ -198,7 +198,7 @@ def mark_sent(session: Session, delivery_id: UUID, reason: str | None) -> bool:
 
 
 def settle(session: Session, delivery: Delivery, state: str, reason: str | None) -> None:
-    """Give a locked delivery the outcome of a failed attempt. A deferred one is retried later."""
+    """Set a locked delivery's state and reason, and schedule a retry if it was deferred."""
     delivery.state, delivery.reason = state, reason
     if delivery.priority != CODE:
         SETTLED.labels(state).inc()
@@ -226,7 +226,7 @@ def settle_waiting(
 
 
 def expired_ids(session: Session) -> list[UUID]:
-    """Return the waiting deliveries whose secret has expired."""
+    """Return the ids of the waiting deliveries whose sign-in code or invitation has expired."""
     is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, INVITATION))
     query = select(Delivery.id).where(is_waiting, Delivery.expires_at <= clock.now())
     return list(session.scalars(query.limit(EXPIRY_BATCH_SIZE)))
@@ -239,7 +239,7 @@ def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None
 
 
 def interrupted_ids(session: Session) -> list[UUID]:
-    """Return the deliveries whose sender has crashed, or still waits for the server's reply."""
+    """Return the ids of the deliveries that have been in the state `sending` for too long."""
     query = select(Delivery.id).where(Delivery.state == SENDING, Delivery.due_at <= clock.now())
     return list(session.scalars(query))
 

@@ -28,9 +28,8 @@ class SharedCopy(Base):
 def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> bool:
     """Return whether to send this delivery, since members who share an e-mail address get one copy.
 
-    The first delivery that is ready sends the copy, so that nobody depends on another member's
-    choices. The others wait for its outcome, and then count as sent too. If the result is true,
-    call `begin` in the same transaction.
+    The first of their deliveries to be ready is sent, and the others take over its outcome. If the
+    result is true, call `begin` in the same transaction.
     """
     if not recipient.housemate_ids:
         return True
@@ -56,9 +55,9 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
 
 
 def _may_have_left(delivery: Delivery) -> bool:
-    """Whether this delivery may already have sent the message to a shared e-mail address.
+    """Whether an e-mail may already have been sent for this very delivery.
 
-    An `unknown` delivery without a token was never sent itself. It only copied another's state.
+    An `unknown` delivery without a token only copied its state from another delivery.
     """
     is_carrier = delivery.state == "unknown" and delivery.token_digest is not None
     return is_carrier or delivery.state in ("sent", SENDING)

@@ -3,15 +3,15 @@
 from typing import NamedTuple
 
 CODE, INVITATION, URGENT, TIMELY, BULK = range(5)
-"""The priorities. Only sign-in codes have CODE, which keeps them out of all counts and metrics."""
+"""The sending priorities, highest first. CODE is for sign-in codes, which no statistics include."""
 
 
 class Kind(NamedTuple):
     """How a kind of message is sent. The lowest `priority` goes first.
 
-    `choice` names the setting that turns the kind off. An `is_security` message has a fixed text
-    and no unsubscribe link, and goes even to an e-mail address that is flagged for bouncing.
-    `flags_address` says whether the kind's bounces count towards that flag.
+    `choice` names the setting with which a recipient opts out. `flags_address` says whether bounces
+    can get an e-mail address flagged as not working. An `is_security` message has a fixed text and
+    no unsubscribe link, and is sent even to a flagged e-mail address.
     """
 
     priority: int
@@ -65,10 +65,10 @@ TO_FORMER_ADDRESSES = {
     "number_added": "number_changed",
     "number_changed": "number_changed",
 }
-"""The kind of notice that the former e-mail address gets, by the cause of the change."""
+"""Maps each cause of a change in a member's details to the notice sent to their old address."""
 
 CANCELLATIONS = ("cancelled", "released")
-"""The kinds that remove a calendar entry, which are therefore also sent to former members."""
+"""The kinds of message that cancel a calendar entry. They are also sent to former members."""
 
 TO_APPLICANTS = ("joining", "joining_declined")
 TO_SIGNERS = ("signature_code", "petition_outcome")

@@ -14,21 +14,19 @@ from infra.events.feed_table import FeedHead
 
 
 class Message(Replayable):
-    """A message to an audience. It stores no e-mail address.
+    """A message to one or many recipients. It stores no e-mail address.
 
-    The id of an automatic message is derived from its cause, so one cause gives one message.
-    `source` is the service that owns the occasion or question `about_id`. A message about several
-    dates of a series has all their ids in `about_ids`.
+    `about_id` is the activity, course session or question that the message concerns, and `source`
+    is the service that owns it. For several dates of a series, `about_ids` has all their ids.
 
-    `audience` is the request for the next page of recipients. Without it, a message goes to the
-    participants of its occasion. `is_prepared` is true once every recipient has a delivery.
+    `audience` is the query for the next page of recipients. Without it, the message goes to the
+    participants of `about_id`. `is_prepared` is true once every recipient has a delivery.
 
-    An officer's message has `unit`, `subject`, `text`, the request's hash in `digest`, and the
-    officer's member id in `creator`. In a security notice, `subject` is the role or the day that it
-    concerns. `board_only` is true for a message from a unit's board to itself.
+    An officer's message has `unit`, `subject`, `text`, and the officer's member id in `creator`.
+    `send_at` is the time that the officer chose. `board_only` marks mail from a unit's board to
+    itself. In a security notice, `subject` is the role or the day that the notice concerns.
 
-    `send_at` is the time that the officer chose. `files` has the name and size of each file, and
-    `encoded_files` their MIME parts. `correlation_id` names the request behind it in the log.
+    `files` has each attachment's name and size, and `encoded_files` has their MIME parts.
     """
 
     __tablename__ = "message"
@@ -69,7 +67,7 @@ MORNING = time(9, tzinfo=clock.TIME_ZONE)
 
 
 def new_message(audience: AudienceRequest | None = None, **values: Any) -> Message:
-    """Build an unprepared message that is due now. `values` are its columns."""
+    """Build a message that is due now and has no deliveries yet. `values` are its columns."""
     now = clock.now()
     request = orjson.loads(orjson.dumps(audience)) if audience else None
     defaults = {"audience": request, "is_prepared": False, "created_at": now, "due_at": now}
@@ -77,7 +75,7 @@ def new_message(audience: AudienceRequest | None = None, **values: Any) -> Messa
 
 
 def automatic_id(about_id: UUID, cause: str) -> UUID:
-    """Derive a message's id from its cause, as a UUID of version 3, which callers may not use."""
+    """Derive an automatic message's id from its cause, so that one cause gives one message."""
     return uuid3(about_id, cause)
 
 

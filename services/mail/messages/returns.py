@@ -23,7 +23,7 @@ Two would be too few, because large providers have rejected valid addresses for 
 MANY_RETURNS = 5
 """The number of bounces of one message at which the SMTP relay is blamed, not the recipients.
 
-This applies only if more of the message's deliveries have bounced than arrived.
+The relay is blamed only if most of the message's deliveries have bounced.
 """
 
 OCCASION_INTERVAL = timedelta(days=1)
@@ -97,10 +97,10 @@ def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
 
 
 def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime]]:
-    """Return (message id, time) for the consecutive bounces around this delivery, newest first.
+    """Return (message id, time) for the recipient's unbroken series of bounces, newest first.
 
-    A delivered message breaks the sequence. A blocked message is ignored, because one wrong DNS
-    record would otherwise flag the e-mail addresses of all of a provider's users.
+    The series is the one that includes `delivery`. Blocked messages are ignored, because one wrong
+    DNS record would otherwise flag the e-mail addresses of all of a provider's users.
     """
     session.flush()
     # A delivery that the relay refused was never sent.

@@ -85,7 +85,7 @@ def _own_parts(raw: bytes) -> Iterator[tuple[str, str]]:
 
 
 def _failure(text: str) -> BounceNotice:
-    """Return a failure with the text's first specific status code. Exim's 5.0.0 says nothing.
+    """Return a failure notice with the first status code in `text` that is not generic (x.0.0).
 
     A text that has no such code but names a blocklist gets 5.7.1, which blames the sender.
     """

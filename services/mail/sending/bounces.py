@@ -29,9 +29,9 @@ RECIPIENT_HEADERS = ("Delivered-To", "X-Original-To", "Envelope-To", "To")
 
 
 def find_delivery_id(raw: bytes, notice: BounceNotice, bounce_address: Address) -> UUID | None:
-    """Return the delivery whose return address the message was sent to, if any.
+    """Return the id of the delivery that a bounce or spam complaint is about, or None.
 
-    Providers send complaints to a fixed address, and quote the return address.
+    The id is part of the return address, to which bounces are sent and which complaints quote.
     """
     local, domain = re.escape(bounce_address.username), re.escape(bounce_address.domain)
     pattern = rf"(?<![\w.+-]){local}\+([0-9a-f]{{32}})@{domain}(?![\w.-])"
@@ -46,7 +46,7 @@ def find_delivery_id(raw: bytes, notice: BounceNotice, bounce_address: Address) 
 def record_notifications(
     database: Database, bounce_address: Address, messages: Mapping[int, bytes]
 ) -> list[int]:
-    """Record and commit the notices. Returns the UIDs of all messages that name a delivery."""
+    """Record bounces and complaints. Returns the IMAP UIDs of the messages that name a delivery."""
     handled, kinds = [], Counter[str]()
     for [(uid, raw)] in in_chunks(messages.items(), 1):
         notice = read_bounce_notice(raw)
@@ -78,9 +78,9 @@ def record_failure(session: Session, delivery_id: UUID, status: str | None) -> N
 
 
 def record_complaint(session: Session, delivery_id: UUID) -> None:
-    """Handle a spam complaint: turn off mailings and the message's group for the whole household.
+    """After a spam complaint, unsubscribe everybody at the e-mail address that complained.
 
-    A choice made after the message was sent is kept, so a repeated complaint cannot undo it.
+    They stop getting mailings and mail like the reported message, unless they have opted in since.
     """
     lock_choices(session)
     delivery = session.get(Delivery, delivery_id)

@@ -40,7 +40,7 @@ BOUNDARY = "=_files"
 """The MIME boundary. It is safe because neither base64 nor quoted-printable can contain `=_`."""
 
 OWN_WORDS = "\0"
-"""Stands for the officer's text while the template is rendered. No other value can contain it."""
+"""A placeholder for the officer's text while a template is rendered. No other value contains it."""
 
 
 class File(NamedTuple):
@@ -156,7 +156,7 @@ def _as_html(paragraph: str) -> str:
 
 
 _as_cached_html = lru_cache(maxsize=256)(_as_html)
-"""Cached, because most paragraphs of a mailing are the same for all recipients."""
+"""`_as_html` with a cache, since most paragraphs of a mailing are the same for all recipients."""
 
 
 def _set_security_body(email: EmailMessage, language: Language, text: str) -> None:

@@ -83,7 +83,7 @@ class SendingEntrypoints(MailBase):
 
     @internal("mail:secrets")
     def internal_get_code_status(self, body: MailStatusRequest) -> MailStatus:
-        """Say whether an outage or a pause currently stops mailed codes."""
+        """Say whether sign-in codes are now delayed by a mail outage or a pause in sending."""
         mail = self.settings.mail
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
@@ -133,7 +133,7 @@ class SendingEntrypoints(MailBase):
 
     @job(5)
     def delete_expired_secrets(self) -> bool:
-        """Fail the deliveries whose secret has expired, even while the mail server is down."""
+        """Mark unsent sign-in codes and invitations as failed once they expire."""
         with self.database.read_only() as session:
             ids = deliveries.expired_ids(session)
         if ids:
@@ -163,7 +163,7 @@ class SendingEntrypoints(MailBase):
         deliveries.WAIT.set(seconds)
 
     def _lookups(self) -> Lookups:
-        """Return the RPC client. All jobs share its backoff from a service that is failing."""
+        """Return the client for calling other services. All jobs share its backoff state."""
         return replace(self.lookups(), backoff_until=_backoff_until)
 
     def _send(self, *priorities: int) -> bool:

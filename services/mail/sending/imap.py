@@ -14,10 +14,10 @@ BATCH_SIZE = 20
 UID = re.compile(rb"UID (\d+)")
 
 MAX_MESSAGE_BYTES = 256_000
-"""Only this much of a message is fetched. The status comes before the returned message."""
+"""How much of each bounce is fetched. The status code is near the start, so this is enough."""
 
 Handle = Callable[[Mapping[int, bytes]], Collection[int]]
-"""Gets messages by their UIDs, and returns the UIDs of the ones to delete."""
+"""A callback that receives messages by IMAP UID, and returns the UIDs of the ones to delete."""
 
 
 class Mailbox:

@@ -82,7 +82,7 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
 
 
 def _supersede(session: Session, message: Message) -> None:
-    """Suppress the waiting messages that this one replaces: same kind, and no other occasions."""
+    """Cancel unsent messages that `message` replaces, such as an older notice of a change."""
     covered = set(message.occasion_ids)
     is_same = Message.about_id.in_(covered) & (Message.kind == message.kind)
     others = session.scalars(select(Message).where(is_same, Message.id != message.id))

@@ -1,6 +1,6 @@
-"""Tests whether the SMTP relay accepts mail, so that pages can say why a code does not arrive.
+"""Tests whether the SMTP relay accepts mail, so that pages can explain a missing sign-in code.
 
-The outcome of a real code cannot be used, because it would reveal who is a member.
+Reporting the result of sending a real code would reveal whether its recipient is a member.
 """
 
 import time

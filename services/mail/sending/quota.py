@@ -16,7 +16,7 @@ PERCENT = {CODE: 100, INVITATION: 90, URGENT: 90, TIMELY: 80, BULK: 80}
 
 
 class QuotaUse(Base):
-    """The part of the sending quota that one batch uses, reserved first in case of a crash."""
+    """How much of the sending quota one batch of mail uses. It is reserved before sending."""
 
     __tablename__ = "quota_use"
 
@@ -33,7 +33,7 @@ def count_remaining(session: Session, quota: Quota, priority: int) -> int:
 
 
 def find_renewal(session: Session, quota: Quota) -> datetime | None:
-    """Return when quota is next freed. Sign-in codes are ignored, as their times reveal members."""
+    """Return when more quota becomes free. Sign-in codes are ignored, to hide who is a member."""
     query = select(func.min(QuotaUse.used_at)).where(QuotaUse.priority != CODE)
     first = session.scalar(query.where(QuotaUse.used_at > clock.now() - quota.period))
     return first + quota.period if first else None

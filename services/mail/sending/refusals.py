@@ -1,4 +1,4 @@
-"""Interprets a single SMTP refusal. `relay.py` decides from several refusals who is at fault."""
+"""Interprets a single refusal from the SMTP relay."""
 
 import re
 from typing import NamedTuple
@@ -17,8 +17,7 @@ FULL_MAILBOX = re.compile(r"\b[45]\.2\.[123]\b|mailbox|size", re.IGNORECASE)
 class Refusal(NamedTuple):
     """The SMTP relay's refusal of a message, which was therefore not sent.
 
-    `is_of_sender` means that it refused the sender, and `is_of_content` that it refused the
-    content.
+    `is_of_sender` is true if the sender was refused, and `is_of_content` if the content was.
     """
 
     reply: str
@@ -46,7 +45,7 @@ class Refusal(NamedTuple):
 
 
 def redact(code: int, reply: bytes, recipient: str) -> str:
-    """Keep a reply's codes and plain words, except the words of the recipient's address."""
+    """Return an SMTP reply for logging, without anything that could identify the recipient."""
     private = set(re.findall(r"[^\W_]+", recipient.lower()))
     words = [
         word

@@ -28,12 +28,12 @@ SUSPICIOUS_RUN = 5
 """After this many refused recipients in a row, the SMTP relay is considered to be at fault."""
 
 LONG_RUN = 12
-"""After this many refusals in a row, the SMTP relay is at fault even if it blames the addresses."""
+"""After this many refusals in a row, even those that blame a recipient count as a relay fault."""
 
 MAX_RESTARTS = 2
 """How many times a refused delivery gets a fresh set of attempts when the SMTP relay recovers.
 
-If other messages get through more often than this, the fault lies with the delivery itself.
+A delivery that is still refused after that is presumed to be at fault itself.
 """
 
 MAX_PAUSE_SECONDS = 120
@@ -62,9 +62,9 @@ class SmtpRelay(Base):
 
 
 def _is_in_doubt() -> ColumnElement[bool]:
-    """Match the deliveries that the SMTP relay refused, to requeue them if it proves at fault.
+    """Match the refused deliveries that can be requeued if the SMTP relay proves to be at fault.
 
-    Codes and invitations are left out, because their secret was deleted when they failed.
+    Sign-in codes and invitations cannot be requeued, because they are deleted when they fail.
     """
     is_refused = Delivery.reason.in_(("refused", "returned")) & Delivery.sent_at.is_(None)
     return is_refused & Delivery.expires_at.is_(None)
@@ -108,7 +108,7 @@ def lock_relay(session: Session) -> SmtpRelay | None:
 
 
 def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
-    """Match the deliveries to try now. A pause allows only codes, invitations and new mail."""
+    """Match the deliveries that may be sent now. During a pause, most older mail must wait."""
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
         is_new = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
@@ -117,7 +117,7 @@ def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
 
 
 def next_priority(session: Session, quota: Quota | None, priorities: Collection[int]) -> int | None:
-    """Return the first of the priorities that has a delivery which may be tried now."""
+    """Return the most urgent of `priorities` that has mail ready to send, or None."""
     where = _may_be_tried(read_relay(session))
     priority = deliveries.first_due_priority(session, priorities, where)
     if priority is not None and quota and not count_remaining(session, quota, priority):
@@ -128,7 +128,7 @@ def next_priority(session: Session, quota: Quota | None, priorities: Collection[
 def claim_probe(
     session: Session, relay: SmtpRelay, priorities: Collection[int]
 ) -> dict[UUID, list[Delivery]]:
-    """Claim the one delivery that shows whether a refusing relay works again."""
+    """Reserve one delivery with which to test whether the SMTP relay accepts mail again."""
     # Alternate untried deliveries, to get past dead addresses, with retries, for greylisting.
     is_retry = relay.refusals > LONG_RUN and relay.refusals % 2
     attempts = Delivery.attempts.desc() if is_retry else Delivery.attempts.asc()
@@ -162,7 +162,7 @@ def record_refusal(
 
 
 def end_run(session: Session, message_id: UUID) -> None:
-    """Clear the refusals once the relay accepts a message, and retry them after a long pause."""
+    """Record that the SMTP relay works again. After a long outage, retry the refused mail now."""
     if relay := lock_relay(session):
         if relay.paused_until and relay.refusals > LONG_RUN:
             refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")

@@ -1,4 +1,4 @@
-"""How a recipient answers a message: by a reply to its unit, or by withdrawing a sign-up."""
+"""Provides a message's reply address, and the link with which a recipient withdraws a sign-up."""
 
 from collections.abc import Sequence
 from contextlib import suppress

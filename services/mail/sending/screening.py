@@ -49,7 +49,7 @@ class Screening:
 
 
 def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome | None:
-    """Return the outcome of a message that is stopped, expired, or was due before a restore."""
+    """Return the outcome for all recipients if the message must not be sent, and otherwise None."""
     if message.stopped_at is not None:
         return Outcome("suppressed", "stopped")
     if restored_at is not None and message.due_at < restored_at:

@@ -76,9 +76,9 @@ log = structlog.get_logger(__name__)
 BATCH_SIZE = 25
 
 BATCH_SECONDS = 3
-"""The time after which a batch starts no new message, and a message no new delivery.
+"""How long to spend on one batch, and on one message in it, before requeuing what is unsent.
 
-Unsent deliveries go back to the queue. Twice this time must fit in a graceful shutdown.
+Twice this time must fit in a graceful shutdown.
 """
 
 

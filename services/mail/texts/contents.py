@@ -57,7 +57,8 @@ class ContentReader:
     def is_obsolete(self, message: Message) -> bool:
         """Whether the message is outdated for everyone. Raises Unavailable if a service is down.
 
-        Call this before any address is read, or each retry adds rows to the members' access logs.
+        Call this before fetching e-mail addresses, because each fetch is written to members' access
+        logs.
         """
         if message.kind == "week" and message.unit:
             return not self._read_things(message, message.unit)
@@ -225,7 +226,7 @@ class ContentReader:
     def _participant_content(
         self, kind: str, source: str, dates: list[OccasionDetails], seats: list[OccasionDetails]
     ) -> Content:
-        """Build a participant's content. They are on the waiting list of `dates` not in `seats`."""
+        """Build a participant's message about `dates`, of which they have a seat at `seats`."""
         if not seats:
             # The link to an online meeting is only for participants with a seat.
             values = self._occasion_values(source, replace(dates[0], link=None))
@@ -252,7 +253,7 @@ class ContentReader:
         dates: Sequence[OccasionDetails],
         waits: Sequence[OccasionDetails] = (),
     ) -> dict[str, str]:
-        """Add the list of a series' dates to the template values. One date changes nothing."""
+        """Add the list of a series' dates to the template values, if there are several dates."""
         if len(dates) == 1:
             return values
         when = f"{len(dates)} {self.phrases.dates}"

@@ -12,7 +12,7 @@ class TextEntrypoints(Service):
     def list_mail_templates(
         self, session: Session, query: templates.LanguageQuery
     ) -> templates.TemplatesResponse:
-        """List the templates that the party can replace, which excludes any with an answer link."""
+        """List the mail templates that the party can replace with its own wording."""
         self.authorise_unit(session, ROOT)
         items = [templates.describe_template(session, kind, query.language) for kind in REPLACEABLE]
         return templates.TemplatesResponse(items=items)

@@ -23,13 +23,13 @@ BARE_URL = re.compile(
 )
 
 DIVIDER = re.compile(r"^ *(?=(?:[-*+] +){2,}[-*+] *$)", re.MULTILINE)
-"""A line such as `- - - -`, which would be lists within lists."""
+"""Matches a line such as `- - - -`, which Markdown would otherwise parse as nested lists."""
 
 MAX_LEVEL = 18
 """The maximum nesting depth. Deeper lists lose text, and deeper emphasis can overflow the stack."""
 
 MAX_LINKED_WORD_LENGTH = 300
-"""`urlize` takes quadratic time on a word full of punctuation, so longer words stay text."""
+"""The longest word that is checked for a link. `urlize` can take quadratic time on longer ones."""
 
 
 class Formatted(NamedTuple):
@@ -58,7 +58,7 @@ def _link_word(match: re.Match[str]) -> str:
 
 
 def _take_turn(*_: object) -> bool:
-    """Let other requests run while the parser works. As a parser rule, this matches nothing."""
+    """A parser rule that matches nothing, and only lets other requests run during a long parse."""
     give_way()
     return False
 

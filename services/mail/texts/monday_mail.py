@@ -27,7 +27,7 @@ PAGES = {
 
 
 def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:
-    """Format the first three actions, each with its reason, and a link if the reader may do it."""
+    """Format the first three suggested actions, with links for those that the reader may take."""
     texts, paragraphs = TEXTS[phrases.language], []
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.kind

@@ -46,7 +46,7 @@ class Phrases:
         return names | {"harassment_recipient": self.harassment_recipient}
 
     def format_unit(self, party: str, unit: Node | None) -> str:
-        """Return a unit's name as a sender. A district or a branch gets the party's name first."""
+        """Return a unit's sender name, with the party's name first for a district or a branch."""
         if unit is None or unit.kind == "party":
             return party
         is_place = unit.kind in ("district", "branch")

@@ -58,10 +58,10 @@ VARIABLES = {
     "panel": _QUESTION,
     "mailing": (*_COMMON, "subject", "text"),
 }
-"""The variables of each kind's template. Security messages are left out."""
+"""The variables that a template may use, by kind of message. Security messages are left out."""
 
 REPLACEABLE = tuple(kind for kind, names in VARIABLES.items() if "answer_link" not in names)
-"""The kinds whose template the party may replace. Others could leak a secret or hide a warning."""
+"""The kinds of message whose template the party may replace. They contain no secret or warning."""
 
 
 class Template(Base):
@@ -82,7 +82,7 @@ class LanguageQuery:
 
 @dataclass(frozen=True, kw_only=True)
 class TemplateRequest:
-    """Texts with `{{ variables }}` and `{% if variable %}…{% endif %}`."""
+    """A mail template, which may use `{{ variables }}` and `{% if variable %}…{% endif %}`."""
 
     subject: str
     text: Annotated[str, Text(high=10_000)]
@@ -195,7 +195,7 @@ REQUIRED = {
 
 
 def template_for(session: Session, kind: str, language: Language) -> Wording:
-    """Return the party's template, or the built-in one if it has none or a broken one."""
+    """Return the party's own template if it has a valid one, and otherwise the built-in one."""
     stored = session.get(Template, (kind, language)) if kind in REPLACEABLE else None
     if stored is None:
         return BUILT_IN[language][kind]

@@ -1,4 +1,4 @@
-"""The rules that turn a unit's facts into things to do. They read no database and no clock."""
+"""The rules that suggest a unit's actions for the week. They read no database and no clock."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -85,14 +85,14 @@ class UndoneResponse:
 
 WEEK = timedelta(days=7)
 COURSE_NOTICE = timedelta(days=60)
-"""How long before a deadline a course is suggested, even if no seats are free nearby."""
+"""How long before a training deadline a course is suggested, even if none nearby has seats."""
 
 PLANNING_HORIZON = timedelta(days=30)
 BEHIND_SHARE = 0.9
-"""A goal is falling behind when it has less than this share of what it should have today."""
+"""A goal counts as falling behind when its value is below this share of today's expected value."""
 
 MIN_WEEKS_TO_CATCH_UP = 4
-"""With fewer weeks left of the year, catching up is unrealistic and is not suggested."""
+"""Catching up on a goal is suggested only if at least this many weeks of the year remain."""
 
 RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "call_newcomers": ("welcome",),
@@ -109,15 +109,15 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "plan": ("activities", "union"),
     "teach": ("training",),
 }
-"""The responsibilities that allow each kind of action. For `catch_up`, the remedy is looked up."""
+"""The responsibilities that let an officer take each kind of suggested action."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
     """The data about a unit from which its suggested actions are derived.
 
-    A district and the party have their branches' calendars in `branches`. Other units have their
-    own `calendar`, and the `nearest` free course seats. Unknown values are None or empty.
+    `branches` has the branches' calendars, if the unit is a district or the party. Other units have
+    their own `calendar`, and the `nearest` free course seats. Unknown values are None or empty.
     """
 
     today: date

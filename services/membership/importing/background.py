@@ -1,4 +1,4 @@
-"""Reads, previews and applies imports in short transactions, with the uploader's rights."""
+"""Runs imports in the background, in short transactions and with the uploader's permissions."""
 
 import time
 from base64 import b64decode
@@ -54,7 +54,7 @@ class ImportRunner:
             yield True
 
     def apply_step(self) -> bool:
-        """Apply a chunk of rows. Returns False if no import is being applied."""
+        """Apply the next batch of an import's rows. Returns False if no import is being applied."""
         if upload := self._find_oldest(Import.status == "applying"):
             has_units = bool(upload.read_details(self._open_vault(upload)).get("new_units"))
             with self._fail_on_error(upload), self._open_chunk(upload, has_units) as chunk:
@@ -65,7 +65,7 @@ class ImportRunner:
         return upload is not None
 
     def delete_step(self) -> bool:
-        """Delete a batch of obsolete or expired rows. Returns False if there are none."""
+        """Delete a batch of obsolete import data. Returns False if there is nothing to delete."""
         if upload := self._find_oldest(Import.has_leftovers | (Import.expires_at <= clock.now())):
             vault = self._open_vault(upload)
             with self.database.transaction() as session:
@@ -107,7 +107,7 @@ class ImportRunner:
                 chunk.finish_preview()
 
     def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
-        """Preview the rows after the first `before`. Returns False if the import cannot go on."""
+        """Preview a batch that follows `before` earlier rows. Returns False to stop reading."""
         with self._open_chunk(upload) as chunk:
             if chunk and (new := rows[chunk.upload.rows_done - before :]):
                 chunk.preview(new)
@@ -194,7 +194,7 @@ def _lock_unchanged(session: Session, snapshot: Import) -> Import | None:
 
 
 def _store_message(chunk: Chunk, message: dict[str, Any]) -> None:
-    """Store the table description or the error that the file-reading process has sent."""
+    """Store a message from the file-reading process: the file's layout, or an error."""
     upload = chunk.upload
     if upload.status == "reading":
         if copy := message.get("copy"):

@@ -42,13 +42,13 @@ from services.membership.roles.holders import APPOINT_SCOPE
 
 CHUNK_WEIGHT = 400
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
-"""The relative cost of applying a row, by its previewed status. Other rows are not applied."""
+"""The relative cost of applying a row, by its status in the preview. Other statuses are skipped."""
 
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
-"""Maps the errors that have no `cause` attribute to the cause reported for the rejected row."""
+"""The cause to report for a rejected row, by error class, if the error has no `cause` itself."""
 
 READINGS = ("similar_unit", "related_unit", "paid_year")
-"""The questions about how to interpret a cell. They are omitted for rows that change nothing."""
+"""The kinds of question that ask what a cell means. They are not asked about unchanged rows."""
 
 WRONG_FEES = ("older_fee", "distant_fee")
 
@@ -106,7 +106,7 @@ class Chunk:
         return self.upload.read_details(self.vault)
 
     def preview(self, rows: Sequence[dict[str, Any]]) -> None:
-        """Store the reader's next rows with their previewed results."""
+        """Work out what a batch of the file's rows would change, and store each row's result."""
         planned = {code: unit for row in rows for code, unit in row["new_units"].items()}
         with self.session.begin_nested() as savepoint:
             chunk = self._with_units(planned)
@@ -166,7 +166,7 @@ class Chunk:
         return replace(self, tree=Tree([*self.tree, *(Node(**unit) for unit in units)]))
 
     def create_units(self) -> None:
-        """Create the new associations that the file names. The tree must come from `lock_tree`."""
+        """Create the new associations that the file names. The unit tree must be locked."""
         caller = self.upload.uploader
         for code, unit in self._details["new_units"].items():
             request = UnitRequest(
@@ -215,7 +215,7 @@ class Chunk:
     def _apply_as_previewed(
         self, rows: Sequence[ImportRow], contents: Sequence[RowContent]
     ) -> list[Result]:
-        """Apply the rows, but reject those that would now do more than their preview said."""
+        """Apply the rows, but reject any row that would change more than the preview showed."""
         results: dict[int, Result] = {}
         all_matched: set[UUID] = set()
         while remaining := [n for n in range(len(rows)) if n not in results]:
@@ -242,7 +242,7 @@ class Chunk:
     def _store(
         self, contents: Sequence[RowContent], *, preview: bool
     ) -> tuple[list[Result], set[UUID]]:
-        """Return each row's result, and the ids of the matched members for the access log."""
+        """Import the rows. Returns their results, and the ids of the members that they matched."""
         caller = self.upload.uploader
         reaches = partial(caller.reaches, self.tree)
         answers = (self._details["choices"] or {})["answers"]
@@ -270,7 +270,7 @@ class Chunk:
         return None
 
     def _reject_repeated(self, numbers: list[int], results: list[Result]) -> list[Result]:
-        """Reject rows that match the same member as an earlier row, even by another number."""
+        """Reject each row that matches the same member as an earlier row of the file."""
         ids = {result.member_id for result in results if result.member_id}
         # Do not filter by import in SQL, because SQLite would then scan all of the import's rows.
         columns = (ImportRow.member_id, ImportRow.number, ImportRow.status)

@@ -1,4 +1,4 @@
-"""Compares an applied file with the register, to find members and changes that the file lacks."""
+"""Finds the members and member changes that are in the register but not in an imported file."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -30,7 +30,7 @@ SETTLE_BATCH_SIZE = 200
 
 
 def _rows_of(upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the row is in this import. Written so that SQLite uses the member index."""
+    """SQL condition: the row belongs to this import."""
     return (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
 
 
@@ -72,7 +72,7 @@ def count_missing(session: Session, tree: Tree, upload: Import) -> int:
 
 @dataclass(frozen=True)
 class Comparison:
-    """Finds the members and the changes that an imported file lacks, after its rows are applied."""
+    """Finds the members and member changes that are in the register but not in an imported file."""
 
     session: Session
     tree: Tree
@@ -80,7 +80,7 @@ class Comparison:
     upload: Import
 
     def step(self) -> bool:
-        """Compare the next batch with the register. Returns False once the comparison is done."""
+        """Compare the next batch of imported rows with the register. Returns False when done."""
         fields = set(chosen_columns(self.upload.read_details(self.vault)).values())
         return self._settle_rows(fields) or self._mark_members(fields)
 
@@ -109,7 +109,7 @@ class Comparison:
         return False
 
     def _assume_departures(self) -> None:
-        """Assume that the fee system got a departure we sent, if its file omits that member."""
+        """Treat a departure sent to the fee system as recorded if its file omits the member."""
         is_reached = is_within(Member.unit, self.tree, self.upload.unit)
         gone = select(Member.id).where(is_reached, Member.status == "left", _is_absent(self.upload))
         self.session.execute(
@@ -139,9 +139,9 @@ class Comparison:
         return len(rows) == SETTLE_BATCH_SIZE
 
     def _settle(self, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
-        """Check which of the member's changes have reached the fee system, judging by its row.
+        """Use the member's row in the fee system's file to see which changes it has recorded.
 
-        Changes that the row contains leave the queue. Sent changes that it lacks are listed again.
+        Recorded changes are removed from the queue of changes to send. The others stay queued.
         """
         personal = self.vault.decrypt(member.personal)
         if self.upload.is_fees_only:

@@ -41,7 +41,7 @@ VisibleImport = Annotated[Import, check_visible]
 
 
 class ReaderProvider(DependencyProvider):
-    """Keeps the file that is being read, and its reader's process, from one step to the next."""
+    """Keeps the file-reading process alive between two steps of the background job."""
 
     steps: Generator[bool, None, None] | None = None
 
@@ -90,7 +90,7 @@ class ImportingEntrypoints(EntrypointsBase):
         member_import: VisibleImport,
         body: schemas.FilePartRequest,
     ) -> ImportResponse:
-        """Upload a part of the file. After the last one, the import is `reading`."""
+        """Upload one part of an import's file. The last part sets the status to `reading`."""
         member_import.continue_as(self.caller)
         if self.settings.plays_demo:
             sample.check_content(body.content)
@@ -118,7 +118,7 @@ class ImportingEntrypoints(EntrypointsBase):
         member_import: VisibleImport,
         body: schemas.PreviewRequest,
     ) -> ImportResponse:
-        """Choose the field of each column, and start a preview of what the import would change."""
+        """Choose which member field each column contains, and start a preview of the import."""
         member_import.continue_as(self.caller)
         use_cases.start_preview(session, self.unit_tree(session), vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
@@ -131,10 +131,10 @@ class ImportingEntrypoints(EntrypointsBase):
         member_import: VisibleImport,
         body: schemas.ApplyRequest,
     ) -> ImportResponse:
-        """Start to apply the rows that the preview lists as created, changed or ended.
+        """Start to import the rows that create, change or end a membership in the preview.
 
         An officer must have confirmed their identity recently. The import runs with the uploader's
-        permissions, and stops if the uploader loses the role.
+        permissions, and stops if the uploader loses their role.
         """
         member_import.continue_as(self.caller)
         self.caller.require_confirmation()
@@ -158,7 +158,7 @@ class ImportingEntrypoints(EntrypointsBase):
 
     @route("GET", "/imports/<uuid:import_id>", FEES_SCOPE, polled=True)
     def get_import(self, vault: Vault, member_import: VisibleImport) -> ImportResponse:
-        """Get an import's status, progress and figures."""
+        """Get an import's status, progress and row counts."""
         return queries.describe_import(vault, self.caller, member_import)
 
     @route("GET", "/imports/<uuid:import_id>/table", FEES_SCOPE)
@@ -172,7 +172,7 @@ class ImportingEntrypoints(EntrypointsBase):
     def list_import_findings(
         self, tree: Tree, vault: Vault, member_import: VisibleImport, query: schemas.LanguageQuery
     ) -> schemas.ImportFindingsResponse:
-        """List the preview's questions, warnings and rejections, once for each cause."""
+        """List the questions, warnings and errors from an import's preview, grouped by cause."""
         return queries.list_findings(tree, vault, member_import, query.language)
 
     @route("GET", "/imports/<uuid:import_id>/rows", FEES_SCOPE)
@@ -184,7 +184,7 @@ class ImportingEntrypoints(EntrypointsBase):
         query: schemas.ImportRowsQuery,
         headers: RequiredPurpose,
     ) -> Page[schemas.ImportRowResponse]:
-        """List the rows in the file's order: all, or those that have a status or a finding."""
+        """List an import's rows in the file's order, optionally filtered by status or finding."""
         self.caller.require_confirmation()
         return queries.list_rows(session, vault, self.caller, member_import, query, headers.purpose)
 
@@ -196,7 +196,7 @@ class ImportingEntrypoints(EntrypointsBase):
         query: schemas.LanguageQuery,
         headers: RequiredPurpose,
     ) -> Raw:
-        """Download the rejected rows with their problems, as a file to correct and import."""
+        """Download an import's rejected rows and their errors, to correct and import again."""
         self.caller.require_confirmation()
 
         def read(cursor: str | None) -> tuple[bytes, str | None]:
@@ -216,7 +216,7 @@ class ImportingEntrypoints(EntrypointsBase):
 
     @job(1)
     def read_imports(self) -> bool:
-        """Read and preview uploaded files. One is read at a time, which limits the memory."""
+        """Read and preview uploaded files, one at a time to limit memory use."""
         return bool(self.import_reader.step(self._runner()))
 
     @job(1)

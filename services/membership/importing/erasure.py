@@ -30,9 +30,9 @@ ROW_INDEXES = (*IDENTIFYING_INDEXES, "name_index")
 def index_row(
     vault: Vault, values: Mapping[str, Any], known: Indexes | None
 ) -> dict[str, bytes | None]:
-    """Return the blind indexes by which an erasure can find an imported row.
+    """Return hashes of an imported row's personal details, so that an erasure can find the row.
 
-    `known` has the indexes that were already computed, if the row was accepted.
+    `known` holds the hashes (blind indexes) that were already computed, if any.
     """
     if known and any(known[name] for name in IDENTIFYING_INDEXES):
         return {name: known.get(name) for name in ROW_INDEXES}

@@ -1,4 +1,4 @@
-"""Counts an import's findings by cause, and puts them into words."""
+"""Counts an import's warnings, questions and errors by cause, and translates them for display."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -14,7 +14,7 @@ from services.membership.member_details.vault import Vault
 
 MAX_DETAILS = 300
 MAX_UNKNOWN_UNITS = 20
-"""The most unknown units to ask about. More of them suggest that the wrong column was chosen."""
+"""The maximum number of unknown unit names that an import asks the uploader about."""
 
 MAX_EXAMPLES = 3
 MIN_WRONG_ROWS = 3
@@ -28,11 +28,11 @@ WRONG_COLUMN = (
     "same_person",
     "replaced",
 )
-"""If most rows have one of these causes, a column probably has the wrong field."""
+"""The kinds of warning that suggest a wrongly mapped column, if they occur in most rows."""
 
 
 class Total(TypedDict):
-    """A summary of one finding over all rows: its first occurrence, and counts of its examples."""
+    """A summary of one warning, question or error across all the rows of an import."""
 
     first: dict[str, Any]
     rows: int
@@ -43,7 +43,7 @@ Totals = dict[str, Total]
 
 
 def add_row(totals: Totals, findings: Iterable[Finding], sign: int = 1) -> None:
-    """Add a row's findings to `totals`, or subtract them if `sign` is -1."""
+    """Count a row's warnings, questions and errors in `totals`. A `sign` of -1 subtracts them."""
     counted = set()
     for finding in findings:
         key, detail = finding.key, finding.detail[:MAX_DETAIL_CHARACTERS]
@@ -60,13 +60,13 @@ def add_row(totals: Totals, findings: Iterable[Finding], sign: int = 1) -> None:
 
 
 def without_cells(totals: Totals) -> Totals:
-    """Return the totals without quotations from the file, which may contain personal data."""
+    """Return a copy of `totals` without quoted cell values, which may be personal data."""
     kept = {key: total for key, total in totals.items() if not total["first"]["subject"]}
     return {key: Total(first=t["first"], rows=t["rows"], details={}) for key, t in kept.items()}
 
 
 def id_of(vault: Vault, key: str) -> str:
-    """Return an opaque id for a finding's key, which can quote a cell and must stay out of URLs."""
+    """Hash a finding's key into an id that is safe in URLs. The key may contain personal data."""
     return vault.index("import.finding", key).hex()[:12]
 
 

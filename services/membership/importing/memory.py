@@ -12,7 +12,7 @@ from services.membership.importing.files.findings import SKIP
 from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = ("more_roles", "doubtful_roles", "departures", "paid_mark", "union")
-"""Answers that are never remembered, because they grant permissions or apply to only one file."""
+"""The questions that every import asks anew, since they grant permissions or concern one file."""
 
 
 class Memory(TypedDict):
@@ -21,7 +21,7 @@ class Memory(TypedDict):
 
 
 class ImportMemory(Base):
-    """A unit's remembered columns and answers, encrypted. The id is derived from the unit."""
+    """The column mapping and answers from a unit's earlier imports, stored encrypted."""
 
     __tablename__ = "import_memory"
 

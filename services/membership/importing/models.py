@@ -23,13 +23,13 @@ RETENTION = timedelta(days=7)
 SHORT_RETENTION = timedelta(days=1)
 
 MANY_ENDED_RATIO = 10
-"""An import needs a confirmation if it ends at least one in this many of the unit's memberships."""
+"""An import needs extra confirmation if it would end at least 1/N of the unit's memberships."""
 
 MANY_MISSING_RATIO = 5
-"""A file seems incomplete if it lacks more than one in this many of the unit's members."""
+"""An imported file is flagged as incomplete if it omits more than 1/N of the unit's members."""
 
 WRONG_YEAR_RATIO, MIN_WRONG_FEES = 10, 3
-"""A file seems to be for the wrong year if a tenth of its rows (3 or more) have odd fee dates."""
+"""The share (1/N) and number of rows with odd fee dates that trigger a wrong-year warning."""
 
 FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
 
@@ -112,9 +112,10 @@ class Import(Acted, Replayable):
 
     @classmethod
     def is_visible_to(cls, caller: Caller, tree: Tree) -> ColumnElement[bool]:
-        """SQL condition: the caller is the uploader, or reads personal data in the same unit.
+        """SQL condition: the caller may see the import.
 
-        Higher units are excluded, because a file can hold more data than the register.
+        The uploader may, and so may those who can read personal data in the uploader's unit. Higher
+        units may not, because a file can hold more data than the register.
         """
         is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
         is_own = (cls.who == caller.subject) & is_reached
@@ -152,7 +153,7 @@ class Import(Acted, Replayable):
 
     @property
     def uploader(self) -> Caller:
-        """The uploader as a Caller for background jobs. Their identity counts as just confirmed."""
+        """The uploader as a Caller, so that background jobs can act with their permissions."""
         person = None
         if claim := self.rights["person"]:
             person = Person.from_claim(self.who, claim | {"verified_at": clock.now().isoformat()})
@@ -160,7 +161,7 @@ class Import(Acted, Replayable):
         return Caller(self.who, scopes, self.who_unit or "", expires=0, person=person)
 
     def continue_as(self, caller: Caller) -> None:
-        """Store the caller's current rights. Raises Forbidden unless they are the uploader."""
+        """Update the import's copy of the uploader's permissions. Others get Forbidden."""
         if caller.subject != self.who:
             raise Forbidden("Only the uploader can continue an import. Upload the file yourself.")
         if caller.unit == self.who_unit:
@@ -191,7 +192,7 @@ class Import(Acted, Replayable):
     def erase_file(self, *, may_stop: bool) -> None:
         """Mark the uploaded file for deletion, because it may contain an erased member.
 
-        If the preview is unfinished, `may_stop` decides whether the import fails or may finish it.
+        If the preview is still being computed and `may_stop` is true, the import fails.
         """
         if not self.needs_file:
             return
@@ -216,7 +217,7 @@ class Import(Acted, Replayable):
         self.details = vault.encrypt(self.read_details(vault) | changes)
 
     def has_row(self) -> ColumnElement[bool]:
-        """SQL condition: the row belongs to the latest reading of this import's file."""
+        """SQL condition: the row comes from the most recent attempt to read this import's file."""
         return (ImportRow.import_id == self.id) & (ImportRow.attempt == self.attempt)
 
     def lists_row(self) -> ColumnElement[bool]:
@@ -228,7 +229,7 @@ class PieceContent(TypedDict):
 
 
 class ImportPiece(Base):
-    """An encrypted piece of a file, from the byte `start`. Small pieces are quick to re-encrypt."""
+    """An encrypted piece of an uploaded file. `start` is its offset in bytes."""
 
     __tablename__ = "import_piece"
 

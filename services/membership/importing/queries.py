@@ -98,7 +98,7 @@ def chosen_columns(details: Details) -> Columns:
 def list_findings(
     tree: Tree, vault: Vault, upload: Import, language: str
 ) -> schemas.ImportFindingsResponse:
-    """List an import's questions, warnings and rejections, in the order of the message file."""
+    """List an import's questions, warnings and reasons for rejecting rows."""
     details = upload.read_details(vault)
     headers = {field: header for header, field in reversed([*chosen_columns(details).items()])}
     is_whole = upload.status in ("previewed", "applying", "applied")
@@ -198,7 +198,7 @@ def _page_of_rows(
 def _read_rows(
     session: Session, vault: Vault, caller: Caller, rows: Sequence[ImportRow], purpose: str
 ) -> list[tuple[ImportRow, RowContent]]:
-    """Log the access, and return each row with its content."""
+    """Decrypt imported rows, and write an access log entry for the members that they concern."""
     ids = {row.member_id for row in rows if row.member_id}
     log_access(session, who=caller.subject, members=ids, purpose=purpose, what="list")
     return [(row, row.read_content(vault)) for row in rows]

@@ -1,4 +1,4 @@
-"""The sample file. The demo is open to the public, so it accepts no other file."""
+"""A sample file of members to import. The public demo accepts no other file."""
 
 import csv
 import io

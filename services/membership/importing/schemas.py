@@ -55,7 +55,7 @@ class FilePartRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class LayoutRequest:
-    """Where the table is in the file. Values that are null or left out are detected."""
+    """The sheet, header row and encoding of an uploaded file. Omitted values are detected."""
 
     sheet: str | None = None
     header_row: Annotated[int | None, Count(1, 1000)] = None
@@ -64,11 +64,11 @@ class LayoutRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PreviewRequest:
-    """The column mapping and answers for a preview.
+    """The settings with which to preview an import.
 
     `fields` has a member field for each column, in order, or null to skip the column. `answers`
-    maps a finding's `key` to a choice. Other questions get the unit's last answer, or else the
-    proposed answer.
+    maps a question's `key` to the chosen answer. An unanswered question gets the answer from the
+    unit's previous import, or else the proposed answer.
     """
 
     fields: Annotated[list[str | None], Length(max=MAX_COLUMNS)]
@@ -232,7 +232,7 @@ class ImportFindingsResponse:
 class ImportRowsQuery(Paging, LanguageQuery):
     status: RowStatus | None = None
     finding: Annotated[str | None, Text(12, 12)] = None
-    """Only the rows that have the finding with this `id`."""
+    """List only the rows that have the warning, question or error with this `id`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -93,7 +93,7 @@ def store_part(
 
 
 def replace_file(session: Session, vault: Vault, upload: Import, copy: str) -> None:
-    """Replace the uploaded file with the reader's copy, which lacks the protected rows."""
+    """Replace the uploaded file with a copy that omits people with protected personal details."""
     session.execute(delete(ImportPiece).filter_by(import_id=upload.id))
     _store_pieces(session, vault, upload, 0, b64encode(copy.encode()).decode())
     upload.update_details(vault, is_screened=True)
@@ -198,9 +198,9 @@ def start_applying(
 
 
 def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
-    """Remember the uploader's answers and corrected columns for the unit's next import.
+    """Save the uploader's answers and column mapping, to propose them for the unit's next import.
 
-    Uncorrected headers are not stored, because a wrongly chosen header row holds personal data.
+    Only headers that the uploader remapped are saved, since a misread header may be personal data.
     """
     details = upload.read_details(vault)
     proposed = {column["name"]: column["field"] or "" for column in details["table"]["columns"]}
@@ -237,7 +237,7 @@ def fail_import(
 
 
 def stop_import(session: Session, upload: Import, status: str) -> None:
-    """End the import with this status. Only rows that were applied stay counted and listed."""
+    """Stop the import and give it this status. Rows that were not applied are no longer listed."""
     if upload.applied_at is None:
         upload.restart(status)
         return
@@ -247,7 +247,7 @@ def stop_import(session: Session, upload: Import, status: str) -> None:
 
 
 def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
-    """Delete a batch of an import's obsolete file data or rows, and finally an expired import."""
+    """Delete a batch of an import's unneeded data. An expired import is itself deleted last."""
     is_expired = upload.expires_at <= clock.now()
     if is_expired:
         upload.status, upload.rows_listed, upload.counts = "cancelled", 0, {}
@@ -269,7 +269,7 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
 
 
 def _delete_examples(vault: Vault, upload: Import) -> None:
-    """Delete the columns' example values, because an erasure would not find them."""
+    """Delete the sample values shown for each column, since erasing a member would miss them."""
     details = upload.read_details(vault)
     table = details.get("table")
     upload.update_details(vault, findings=without_cells(details.get("findings", {})))
@@ -284,7 +284,7 @@ def _delete_examples(vault: Vault, upload: Import) -> None:
 def export_import_rows(
     session: Session, vault: Vault, member_id: UUID
 ) -> list[Mapping[str, object]]:
-    """Return the member's imported rows for their export.
+    """Return the imported rows that concern a member, for the member's personal data export.
 
     A rejected row's cells are left out, because a wrong number may have matched another person.
     """

@@ -1,1 +1,1 @@
-"""People who may become members: prospects, petitions and the public interest and joining forms."""
+"""Prospects, petitions, and the public forms for showing interest in the party and joining it."""

@@ -163,7 +163,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def void_prospect_ask(
         self, session: Session, ask: RecruitmentContact, body: VoidRequest
     ) -> Prospect:
-        """Void a mistaken record of asking a prospect to join. This also undoes a "declined"."""
+        """Void a mistaken record of asking a prospect to join, and the answer that it recorded."""
         prospect = get_prospect(session, ask.prospect_id, lock=True)
         void_ask(session, prospect, ask)
         return prospect
@@ -174,9 +174,8 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> interest_form.InterestResponse:
         """Ask to be contacted by an officer of the unit.
 
-        Once a unit has had 200 requests in 24 hours, a client that sent three of them gets status
-        429. After five sign-ups in a day, a mailbox's requests reach the officers but sign nobody
-        up.
+        Once a unit has had 200 requests in 24 hours, each client is limited to three (status 429).
+        One e-mail address can make five sign-ups a day. Further requests only reach the officers.
         """
         client = context.current().client
         interest_form.register_interest(
@@ -188,9 +187,9 @@ class JoiningEntrypoints(EntrypointsBase):
     def sign_up_invited(
         self, session: Session, vault: Vault, body: interest_form.InvitedSignupRequest
     ) -> interest_form.InterestResponse:
-        """Sign a prospect up for an open activity, by the link in their invitation.
+        """Sign a prospect up for an open activity, using the link in their invitation.
 
-        A repeated request replaces the sign-up. After five requests in 24 hours, the link gets 429.
+        A repeated request replaces the sign-up. Each link allows five requests a day (status 429).
         """
         interest_form.sign_up_invited(session, vault, body)
         return interest_form.InterestResponse()
@@ -199,7 +198,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def withdraw_interest(
         self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
-        """Withdraw the request to be contacted that was sent with this token, and no other."""
+        """Withdraw one request to be contacted, identified by the token that it was sent with."""
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
@@ -224,11 +223,11 @@ class JoiningEntrypoints(EntrypointsBase):
     def submit_joining_form(
         self, session: Session, vault: Vault, body: JoiningRequest
     ) -> JoiningResponse:
-        """Ask to join. A code of twelve digits is sent by mail, and is valid for 30 minutes.
+        """Apply to join the party. The applicant is mailed a 12-digit code, valid for 30 minutes.
 
-        An existing member gets the same response, but a mail without a code. A mailbox gets at most
-        six mails a day, and three from one client. A client gets status 429 after 100 unconfirmed
-        forms in a day, or after 3 if the unit already has 500.
+        An existing member gets the same response, but a mail without a code. One e-mail address
+        gets at most six mails a day, of which one client can trigger three. A client may send 100
+        unconfirmed forms a day, or 3 if the unit already has 500 (status 429).
         """
         client = context.current().client
         tree = self.unit_tree(session)
@@ -237,7 +236,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @route("POST", "/joining/confirm", None, max_body=MAX_BODY)
     def confirm_joining_form(self, vault: Vault, body: ConfirmationRequest) -> ApplicationStatus:
-        """Confirm a form with a code. The person joins, or waits for a registrar.
+        """Confirm a joining form. The applicant becomes a member, or awaits a registrar's approval.
 
         Any code that was sent to the e-mail address in the last 30 minutes is accepted.
         """
@@ -281,7 +280,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def list_applications(
         self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
     ) -> ApplicationsResponse:
-        """List the applications that wait in a unit and its descendants, oldest first."""
+        """List the applications that await a decision in a unit and its sub-units, oldest first."""
         view = self.member_view(session, headers.purpose)
         response = list_waiting(session, tree, view.vault, query)
         view.log([each.id for each in response.items], "list")
@@ -313,7 +312,7 @@ class JoiningEntrypoints(EntrypointsBase):
         application: Annotated[Application, check_application],
         body: DecisionRequest,
     ) -> ApplicationStatus:
-        """Decline an application. The applicant is told by mail, and it is deleted in a week."""
+        """Decline an application, and tell the applicant by mail. The form is deleted in a week."""
         forms.decline(session, application)
         return from_attributes(ApplicationStatus, application)
 
@@ -327,7 +326,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:
-        """Identify the member who just joined with this form token, to sign them in once."""
+        """Return the new member who joined with this form token, so that they can be signed in."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return Joiner(member_id=forms.use_sign_in(session, body.token))
@@ -342,7 +341,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @job(600)
     def delete_expired_applications(self) -> bool:
-        """Delete unconfirmed forms after a day, and other applications when their time is up."""
+        """Delete the joining forms whose retention period has passed."""
         with self.database.transaction() as session:
             delete_expired(session)
             delete_expired_attempts(session)

@@ -48,10 +48,10 @@ LinkToken = Annotated[str, Text(22, 100)]
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""The requests that each client may still send to a unit that has reached its daily limit."""
+"""How many requests one IP address may send in a day to a unit that is at its daily limit."""
 
 MAX_DAILY_SIGNUPS_PER_MAILBOX = 5
-"""Limits sign-ups for activities and for mailings, since anybody can type an e-mail address."""
+"""The daily limit on sign-ups per e-mail address, since anybody can type another's address."""
 
 MAX_PROSPECTS_PER_NUMBER = 5
 """The maximum number of prospects in one unit with the same phone number or e-mail address.
@@ -163,8 +163,8 @@ def register_interest(
 ) -> None:
     """Register the person as a prospect of the unit. The call is idempotent.
 
-    An existing prospect is matched only if the request has no other name, phone or e-mail. A looser
-    match would let a caller change another person's details.
+    An existing prospect is matched only if the name, phone and e-mail address are all the same. A
+    looser match would let a caller change another person's details.
     """
     # Not casefold(), which would equal two mailboxes that differ by ß and ss.
     email = request.email and request.email.lower()
@@ -207,9 +207,9 @@ def register_interest(
 
 
 def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupRequest) -> None:
-    """Sign up the prospect whom the invitation was mailed to.
+    """Sign a prospect up for an activity, using the token in their mailed invitation.
 
-    A link can be forwarded, so it renews no consent, and changes nothing in the prospect's record.
+    The mail may have been forwarded, so the prospect's details and consent are left unchanged.
     """
     prospect = lock_invited(session, vault, request.invitation_token)
     if not use_attempt(session, vault, "invited", prospect.id.hex, MAX_DAILY_SIGNUPS_PER_MAILBOX):
@@ -253,7 +253,7 @@ def _sign_up(session: Session, request: InterestToken, earlier: list[InterestTok
 
 
 def _summarise(prospect: Prospect, requests: list[InterestToken]) -> None:
-    """Update the prospect's fields from their requests, which must be sorted oldest first."""
+    """Update a prospect from their public form requests, which must be sorted oldest first."""
     prospect.wish = max((each.wish for each in requests), key=WISHES.index, default=None)
     prospect.conversation_id = next(filter(None, (each.conversation_id for each in requests)), None)
     prospect.activity_id = next(filter(None, (each.activity_id for each in requests)), None)
@@ -384,7 +384,7 @@ def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) 
 def without_full_number(
     session: Session, vault: Vault, request: InterestRequest
 ) -> InterestRequest:
-    """Drop the request's phone number if too many prospects share it and there is an e-mail."""
+    """Drop the phone number if too many prospects share it, unless the request has no e-mail."""
     if request.phone is None or request.email is None:
         return request
     is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER

@@ -22,7 +22,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 Via = Annotated[str | None, Text(high=64)]
-"""The token in the personal link that the person followed. An unknown token is ignored."""
+"""The token from a member's personal recruiting link. An unknown token is ignored."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,7 +41,7 @@ def get_link(vault: Vault, member_id: UUID) -> PersonalLink:
 
 
 def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | None:
-    """Return the id of the current member who owns the token `via`, following any merges."""
+    """Return the id of the current member whose recruiting link has the token `via`, or None."""
     try:
         member_id = UUID(bytes=aes_key_unwrap(_secret(vault), bytes.fromhex(via or "")))
     except (InvalidUnwrap, ValueError):
@@ -87,9 +87,9 @@ def _after_merges(session: Session, member_id: UUID) -> Member | None:
 def register_confirmed_prospect(
     session: Session, tree: Tree, vault: Vault, *, unit: str, name: str, email: str, via: str | None
 ) -> Prospect:
-    """Register a person who has confirmed their e-mail address, and agreed to be contacted.
+    """Register a prospect who has confirmed their e-mail address and agreed to be contacted.
 
-    The unit's open prospect for the same person is reused, and keeps an earlier recruiter.
+    If the person is already a prospect of the unit, that record and its recruiter are kept.
     """
     recruiter = find_recruiter(session, vault, via)
     source = "recruiter" if recruiter else "digital"

@@ -30,10 +30,10 @@ ACCESS_KINDS = (
 
 
 WITHHELD = "withheld"
-"""The kind of a log entry that is hidden from its member, because it would reveal a duplicate."""
+"""The kind of access log entry that the member cannot see, as it reveals a possible duplicate."""
 
 COUNTED_KINDS = ("read", "list", "search")
-"""The kinds that show people's details, and so count towards a reader's daily limit."""
+"""The kinds of access that count towards the daily limit on reading people's details."""
 
 MAX_PEOPLE_A_DAY = 500
 
@@ -62,7 +62,7 @@ def acting_now() -> dict[str, str | None]:
 
 
 def acting_as(who: str) -> dict[str, str | None]:
-    """Return the columns of `Acted` for the current request, whose token has the subject `who`."""
+    """Return the column values that record `who` as the actor in the current request."""
     about = context.current()
     roles = None if about.person is None else " ".join(about.person.roles)
     return {"who": who, "who_roles": roles, "who_unit": about.unit or None}
@@ -85,7 +85,7 @@ class Access(Acted, Base):
 
 
 class UncheckedReading(Base):
-    """A queue entry that tells a job to check whether a reader has passed the daily limit.
+    """A queue entry that tells a job to check whether somebody read too many people's details.
 
     It is committed with the access log entries, so the job misses none, whatever the commit order.
     """
@@ -100,9 +100,9 @@ class UncheckedReading(Base):
 def log_access(
     session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
 ) -> None:
-    """Log an access to each of these members.
+    """Write an access log entry for each of these members.
 
-    Raises Forbidden if an officer is over the day's limit, and has not just used their passkey.
+    Raises Forbidden if an officer is over the daily reading limit and must use their passkey again.
     """
     if not members:
         return

@@ -1,4 +1,4 @@
-"""Counts attempts for the daily limits of forms. Withdrawing a form does not undo its attempt."""
+"""Enforces daily rate limits on forms. A withdrawn form still counts towards its limit."""
 
 from datetime import datetime, timedelta
 
@@ -13,9 +13,9 @@ PERIOD = timedelta(days=1)
 
 
 class FormAttempt(Base):
-    """One attempt under a daily limit. `blind_index` identifies the limit and whom it limits.
+    """One attempt that counts towards a daily rate limit. `blind_index` hashes the limit and key.
 
-    A prospect who withdraws their consent leaves a longer-lived row with their `mailbox_index`.
+    A row also records, for a year, that a prospect's mailbox has withdrawn its consent.
     """
 
     __tablename__ = "form_attempt"
@@ -26,7 +26,7 @@ class FormAttempt(Base):
 
 
 def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int) -> bool:
-    """Count an attempt by `key`, or return False if it has reached `limit` in the last 24 hours."""
+    """Count an attempt by `key`. Returns False if `key` already made `limit` attempts in 24 h."""
     blind_index, now = vault.index(f"attempt.{name}", key), clock.now()
     used = select(func.count()).where(
         FormAttempt.blind_index == blind_index, FormAttempt.expires_at > now

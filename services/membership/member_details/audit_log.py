@@ -52,7 +52,7 @@ KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
 
 
 class AuditEntry(Acted, Base):
-    """An immutable entry in the audit log, which the chairs of `unit` and above can read.
+    """An immutable audit log entry. The chairs of `unit` and of the units above it can read it.
 
     `member_id` is the member whom the action concerned.
     """
@@ -119,7 +119,7 @@ def record(
 
 
 def record_roles(session: Session, kind: str, *held_roles: Held) -> None:
-    """Add an audit entry for each of these roles that grants permissions."""
+    """Add an audit entry for each given role, skipping roles that grant no permissions."""
     for each in held_roles:
         if each.role in OFFICER_ROLES:
             record(session, kind, each.unit, [each.member_id], each.role)
@@ -156,7 +156,7 @@ def _record_event(
 
 
 def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the audit entries about or by the member, without naming the other person."""
+    """Return the audit entries in which the member acted or was affected. Nobody else is named."""
     query = select(AuditEntry).where(
         or_(AuditEntry.member_id == member_id, AuditEntry.who == str(member_id))
     )

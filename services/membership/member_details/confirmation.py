@@ -1,7 +1,6 @@
-"""Confirms members who joined through the public form, unless they may be duplicates.
+"""Marks members who joined through the public form as verified, unless they may be duplicates.
 
-A likely duplicate reveals that somebody else is or was a member, so it is never shown to the person
-who joined.
+The person who joined is never told of a likely duplicate, since that would reveal another member.
 """
 
 from collections.abc import Collection
@@ -27,7 +26,7 @@ MATCHING = TEXTS["purposes"]["match"]
 
 
 class LikelyMatch(Base):
-    """A member who joined through the public form, and an older record that may be theirs too.
+    """A possible duplicate: a member who joined through the public form, and an older record.
 
     `holds_confirmation` is true if the member's confirmation is postponed because of this match.
     """
@@ -43,14 +42,14 @@ class LikelyMatch(Base):
 
     @classmethod
     def is_undecided(cls) -> ColumnElement[bool]:
-        """SQL condition: the match is not dismissed, and its earlier record is not merged."""
+        """SQL condition: the possible duplicate has been neither dismissed nor merged."""
         earlier = aliased(Member)
         remains = exists().where(earlier.id == cls.earlier_id, earlier.status != "merged")
         return ~cls.is_dismissed & remains
 
 
 class UndecidedMatch(Conflict):
-    """Raised if a member may be a duplicate. Log access to `member_ids` before responding."""
+    """Raised if a member may be a duplicate. The handler must log an access to `member_ids`."""
 
     def __init__(self, member_ids: Collection[UUID]) -> None:
         super().__init__(
@@ -94,7 +93,7 @@ def confirm_member(session: Session, member: Member) -> bool:
 
 
 def release_confirmation(session: Session, member: Member) -> bool:
-    """Carry out a locked member's postponed confirmation, if no likely match is left to decide."""
+    """Confirm a member whose confirmation was postponed, if no possible duplicate remains."""
     held = exists().where(LikelyMatch.member_id == member.id, LikelyMatch.holds_confirmation)
     return bool(session.scalar(select(held))) and confirm_member(session, member)
 
@@ -102,7 +101,7 @@ def release_confirmation(session: Session, member: Member) -> bool:
 def log_comparison(
     session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
 ) -> None:
-    """Log a duplicate check of these members. The entry is hidden from unconfirmed members."""
+    """Record a duplicate check in these members' access logs. Unconfirmed members cannot see it."""
     query = select(Member.id).where(Member.id.in_(members), Member.confirmed_at.is_(None))
     unconfirmed = set(session.scalars(query))
     log_access(session, who=who, members=unconfirmed, purpose=purpose, what=WITHHELD)
@@ -110,9 +109,9 @@ def log_comparison(
 
 
 def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Copy the likely matches of a merged duplicate to the member who remains.
+    """When two members are merged, copy the possible duplicates of `from_id` to `into_id`.
 
-    The duplicate keeps its own matches, in case the merge is undone.
+    The originals are kept, in case the merge is undone.
     """
     is_confirmed = session.get_one(Member, into_id).confirmed_at is not None
     of_target = session.scalars(select(LikelyMatch).where(_concerns(into_id)))
@@ -129,7 +128,7 @@ def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 def erase_matches(session: Session, member_id: UUID) -> None:
-    """Delete the member's likely matches, and carry out the confirmations that they postponed."""
+    """Forget a member's possible duplicates, and confirm members who were waiting on them."""
     held = select(LikelyMatch.member_id).filter_by(earlier_id=member_id, holds_confirmation=True)
     waiting = select(Member).where(Member.id.in_(held)).order_by(Member.id)
     members = session.scalars(waiting.with_for_update()).all()

@@ -62,7 +62,7 @@ def refuses_calls(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]
 
 
 def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Copy bounce flags from people's old ids, which are the dict's keys, to their new ids.
+    """Copy the records of bounced mail to people's new ids. `new_ids` maps old ids to new.
 
     "Do not call" is not copied, because the mail service moves that choice and publishes it.
     """
@@ -77,9 +77,9 @@ def copy_bounces(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
 
 
 def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Copy a duplicate's bounce flags to the merge's target.
+    """When two members are merged, copy the records of bounced mail to the one who remains.
 
-    The duplicate keeps its own flags, in case the merge is undone.
+    The originals are kept, in case the merge is undone.
     """
     copy_bounces(session, {from_id: into_id})
 
@@ -94,7 +94,7 @@ def erase_flags(session: Session, member_id: UUID) -> None:
 
 
 def export_flags(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return a row for each address that bounced, and one for the choice about calls."""
+    """Export a member's bounced e-mail addresses, and whether they want to be called."""
     bounces = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id == member_id))
     rows: list[Mapping[str, object]] = [
         {"kind": "bounced_address", "removed_at": each.removed_at} for each in bounces

@@ -58,7 +58,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
 
     @route("POST", "/vocabulary", "membership:write", response=WordResponse)
     def add_vocabulary_word(self, session: Session, body: WordRequest) -> Created[VocabularyWord]:
-        """Add a word to the vocabulary of the whole party."""
+        """Add an interest or competence to the vocabulary that the whole party shares."""
         self.authorise_unit(session, ROOT)
         return Created(*vocabulary.add_word(session, body))
 

@@ -53,7 +53,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberConfirmed(MembershipFact, subject="member/{member_id}"):
-    """A payment, a welcome call or an officer confirmed a member who joined by themselves."""
+    """A member who joined online was verified by a payment, a welcome call or an officer."""
 
     member_id: UUID
     confirmed_at: datetime

@@ -61,7 +61,7 @@ SEPARATORS = r"\s\u2010-\u2015\u2212\-"
 
 
 def normalise_personal_number(text: str) -> str:
-    """Return the spelling that is stored. Raises ValueError if the number is invalid."""
+    """Return a personal number in its standard format. Raises ValueError if it is invalid."""
     return PERSONAL_NUMBERS.normalise(text)
 
 
@@ -74,7 +74,7 @@ def birth_date_of(birth_date: PartialDate | None, number: str | None) -> Partial
 
 
 def is_younger(person: PersonalData, age: int, today: date) -> bool | None:
-    """Return whether the person is younger than `age`, or None if the birth date does not tell."""
+    """Return whether the person is younger than `age`, or None if that cannot be determined."""
     born = birth_date_of(person["birth_date"], person["personal_number"])
     limit = (today.year - age, today.month, today.day)
     surely, perhaps = (day.timetuple()[:3] > limit for day in (first_day(born), last_day(born)))
@@ -155,7 +155,7 @@ _EMAIL = (r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z", normalise_email, "Not an e-mail 
 Email = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH)]
 
 PastedEmail = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH, clean=clean_address)]
-"""An e-mail address that is cleaned of stray characters, which is safe since a code verifies it."""
+"""An e-mail address with stray characters removed. Use it only where a mailed code verifies it."""
 
 Phone = Annotated[
     str,
@@ -206,7 +206,7 @@ DATE = re.compile(r"(?<!\d)\d{4}-\d{2}-\d{2}(?![\d-])")
 
 
 class Note(Text):
-    """A free text without contact details."""
+    """A free-text field that rejects e-mail addresses, phone numbers and personal numbers."""
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> str:
         text = super()._deserialize(value, attr, data, **kwargs)

@@ -1,4 +1,4 @@
-"""Blind indexes that recognise a person: as a duplicate, as erased, or by the start of a name."""
+"""Keyed hashes (blind indexes) of personal data, to find duplicates, erased people and names."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -46,7 +46,7 @@ ERROR_TEXTS = {
     "name_phone_index": ("phone", "this name and telephone number"),
     "member_number_index": ("member_number", "this member number"),
 }
-"""Maps each index to its request field and the phrase used in the error message."""
+"""For each blind index, the request field and the phrase to use in a duplicate error."""
 
 
 Indexes = Mapping[str, bytes | None]
@@ -58,7 +58,7 @@ Match = tuple[str, Member]
 
 
 SHORT_PREFIX, LONG_PREFIX = 2, 4
-"""The indexed prefix lengths, in letters.
+"""The lengths, in letters, of the name prefixes that are indexed for searching.
 
 Indexing every prefix would leak too much about each name.
 """
@@ -95,7 +95,7 @@ class Duplicate(Conflict):
 
 
 class Matches:
-    """Finds members who share an identifying blind index with any of the given people.
+    """Finds the existing members who are the same people as those given, by comparing hashes.
 
     Merged members are included.
     """
@@ -149,11 +149,10 @@ def caller_unit() -> str | None:
 
 
 def blocks(tree: Tree, record: Record, unit: str) -> bool:
-    """Return whether an existing record of the same person blocks a request in `unit`.
+    """Return whether an existing record makes the same person count as a duplicate in `unit`.
 
-    A blocked request fails as a duplicate. A record that the caller is not allowed to see never
-    blocks a request. The person can then be registered twice, and appears in the list of possible
-    duplicates.
+    A record that the caller is not allowed to see never does. The person can then be registered
+    twice, and appears in the list of possible duplicates.
     """
     if (top := caller_unit()) and not tree.within(record.unit, top):
         return False
@@ -164,9 +163,9 @@ def blocks(tree: Tree, record: Record, unit: str) -> bool:
 
 
 def is_trusted_in(tree: Tree, identified_by: str | None, unit: str) -> bool:
-    """Return whether a record's identity may be used to look up a person's data in `unit`.
+    """Return whether a record's name and e-mail may be used to find a person's data in `unit`.
 
-    An officer can give a record any name and e-mail address, so it is trusted only in their unit.
+    An officer can enter any details, so they are trusted only within that officer's unit.
     """
     return tree.within(unit, identified_by or ROOT)
 
@@ -277,7 +276,7 @@ class ErasedIndex(Base):
 
 
 class Erased(Conflict):
-    """Raised on registering an erased or pseudonymised person. The error does not tell which."""
+    """Raised on an attempt to register a person who has been erased or pseudonymised."""
 
     def __init__(self) -> None:
         text = (
@@ -305,9 +304,9 @@ class ErasedPeople:
         return any(indexes[name] in self._rows for name in IDENTIFYING_INDEXES)
 
     def includes(self, tree: Tree, member: Member, joined_on: date) -> bool:
-        """Return whether the person was erased and this registration would restore them.
+        """Return whether registering this member would bring back a person who was erased.
 
-        A person who rejoins after the erased membership ended does not match.
+        A new membership that begins after the erased one ended is allowed.
         """
         return any(
             row.refuses(tree, member.unit, joined_on)
@@ -317,10 +316,10 @@ class ErasedPeople:
 
 
 def keep_erased_indexes(session: Session, member: Member, records: Sequence[Member]) -> None:
-    """Save a member's identifying blind indexes before the member is erased.
+    """Save hashes of a member's details before erasure, so that no import can restore them.
 
-    `records` holds the member and any duplicates merged into that member. Name-based indexes are
-    saved too, because an imported list may lack personal numbers and member numbers.
+    `records` holds the member and any duplicates merged into that member. Hashes that include the
+    name are saved too, because an imported list may lack personal numbers and member numbers.
     """
     for record in records:
         blind_indexes = set(identifying_indexes(record).values()) - {None}
@@ -339,7 +338,7 @@ def keep_erased_indexes(session: Session, member: Member, records: Sequence[Memb
 
 
 class NameWord(Base):
-    """One indexed word prefix from a member's name. `blind_index` is the prefix's blind index."""
+    """A keyed hash of the first letters of one word in a member's name, used for searching."""
 
     __tablename__ = "member_name_word"
 
@@ -355,14 +354,14 @@ class ProspectNameWord(Base):
 
 
 def blind_indexes_of_name(vault: Vault, name: str) -> set[bytes]:
-    """Return the blind indexes of the name's word prefixes."""
+    """Return the keyed hashes of the first letters of each word in the name, for searching."""
     words = words_of_name(name)
     prefixes = {word[:length] for word in words for length in (SHORT_PREFIX, LONG_PREFIX)}
     return {vault.index("name_word", prefix) for prefix in prefixes}
 
 
 def blind_index_of_first_name(vault: Vault, name: str) -> bytes:
-    """Return the blind index of the first name's prefix, which tells relatives apart."""
+    """Hash the first letters of the first name, to tell apart relatives who share an e-mail."""
     first = min(words_of_name(name.partition(" ")[0]), default="")
     return vault.index("name_word", first[:LONG_PREFIX])
 

@@ -1,4 +1,4 @@
-"""The member: the tables, and each field's rules."""
+"""The database tables for members, and the rules for changing, merging and erasing each field."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -44,10 +44,10 @@ WELCOME, WRITE = "membership:welcome", "membership:write"
 
 
 class Joining:
-    """Mixin for the start of a membership, of which the day, the month or the year may be unknown.
+    """Mixin for the date on which a membership began, which may be inexact or unknown.
 
-    `joined_on` is the earliest day on which the membership may have begun, and is for comparing and
-    sorting. Show and publish only `joined`.
+    `joined_on` is the earliest possible day, and is only for comparing and sorting. Use `joined` to
+    show or publish the date.
     """
 
     joined_on: Mapped[date]
@@ -63,7 +63,7 @@ class Joining:
 
     @classmethod
     def joined_text(cls) -> ColumnElement[str | None]:
-        """SQL for `joined`, as text."""
+        """SQL expression: the joining date as text, which may be only a year or a month."""
         length = case(LENGTHS, value=cls.joined_precision)
         return func.substr(cls.joined_on.cast(String), 1, length).label("joined_on")
 
@@ -134,7 +134,7 @@ class Member(Joining, Base):
 
     @classmethod
     def is_current(cls) -> ColumnElement[bool]:
-        """SQL condition: the status is "member", written so that SQLite avoids the status index."""
+        """SQL condition: the person is a current member. It avoids SQLite's slow status index."""
         return cls.status.not_in([status for status in STATUSES if status != "member"])
 
     @classmethod
@@ -150,16 +150,16 @@ class Member(Joining, Base):
             )
 
     def is_published(self, left_on: date | None) -> bool:
-        """Whether the membership that ended on `left_on` (None if ongoing) has published events."""
+        """Whether the membership ending on `left_on` (None if ongoing) was published as events."""
         return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
 
     def imported_since(self, joined: PartialDate | None) -> date | None:
-        """Return `imported_on` if the membership that began on `joined` was imported, else None."""
+        """Return the day on which the membership that began on `joined` was imported, or None."""
         is_imported = self.imported_on is not None and first_day(joined) <= self.imported_on
         return self.imported_on if is_imported else None
 
     def days_since_joined(self, day: date) -> int | None:
-        """Return the days from joining to `day`, or None for an imported or inexact start."""
+        """Return the days from joining to `day`. None if the joining date is imported or vague."""
         is_followed = self.joined_precision == "day" and not self.imported_since(self.joined)
         return (day - self.joined_on).days if is_followed else None
 
@@ -266,7 +266,7 @@ def latest(value: Any, other: Any) -> Any:
 
 @dataclass(frozen=True, kw_only=True)
 class Column:
-    """A column of `Member`."""
+    """The rules for changing, merging and erasing one column of `Member`."""
 
     update: str | None = None
     """The scope needed to change the column with PATCH, or None if PATCH cannot change it.

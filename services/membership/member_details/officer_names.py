@@ -1,4 +1,4 @@
-"""Keeps an officer's name for the logs, so that a rename, merge or erasure cannot hide it."""
+"""Saves officers' earlier names, so that the logs show who acted even after a rename or erasure."""
 
 from collections.abc import Collection, Mapping
 from datetime import date, timedelta
@@ -27,7 +27,7 @@ class OfficerName(Base):
 
 
 def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
-    """Save an officer's name before it is changed or removed. An earlier saved name is kept."""
+    """Save an officer's name before it changes or is erased, unless one is already saved."""
     was_appointed = exists().where(
         AuditEntry.member_id == member.id, AuditEntry.kind.in_(("role_started", "recipient_named"))
     )

@@ -20,7 +20,7 @@ NAMES_SCOPE = "membership:names"
 
 EXPORT_SCOPE = "membership:export"
 CARING_SCOPES = frozenset({CONTACTS_SCOPE, "membership:welcome"})
-"""Either of these scopes lets a caller see why a member left, and what they said in a call."""
+"""The scopes that let a caller see why a member left, and what a member said in a phone call."""
 
 
 Reaches = Callable[[str], bool]

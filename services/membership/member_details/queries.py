@@ -1,4 +1,4 @@
-"""Finds and lists members, also by their trade union, which is encrypted."""
+"""Finds and lists members. Filtering by trade union requires decrypting each member's data."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
@@ -34,7 +34,7 @@ Item = TypeVar("Item")
 @dataclass(frozen=True, kw_only=True)
 class UnionQuery(Paging):
     union: str | None = None
-    """Only people in this trade union. Needs `X-Purpose`, and a page may then be short."""
+    """Only people in this trade union. Requires `X-Purpose`. Pages may have fewer items."""
     union_official: QueryFlag | None = None
     """Whether the person holds an office in their union. Needs `X-Purpose`."""
 

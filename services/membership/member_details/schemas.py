@@ -60,7 +60,7 @@ def check_any_field(changes: object) -> None:
 @dataclass(frozen=True, kw_only=True)
 class Revised:
     revision: Annotated[str | None, Text(high=16)] = None
-    """The `revision` that you read. If the record has changed since, the response is 409."""
+    """The record's `revision` when you read it. If it has changed since, the response is 409."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -70,7 +70,7 @@ class UnionRequest:
     official: bool = False
     """Whether the person holds an office in the union."""
     consent_at: Annotated[datetime, CONSENT_PERIOD]
-    """When the person agreed that the party stores this."""
+    """When the person agreed to let the party store their union membership."""
 
     def __post_init__(self) -> None:
         if not PROGRAMME.features.trade_unions:
@@ -87,7 +87,7 @@ class MemberRequest:
     source: Annotated[str, Word(*SOURCES)]
     """How the person came to the party."""
     prospect_id: UUID | None = None
-    """The prospect who becomes this member, and so keeps their history."""
+    """The id of the person's prospect record, if any. The member inherits its history."""
     recruited_by: Annotated[str | None, Text(high=64)] = None
     """An opaque reference to the recruiter, such as a member id."""
     name: str
@@ -123,7 +123,7 @@ class MemberRequest:
     member_number: Annotated[str | None, Text(high=40)] = None
     """The member's number in another register."""
     left_on: date | None = None
-    """Only for a former member from another register. Statistics leave such members out."""
+    """The leaving date of a former member from another register, who is left out of statistics."""
     reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
     """Why the member left."""
 
@@ -163,7 +163,7 @@ class MemberResponse:
     merged_into: UUID | None
     """The id of the member who remains, if this one was merged as a duplicate."""
     revision: str
-    """Changes whenever the member does. Send it with a change, so that nothing is overwritten."""
+    """Changes with every edit of the member. Send it with your edit to detect conflicts."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -258,7 +258,7 @@ def revision_of(member: Member) -> str:
 
 
 def check_revision(member: Member, revision: str | None) -> None:
-    """Raise Conflict if a revision is given and is not the current one. Lock the member first."""
+    """Raise Conflict if the member has changed since `revision`. The member must be locked."""
     if revision not in (None, revision_of(member)):
         raise Conflict(
             "stale_revision",

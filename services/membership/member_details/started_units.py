@@ -1,4 +1,4 @@
-"""Finds the units that have started to use Samtal, which means that they have members in it."""
+"""Finds the units that have started to use Samtal, meaning those with registered members."""
 
 from datetime import date
 

@@ -143,7 +143,7 @@ class Vault:
 
 
 class Vaults:
-    """Opens a database's vault, creating the blind index key on first use."""
+    """Creates Vault objects, and generates the database's key for blind indexes on first use."""
 
     def __init__(self, cipher: Cipher, single_sign_on_field: str = "id") -> None:
         self._cipher = cipher

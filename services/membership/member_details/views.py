@@ -1,4 +1,4 @@
-"""Shows personal data to a caller who states a purpose, and names the officers who acted."""
+"""Builds responses with personal data, logs that access, and looks up officers' names."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -43,7 +43,7 @@ class UnionResponse:
     official: bool
     """Whether the person holds an office in the union."""
     consent_at: datetime
-    """When the person agreed that the party stores this."""
+    """When the person agreed to let the party store their union membership."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -185,7 +185,7 @@ class Names:
         return self._vault.decrypt(member.personal).get("name")
 
     def of_actor(self, member_id: UUID | None) -> str | None:
-        """Return the member's name for a log, including any earlier name saved for an officer."""
+        """Return a member's name as shown in logs, with an officer's earlier name in brackets."""
         name = self.of(member_id)
         kept = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
         return f"{name} ({kept})" if name and kept and name != kept else name or kept

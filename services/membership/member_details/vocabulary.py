@@ -154,7 +154,7 @@ def _all_words(session: Session) -> dict[tuple[str, str], VocabularyWord]:
 def check_words(session: Session, request: object, stored: object = None) -> None:
     """Raise Invalid if `interests` or `competences` has a word outside the vocabulary.
 
-    The words of the `stored` record stay valid, although the programme may have dropped them.
+    Words that the `stored` record already has are accepted, even if they are now obsolete.
     """
     kept = {word for field in KIND_OF_FIELD for word in _words(stored, field)}
     check_known_words(known_words(session, [request]) | kept, request)
@@ -190,7 +190,7 @@ def _words(request: object, field: str) -> Words:
 @dataclass(frozen=True, kw_only=True)
 class InterestQuery:
     interest: Annotated[VocabularyText, Text(high=50, post_load=current_word)] | None = None
-    """Only those with this interest."""
+    """Only people who have this interest."""
 
 
 @dataclass(frozen=True, kw_only=True)

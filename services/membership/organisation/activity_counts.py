@@ -1,6 +1,6 @@
-"""Counts facts, such as conversations and held activities, by unit and day.
+"""Counts events, such as conversations and held activities, by unit and day.
 
-The counts fulfil commitments automatically and show whether a unit is active.
+The counts show whether a unit is active, and which of its commitments it has fulfilled.
 """
 
 from collections import Counter
@@ -99,10 +99,10 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
 
 
 def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
-    """Remove the (unit, event name, date) tuples that already have a positive count.
+    """Drop the events of a kind that is already counted for the same unit and day.
 
-    One more such event cannot change whether a commitment is fulfilled. Only tuples with the latest
-    date in the batch are looked up. The rest are always kept.
+    One more such event cannot change whether a commitment is fulfilled. Only the batch's latest day
+    is checked.
     """
     query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
         FactCount.unit.in_({unit for unit, _, _ in facts}),
@@ -114,7 +114,7 @@ def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
 
 
 def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[Fact]:
-    """Yield a (unit, name, date held) tuple for each event, using `fact` as the name."""
+    """Convert events about something that was held to (unit, `fact`, date) tuples to count."""
     for event in events:
         yield event.data.unit, fact, event.data.held_on
 
@@ -144,9 +144,9 @@ def breakdown_facts(events: Iterable[Event[BreakdownData]]) -> Iterator[Fact]:
 
 
 def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> Iterator[Fact]:
-    """Yield a (unit, name, date) tuple to count for each event that shows a district's target.
+    """Yield a tuple to count for each event which shows that a district has a target for a goal.
 
-    The unit is the party, because a district's target shows that the party has split its goals.
+    It is counted for the party, because it shows that the party has split its goals by district.
     """
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:

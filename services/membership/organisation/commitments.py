@@ -1,4 +1,4 @@
-"""Tracks which commitments in the programme each unit has fulfilled."""
+"""Tracks which commitments (things that the programme requires) each unit has fulfilled."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -74,7 +74,7 @@ class Commitment(Base):
 
 
 class PublishedCommitment(Base):
-    """The last published state of an automatically fulfilled commitment."""
+    """Records that an event has announced a unit's automatic fulfilment of a commitment."""
 
     __tablename__ = "published_commitment"
 
@@ -272,7 +272,7 @@ def fulfilled_by_facts(
 
 
 def last_end(session: Session, unit: str, key: str) -> date | None:
-    """Return the last end date of the unit's roles that fulfil this commitment.
+    """Return the last day on which a role that fulfils this commitment ended in the unit.
 
     Returns None if no such role has ended.
     """
@@ -311,7 +311,7 @@ def recheck_commitments(session: Session) -> None:
 
 
 def stored_as_yearly(session: Session) -> set[tuple[str, bool]]:
-    """Return the key of each fulfilled commitment, and whether it was yearly then."""
+    """Return (key, is yearly) for each commitment that has a stored fulfilment."""
     recorded = select(Commitment.key, Commitment.year != NOT_YEARLY)
     published = select(PublishedCommitment.key, PublishedCommitment.year != EVER)
     return {(key, bool(is_yearly)) for key, is_yearly in session.execute(recorded.union(published))}

@@ -20,7 +20,7 @@ from services.membership.member_details.vault import EmailData, Vault
 
 
 class ContactAddress(Base):
-    """A unit's encrypted contact address. `id` is the unit's code; erasures use `email_index`."""
+    """A unit's public e-mail address, stored encrypted. `id` is the unit's code."""
 
     __tablename__ = "contact_address"
 
@@ -44,7 +44,7 @@ class ContactAddressRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ContactAddressResponse:
-    """A unit's contact address, and the `unit` that set it. Without an address, all are null."""
+    """A unit's public e-mail address, if any. `unit` set it, and may be a higher unit."""
 
     email: Email | None = None
     unit: UnitCode | None = None
@@ -68,7 +68,7 @@ def find_contact_address(
 def add_reply_addresses(
     session: Session, tree: Tree, vault: Vault, response: RecipientsResponse, unit: str | None
 ) -> RecipientsResponse:
-    """Set each recipient's reply address to the contact address of `unit`, or of their own unit."""
+    """Set each recipient's Reply-To to the e-mail address of `unit`, or else of their own unit."""
     units = {unit or each.unit for each in response.recipients}
     emails = {each: find_contact_address(session, tree, vault, each).email for each in units}
     recipients = [replace(each, reply_to=emails[unit or each.unit]) for each in response.recipients]
@@ -98,9 +98,9 @@ def delete_contact_address(session: Session, unit: str) -> None:
 
 
 def erase_contact_addresses(session: Session, member: Member, reaches: Reaches) -> None:
-    """Remove the member's e-mail address wherever the caller's units use it as contact address.
+    """Remove the member's e-mail address from any of the caller's units that use it as theirs.
 
-    Other units are skipped, or an officer could remove their address by erasing an invented member.
+    Other units are skipped, or an officer could remove any unit's address by erasing a fake member.
     """
     units = session.scalars(select(ContactAddress.id).filter_by(email_index=member.email_index))
     for unit in filter(reaches, units.all()):

@@ -124,7 +124,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def set_contact_address(
         self, session: Session, tree: Tree, vault: Vault, code: str, body: ContactAddressRequest
     ) -> ContactAddressResponse:
-        """Set or remove a unit's public e-mail address, which gets the replies to its mail."""
+        """Set or remove a unit's public e-mail address. Replies to the unit's mail go there."""
         set_contact_address(session, tree, vault, get_unit(session, code).code, body.email)
         return find_contact_address(session, tree, vault, code)
 
@@ -158,7 +158,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def void_fulfilment(
         self, session: Session, code: str, commitment: str, body: commitments.FulfilmentRequest
     ) -> commitments.FulfilmentResponse:
-        """Undo a fulfilment that a unit recorded by mistake, as if it had never been recorded."""
+        """Undo a mistaken record that a unit has fulfilled a commitment."""
         unit = get_unit(session, code).code
         commitments.void_fulfilment(session, unit, commitment, body.fulfilled_on)
         return commitments.FulfilmentResponse(
@@ -227,7 +227,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     ) -> support.SupportAgreementResponse:
         """Void a support agreement that was a mistake, and delete its text.
 
-        If the parent unit made the agreement, the caller needs access to that unit, `counted_for`.
+        If the parent unit made the agreement (see `counted_for`), the caller needs access to it.
         """
         self.authorise_unit(session, agreement.counted_for or agreement.unit)
         support.void_support_agreement(session, agreement)

@@ -55,7 +55,7 @@ class UnitMerged(MembershipFact, subject="unit/{code}"):
 
 
 def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit:
-    """Merge a unit, and add its population to its successor's. The tree must be locked."""
+    """Merge a unit into another, and add up their populations. The unit tree must be locked."""
     unit = get_unit(session, code)
     if unit.kind in ("party", "side_organisation"):
         raise Conflict("unit_not_mergeable", "A unit of this kind cannot be merged.")
@@ -79,7 +79,7 @@ def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit
 def merge_unit(session: Session, unit: Unit, into: str) -> None:
     """Move the unit's open child units, members and prospects to `into`, and close it.
 
-    Its roles, tasks and mentorships end, so nobody gains permissions. The tree must be locked.
+    Roles, tasks and mentorships end, so nobody gains permissions in `into`. Lock the tree first.
     """
     today, tree = clock.today(), load_tree(session)
     members = _lock_members(session, unit.code)

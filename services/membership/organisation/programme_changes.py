@@ -1,7 +1,7 @@
-"""Applies a programme to the stored organisation, or explains why it cannot be applied.
+"""Updates the stored units to match the programme (the party's configuration files).
 
-Only the changes to `units.csv` since it was last applied are made, so that a restart undoes nothing
-that was changed in the browser.
+Only rows of `units.csv` that changed since the last run are applied, so that a restart does not
+undo changes made in the browser.
 """
 
 from collections.abc import Iterator, Sequence
@@ -57,14 +57,14 @@ class UnitChanges:
 
     new: list[ListedUnit] = field(default_factory=list)
     updates: dict[str, dict[str, Any]] = field(default_factory=dict)
-    """The new values of each changed unit."""
+    """The new field values of each changed unit, by unit code."""
     merges: dict[str, str] = field(default_factory=dict)
-    """The successor of each merged unit."""
+    """Maps the code of each merged unit to the code of the unit that takes over."""
     removed: list[str] = field(default_factory=list)
 
 
 def apply_programme(session: Session, programme: Programme) -> None:
-    """Bring the units in line with the programme. Raises ProgrammeError if it does not fit."""
+    """Update the stored units to match the programme, or raise ProgrammeError if impossible."""
     tree = lock_tree(session)
     if faults := find_faults(session, programme):
         raise ProgrammeError(programme.folder, faults)
@@ -211,7 +211,7 @@ def _commitment_faults(session: Session, programme: Programme) -> Iterator[Fault
 def _country_faults(
     session: Session, applied: AppliedProgramme, programme: Programme
 ) -> Iterator[Fault]:
-    """Yield a fault for each changed country setting that stored dates or indexes depend on."""
+    """Yield an error for each country setting that changed although stored members rely on it."""
     members = select(Member.id).limit(1)
     dependants = {
         "code": members,

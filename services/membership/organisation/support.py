@@ -48,7 +48,7 @@ from services.membership.roles.vacancies import vacancies_of_units
 
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 REPORTING_KINDS = ("party", "district", "branch")
-"""The kinds of unit that are flagged when inactive. Others may be active without using Samtal."""
+"""The kinds of unit that are flagged when inactive. Other kinds may be active outside Samtal."""
 
 YEAR = timedelta(days=365)
 INACTIVE_AFTER = timedelta(days=90)
@@ -120,8 +120,8 @@ class SupportAgreementRequest:
 class SupportAgreementResponse(SupportAgreementRequest):
     """An agreement to support a unit.
 
-    `counted_for` is the parent unit, if it made the agreement. A district's agreements count
-    towards its commitments. `voided` marks a mistaken agreement, which lists omit.
+    `counted_for` is the parent unit if that unit made the agreement, which then counts towards its
+    commitments. `voided` is true if the agreement was a mistake. It is then left out of lists.
     """
 
     ended_on: date | None
@@ -175,7 +175,7 @@ class NeedResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class UnitNeedResponse(NeedResponse):
-    """A unit's need for support. `children` has its child units, as in `GET /support-needs`."""
+    """How much support a unit needs. `children` gives the same summary for each child unit."""
 
     children: list[NeedResponse]
 
@@ -213,7 +213,7 @@ def create_support_agreement(
 
 
 def void_support_agreement(session: Session, agreement: SupportAgreement) -> None:
-    """Void a locked support agreement and delete its text. It no longer counts for the district."""
+    """Void a support agreement, delete its text and stop counting it. The row must be locked."""
     if not agreement.voided:
         agreement.voided, agreement.text = True, None
         _count_support_agreement(session, agreement, -1)

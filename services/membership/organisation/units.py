@@ -1,4 +1,4 @@
-"""The units and their history. Membership owns them, and the other services copy them."""
+"""Stores the party's units and their history. The other services keep copies of this data."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

@@ -83,20 +83,20 @@ class PanelEntrypoints(EntrypointsBase):
     def answer_panel(
         self, session: Session, vault: Vault, body: schemas.PanelRequest
     ) -> Created[schemas.PanelTaken]:
-        """Submit a panel answer with a single-use invitation token."""
+        """Answer the member survey, using the single-use token from an invitation."""
         use_cases.record_answer(session, vault, body)
         return Created(schemas.PanelTaken(taken=True), new=True)
 
     @internal("membership:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
-        """Describe a survey wave for its invitation."""
+        """Return the details of a survey round that the mail service needs for invitations."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return question_of(get_row(session, Wave, body.id))
 
     @internal("membership:mail")
     def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
-        """Create the links with which drawn members answer a survey wave."""
+        """Create the links with which the sampled members answer a round of the survey."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)

@@ -56,9 +56,9 @@ class Drawn(Base):
 
 
 class UsedToken(Base):
-    """The hash of a token that has been used to answer. Unused tokens are not stored.
+    """The hash of an invitation token that has been used to answer the survey.
 
-    The rows are deleted when the wave closes, which hides which tokens were used.
+    The rows are deleted when the survey round closes, which hides which tokens were used.
     """
 
     __tablename__ = "panel_used_token"
@@ -83,7 +83,7 @@ class Tally(Base):
     answers: Mapped[list[str]] = mapped_column(JSON)
 
     def add(self, request: object) -> None:
-        """Add an answer; `request` has a field for each of QUESTIONS."""
+        """Add one survey answer. `request` has an attribute for each question in QUESTIONS."""
         digits = "".join(str(int(getattr(request, name) or 0)) for name in QUESTIONS)
         self.answers = sorted([*self.answers, digits])
         self.answered += 1

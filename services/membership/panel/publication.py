@@ -1,4 +1,4 @@
-"""Applies small-cell suppression to a survey round's answers before publication."""
+"""Pools or withholds survey answers from small groups, so that no respondent can be identified."""
 
 from collections.abc import Mapping, Sequence
 from uuid import UUID

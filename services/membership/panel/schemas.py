@@ -23,7 +23,7 @@ Grade = Annotated[int, Count(1, 5)]
 
 @dataclass(frozen=True, kw_only=True)
 class WaveRequest:
-    """A new panel wave. `sample` limits the number of invitations, and null means no limit."""
+    """A new round of the member survey. `sample` is the maximum number of invitations, if any."""
 
     id: NewId = field(default_factory=new_id)
     name: str
@@ -52,7 +52,7 @@ class InvitationsRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationsResponse(InvitationsRequest):
-    """The drawn sample. `invited` is below `size` if too few members can be mailed."""
+    """The result of inviting a sample. `invited` is below `size` if too few can be mailed."""
 
     id: UUID
     wave_id: UUID
@@ -66,7 +66,7 @@ class CloseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PanelRequest:
-    """An anonymous panel answer, authorised by its invitation token."""
+    """An anonymous answer to the member survey, authorised by the token from an invitation."""
 
     token: Annotated[str, Text(high=100)]
     participated: bool

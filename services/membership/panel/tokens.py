@@ -1,4 +1,4 @@
-"""Signed tokens for answering a wave. Nothing is stored when a token is made."""
+"""Signed tokens that let a member answer the survey. Creating a token stores nothing."""
 
 import hmac
 import re
@@ -21,12 +21,12 @@ def new_token(vault: Vault, wave_id: UUID, unit: str) -> str:
 
 
 def claimed_wave(token: str) -> UUID | None:
-    """Return the wave that the token names, without checking its signature."""
+    """Return the id of the survey round in the token, without checking the token's signature."""
     return UUID(bytes=urlsafe_b64decode(token)[:16]) if TOKEN.fullmatch(token) else None
 
 
 def signed_unit(vault: Vault, token: str, units: Iterable[str]) -> str | None:
-    """Return the unit among `units` that a well-formed token was signed for, or None."""
+    """Return which of `units` the token was signed for, or None if the signature is invalid."""
     decoded = urlsafe_b64decode(token)
     content, signature = decoded[:32], decoded[32:]
     matches = (

@@ -1,4 +1,4 @@
-"""Plans, lists and closes waves, and records their answers."""
+"""Plans, lists and closes rounds (waves) of the member survey, and records their answers."""
 
 import secrets
 from collections.abc import Mapping, Sequence
@@ -48,7 +48,7 @@ def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
 
 
 def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequest) -> AnswerLinks:
-    """Return an answer link for each requested member in the wave's sample, unless it is over.
+    """Return a survey link for each requested member who was sampled, or none after closing.
 
     Every call creates new links that each allow an answer, so send a member only one link.
     """
@@ -65,7 +65,7 @@ def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequ
 
 
 def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None:
-    """Store an answer. A token can be used once, and only while its wave is open.
+    """Store a survey answer. Each token works once, and only while the survey round is open.
 
     Attempts are not rate-limited, because a 128-bit signature cannot be guessed.
     """

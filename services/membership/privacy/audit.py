@@ -1,4 +1,4 @@
-"""Shows the audit log to chairs, and notifies them when a reader passes the daily limit."""
+"""Shows the audit log to chairs, and alerts them if somebody reads too many people's details."""
 
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -35,7 +35,7 @@ ABOUT_RECORDS = (
     "member_exported",
     "member_erased",
 )
-"""The kinds of audit entry that name a member only if that member is in the caller's units."""
+"""The kinds of audit entry that hide the member's name from callers outside the member's units."""
 
 BATCH_SIZE = 200
 
@@ -99,7 +99,7 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
 
 
 def check_readings(session: Session, tree: Tree) -> bool:
-    """Report the queued readers who passed the daily limit. Returns whether more may be queued."""
+    """Report anybody who read too many people's details in a day. Returns whether work remains."""
     query = select(UncheckedReading).order_by(UncheckedReading.id).limit(BATCH_SIZE)
     unchecked = session.scalars(query.with_for_update(skip_locked=True)).all()
     for day, who in sorted({(each.day, each.who) for each in unchecked}):

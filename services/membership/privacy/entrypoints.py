@@ -106,9 +106,10 @@ class PrivacyEntrypoints(EntrypointsBase):
     def export_member(
         self, vault: Vault, member: Annotated[Member, check_exportable], headers: RequiredPurpose
     ) -> Mapping[str, object]:
-        """Export everything that all services store about a member, except secret answers.
+        """Export everything that all services store about a member, except confidential answers.
 
-        A person must have just used their passkey. Responds with 503 if a service does not answer.
+        An officer must have just used their passkey. Responds with 503 if a service does not
+        answer.
         """
         self.caller.require_confirmation()
         with self.database.read_only() as session:
@@ -126,8 +127,8 @@ class PrivacyEntrypoints(EntrypointsBase):
     def export_me(self, vault: Vault) -> Mapping[str, object]:
         """Export everything that all services store about the member who has signed in.
 
-        Unlike an officer's export, it includes their proposals and grades, except while a merge of
-        their record can still be undone. The export is logged.
+        Unlike an officer's export, this includes the member's proposals and ratings. They are left
+        out while a merge of the member's record can still be undone. The export is logged.
         """
         with self.database.read_only() as session:
             member_id = get_own_member(session).id
@@ -152,7 +153,8 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> Mapping[str, object]:
         """Export everything that all services store about a prospect who has not joined.
 
-        A person must have just used their passkey. Responds with 503 if a service does not answer.
+        An officer must have just used their passkey. Responds with 503 if a service does not
+        answer.
         """
         self.caller.require_confirmation()
         prospect.check_not_joined()
@@ -177,7 +179,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> ErasedProspectResponse:
         """Erase a prospect who has not joined, in all services. Statistics are not affected.
 
-        A person must have just used their passkey.
+        An officer must have just used their passkey.
         """
         lock_identities(session)
         prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
@@ -197,7 +199,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Erase a former member's personal data. Statistics are not affected.
 
-        A person must have just used their passkey.
+        An officer must have just used their passkey.
         """
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
@@ -224,7 +226,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> CodeNameResponse:
         """Erase a member whose identity is protected, and add a record with a code name instead.
 
-        A person must have just used their passkey.
+        An officer must have just used their passkey.
         """
         lock_identities(session)
         member = self.get_reachable(session, Member, member_id, lock=True)
@@ -234,7 +236,7 @@ class PrivacyEntrypoints(EntrypointsBase):
 
     @job(3600)
     def delete_officer_names(self) -> bool:
-        """Delete the officers' earlier names that the logs have shown for a year."""
+        """Delete officers' earlier names, which are kept for the logs, after a year."""
         with self.database.transaction() as session:
             delete_old_names(session)
         return False
@@ -296,10 +298,10 @@ class PrivacyEntrypoints(EntrypointsBase):
     def set_harassment_contacts(
         self, session: Session, tree: Tree, code: str, body: harassment.ContactsRequest
     ) -> HarassmentContacts:
-        """Name the two members who receive a unit's harassment reports.
+        """Appoint the two members who receive a unit's harassment reports.
 
-        Needs a party-wide token and a recent use of the passkey. The recipients' records are then
-        protected like those of the party's officers.
+        The caller needs a party-wide token and a recent use of their passkey. The two members'
+        records then get the same protection as those of national officers.
         """
         self.authorise_unit(session, ROOT)
         self.caller.require_confirmation()
@@ -381,7 +383,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def reopen_harassment_reports(
         self, session: Session, body: harassment.ReopeningRequest
     ) -> harassment.ReopeningRequest:
-        """Restore the suspended access of the caller's fellow recipient of harassment reports."""
+        """Restore another recipient's suspended access to the harassment reports that you share."""
         reader = self._check_recipient(session)
         report_recipients.reopen_reports(session, body.member_id, agreed_by=reader)
         return body
@@ -411,7 +413,7 @@ class PrivacyEntrypoints(EntrypointsBase):
 
     @job(2)
     def check_readings(self) -> bool:
-        """Tell the chairs about each reader who has passed the day's limit."""
+        """Alert the chairs about anybody who has read too many people's details in one day."""
         with self.database.read_only() as session:
             if session.scalar(select(UncheckedReading.id).limit(1)) is None:
                 return False
@@ -458,7 +460,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         return member
 
     def _check_recipient(self, session: Session) -> UUID:
-        """Return the caller's id. Harassment contacts must have just used a party-wide passkey."""
+        """Return the caller's member id. Recipients of reports need a fresh party-wide sign-in."""
         person: Person = self.caller.require_person()
         if report_recipients.is_recipient(session, person.member_id):
             person.require_confirmation()

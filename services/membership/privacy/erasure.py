@@ -70,7 +70,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_changes,
     erase_references,
 )
-"""Each function erases one feature's data about a member. The access log and the audit are kept."""
+"""The functions that erase a member's data, one per feature. The access and audit logs are kept."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -125,7 +125,7 @@ def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
 
 
 def erase_prospect(session: Session, prospect: Prospect) -> None:
-    """Erase a prospect who has not joined. The caller takes the locks, as for a member."""
+    """Erase a prospect who has not joined. First take `lock_identities` and lock the prospect."""
     prospect.check_not_joined()
     if prospect.status not in (DELETED, WITHDRAWN):
         erase_applications(session, prospect)

@@ -1,4 +1,4 @@
-"""Exports everything that membership stores about one person."""
+"""Exports everything that the membership service stores about one person."""
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import make_dataclass
@@ -145,7 +145,7 @@ def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
 
 
 def all_ids_of(session: Session, member_id: UUID) -> list[UUID]:
-    """Return the ids under which the other services may know the member."""
+    """Return all of a member's ids, including those of merged duplicates and prospect records."""
     ids = merged_ids_of(session, member_id)
     return [*ids, *without_members(session, prospect_ids_of(session, ids))]
 
@@ -153,7 +153,7 @@ def all_ids_of(session: Session, member_id: UUID) -> list[UUID]:
 def export_member(
     session: Session, vault: Vault, member_id: UUID, *, is_own: bool = False
 ) -> Mapping[str, object]:
-    """Return membership's part of an ExportResponse, for a member and their merged duplicates."""
+    """Return what this service stores about a member and their merged duplicates, for export."""
     ids = merged_ids_of(session, member_id)
     members = [_member_fields(vault, get_row(session, Member, each)) for each in ids]
     rows = {
@@ -176,7 +176,7 @@ def export_member(
 
 
 def export_prospect(session: Session, vault: Vault, prospect: Prospect) -> Mapping[str, object]:
-    """Return membership's part of a ProspectExportResponse."""
+    """Return what this service stores about a prospect, for their personal data export."""
     columns = _columns(prospect).items()
     fields = {name: value for name, value in columns if not isinstance(value, bytes | None)}
     fields.pop("invited_by", None)

@@ -1,4 +1,4 @@
-"""Reports of harassment, which only two named members can read."""
+"""Harassment reports, each of which can be read only by its two appointed recipients."""
 
 from collections import Counter
 from collections.abc import Collection
@@ -39,7 +39,7 @@ CONTACT_KINDS = ("party", "district")
 MAX_DAILY_REPORTS = 10
 
 NOTICE_TIME = time(9, tzinfo=clock.TIME_ZONE)
-"""Recipients are notified once a day, so that no event or mail tells when somebody reported."""
+"""When recipients are told of new reports each day. A fixed time hides when a report was sent."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -55,7 +55,7 @@ class ContactsResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContacts:
-    """A unit to which the member can report."""
+    """A unit to which the member can report harassment, with the names of its recipients."""
 
     unit: UnitCode
     unit_name: str
@@ -64,7 +64,7 @@ class OwnContacts:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContactsResponse:
-    """Where a member can report. `is_recipient` is true if they are or were a recipient."""
+    """Where a member can report harassment, and whether they are or were a recipient of reports."""
 
     is_recipient: bool
     units: list[OwnContacts]
@@ -118,7 +118,8 @@ class WaitingRecipient:
 class HarassmentReportResponse:
     """A harassment report. `content` is null while the caller's access to it is suspended.
 
-    `waiting` is the report's other recipient, if the caller can restore their suspended access.
+    `waiting` names the report's other recipient if they are waiting for the caller to restore
+    access.
     """
 
     id: UUID
@@ -128,7 +129,7 @@ class HarassmentReportResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ReportRecipientAlerted(MembershipFact, subject="member/{member_id}"):
-    """A member has new harassment reports to read. Published at 09:00, however many there are."""
+    """A recipient has new harassment reports. Published at most once a day, at 09:00."""
 
     member_id: UUID
 
@@ -154,7 +155,7 @@ def name_contacts(
 
 
 def contacts_above(session: Session, tree: Tree, unit: str) -> list[HarassmentContacts]:
-    """Return the contacts to whom a unit's members can report, the nearest first."""
+    """Return the recipients of harassment reports for a unit's members, nearest unit first."""
     named = (session.get(HarassmentContacts, code) for code in tree.path(unit))
     return [each for each in named if each and _are_members(session, each.members)]
 
@@ -243,7 +244,7 @@ def _are_members(session: Session, ids: Collection[UUID]) -> bool:
 
 
 class DailyHarassmentReports:
-    """Counts each member's reports today, in memory only, since senders must not be stored."""
+    """Counts each member's harassment reports per day. It uses only memory, to store no sender."""
 
     def __init__(self) -> None:
         self._day = date.min

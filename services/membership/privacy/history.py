@@ -1,4 +1,4 @@
-"""The membership service's part of a person's history. It omits the reasons for leaving."""
+"""Lists the membership events in a person's history, without their reasons for leaving."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass

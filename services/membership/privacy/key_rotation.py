@@ -96,7 +96,7 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
 
 
 def _record_first_key(database: Database, cipher: Cipher) -> None:
-    """Record in the database that the service cannot start without the current key.
+    """Record that the current encryption key is in use, so that the service requires it to start.
 
     The current key is the first one configured. Does nothing if no data has been encrypted yet.
     """

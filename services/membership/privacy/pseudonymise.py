@@ -38,7 +38,7 @@ CODE_NAMES = TEXTS["code_names"]
 
 @dataclass(frozen=True, kw_only=True)
 class CodeNameResponse:
-    """The new record with the code name. Only this response links it to the erased member."""
+    """A pseudonymised member's new record. Only this response links it to the erased record."""
 
     id: UUID
     code_name: str

@@ -51,7 +51,7 @@ def describe_accesses(
 
 
 def is_by_officer(entry: Mapping[str, Any]) -> bool:
-    """Return whether the reader was an external system, or an officer other than the member."""
+    """Return whether an access log entry was made by an external system or another officer."""
     if entry["reader"] is None:
         return not entry["who"].startswith("service:")
     return bool(entry["reader"]["roles"]) and entry["who"] != str(entry["member_id"])

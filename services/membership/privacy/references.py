@@ -1,4 +1,4 @@
-"""Exports and erases the mentions of a member in rows that are about somebody else."""
+"""Exports and erases references to a member that are stored in other people's records."""
 
 from uuid import UUID
 
@@ -75,7 +75,7 @@ SECTIONS = {
 def erase_references(session: Session, member_id: UUID) -> None:
     """Remove an erased member's id from other people's records.
 
-    The record of who registered a member or changed an e-mail address is kept, like the audit log.
+    The id is kept where it records who registered a member or changed an e-mail address.
     """
     reference = str(member_id)
     for column in (Member.recruited_by, Member.invited_by, Prospect.invited_by):

@@ -35,13 +35,13 @@ from services.membership.roles.report_recipients import close_reports
 
 Cause = Literal["edit", "import", "merge", "merge_void"]
 NumberCause = Literal["number_added", "number_changed"]
-"""Causes for which a member's single sign-on number changed, and not their e-mail address."""
+"""The `AddressChange.cause` values for a change of the number used in single sign-on."""
 
 NoNoticeCause = Literal["registration", "joining", "details"]
-"""Causes of changes that are not mailed, but could make a record pass for another person's."""
+"""The `AddressChange.cause` values for changes that are recorded but not mailed to the member."""
 
 UNSHARED = "unshared"
-"""The `AddressChange.cause` for an officer whose e-mail address another member stopped using."""
+"""The `AddressChange.cause` that says another member used to share an officer's e-mail address."""
 
 AUDIT_KIND_OF_CAUSE = {
     "merge": "member_merged",
@@ -100,9 +100,9 @@ class AddressRequest(MailedCode):
 
 @dataclass(frozen=True, kw_only=True)
 class RecordWarning:
-    """A warning about a change to a member's record in the last 90 days.
+    """A warning, to a chair who appoints a member, that the member's record recently changed.
 
-    The change was made by somebody who could not appoint officers in the caller's unit.
+    It covers the last 90 days' changes by people who may not appoint officers in the chair's unit.
     """
 
     cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))]
@@ -167,9 +167,10 @@ def record_change(
     notified: PersonalData,
     cause: Cause | NumberCause,
 ) -> None:
-    """Record a change of e-mail address or sign-on number, and have `notified` told by mail.
+    """Record that a member's e-mail address or single sign-on number changed, and mail a notice.
 
-    A person who changes somebody else's record must have confirmed their identity recently.
+    The notice goes to the e-mail address in `notified`. A person who changes somebody else's record
+    must have confirmed their identity recently.
     """
     about, change = context.current(), _new_change(member.id, cause)
     if cause in AUDIT_KIND_OF_CAUSE or about.caller != str(member.id):
@@ -192,7 +193,7 @@ def record_change(
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
-    """Flag the officers who have the member's `former` e-mail address, as the member may read it.
+    """Record that officers who use the e-mail address `former` once shared it with this member.
 
     Only the member's unit is searched, or an invented member could reveal who owns an address.
     """
@@ -206,7 +207,7 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
 def record_merge(
     session: Session, vault: Vault, member: Member, target: Member, cause: Cause
 ) -> None:
-    """Record a merge or its undoing for both records, while each has its own details."""
+    """Record a merge, or its undoing, as a change of e-mail address for both members."""
     own, other = vault.decrypt(member.personal), vault.decrypt(target.personal)
     record_change(session, vault, member, own, cause)
     record_change(
@@ -219,7 +220,7 @@ def record_merge(
 def record_change_without_notice(
     session: Session, member_ids: Collection[UUID], cause: NoNoticeCause
 ) -> None:
-    """Record a change that is not mailed to the members. A chair sees it when appointing them."""
+    """Record a change to members' records without mailing them. A chair sees it as a warning."""
     if _appoints_in(cause) != ROOT:
         insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])
 
@@ -284,7 +285,8 @@ def export_address_requests(
 def erase_address_changes(session: Session, member_id: UUID) -> None:
     """Erase the member's history of e-mail addresses.
 
-    Pending notices of changes that others made are kept, so that an erasure cannot hide a takeover.
+    If somebody else changed the address, the unsent notice is kept, so that erasing a member cannot
+    hide that their account was hijacked.
     """
     is_notice = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
     notices = update(AddressChange).where(is_notice).filter_by(member_id=member_id)
@@ -294,7 +296,7 @@ def erase_address_changes(session: Session, member_id: UUID) -> None:
 
 
 def read_address(session: Session, vault: Vault, member: Member, who: str) -> AddressResponse:
-    """Return the member's e-mail address and who set it, and write to both people's access logs."""
+    """Return the member's e-mail address and who set it, and record this in the access log."""
     is_theirs = AddressChange.member_id.in_(merged_ids_of(session, member.id))
     query = select(AddressChange).where(is_theirs).order_by(AddressChange.at, AddressChange.id)
     changes = session.scalars(query).all()

@@ -51,7 +51,7 @@ from services.membership.register.updates import update_member
 def confirm_form(
     session: Session, tree: Tree, vault: Vault, application_id: UUID, token: str
 ) -> Application:
-    """Confirm an application whose mailed code was correct. Only `token` can then sign in with it.
+    """Confirm an application to join, after the applicant has entered the mailed code.
 
     The applicant joins at once, but waits for a registrar if the party requires approval, if the
     e-mail address is or was another record's, or if many have joined from the same IP address.
@@ -98,7 +98,7 @@ def approve(
 def _admit(
     session: Session, tree: Tree, vault: Vault, application: Application, *, by_officer: bool
 ) -> None:
-    """Register the applicant as a new member, and record any existing members who may be them."""
+    """Register the applicant as a new member, and note existing members who may be duplicates."""
     details = details_of(vault, application)
     prospects = lock_own_prospects(session, vault, details)
     source, recruiter = _origin(session, vault, details, prospects)

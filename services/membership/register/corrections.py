@@ -1,4 +1,4 @@
-"""Voids mistaken departures, corrects memberships, and publishes their events again."""
+"""Undoes mistaken departures from the party, and corrects the details of memberships."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -81,7 +81,7 @@ class VoidDepartureRequest(Revised):
 
 @dataclass(frozen=True, kw_only=True)
 class EndedResponse:
-    """A role or mentorship that stays ended although the member's departure was undone, and why."""
+    """A role or mentorship that could not be reopened when a member's departure was undone."""
 
     id: UUID
     reason: str
@@ -151,7 +151,7 @@ def void_departure(
 
 
 def void_rejoin(session: Session, member: Member) -> None:
-    """Remove a locked member's latest membership, which restores their previous departure."""
+    """Undo a member's return to the party, making them a former member again. Lock them first."""
     past = select(PastMembership).where(PastMembership.member_id == member.id)
     earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
     today = clock.today()

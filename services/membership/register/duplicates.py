@@ -1,4 +1,4 @@
-"""Finds members who may be the same person, and records those who are not."""
+"""Finds members who may be duplicates, and records the pairs that prove to be different people."""
 
 from collections.abc import Collection
 from dataclasses import dataclass

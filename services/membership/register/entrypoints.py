@@ -125,7 +125,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("POST", "/members/batch", "membership:write", public=True)
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
-        """Register up to 1,000 people. Each item gets its own result. The demo refuses this."""
+        """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
         if self.settings.plays_demo and self.caller.subject != DEMO_CALLER:
             raise Forbidden("The demo takes no lists of people. Start an empty installation.")
 
@@ -147,9 +147,9 @@ class RegisterEntrypoints(EntrypointsBase):
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
-        """Mark a member who joined through the public form as verified, as a payment also does.
+        """Mark a member who joined through the public form as verified. A payment does this too.
 
-        The response is 409 `undecided_match` until a registrar has decided if they are a duplicate.
+        A possible duplicate gives 409 `undecided_match` until a registrar has decided the case.
         """
         check_matches_decided(session, member)
         if confirm_member(session, member):
@@ -319,7 +319,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def merge_match(
         self, session: Session, tree: Tree, vault: Vault, match_id: UUID, body: EmptyRequest
     ) -> likely_matches.MatchDecision:
-        """Decide that a new member is the person in an earlier record, and merge the two records.
+        """Confirm that a new member is a duplicate of an earlier record, and merge the two records.
 
         The earlier record remains, with the new contact details. A former member rejoins.
         """
@@ -336,7 +336,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def dismiss_match(
         self, session: Session, tree: Tree, match_id: UUID, body: EmptyRequest
     ) -> likely_matches.MatchDecision:
-        """Decide that a new member is not the person in the earlier record that they resemble."""
+        """Decide that a new member is not a duplicate of the earlier record that they resemble."""
         lock_identities(session)
         match = get_row(session, LikelyMatch, match_id, lock=True)
         return likely_matches.dismiss_match(session, match, partial(self.caller.must_reach, tree))
@@ -363,8 +363,9 @@ class RegisterEntrypoints(EntrypointsBase):
     ) -> MemberResponse:
         """Merge a duplicate into a target member, and return the duplicate's record.
 
-        The target's missing personal data is filled in from the duplicate. Like a change of e-mail
-        address, this needs `membership:personal` and a person's passkey, and is audited and mailed.
+        The target's missing personal data is copied from the duplicate. The caller needs the scope
+        `membership:personal`, and an officer needs their passkey. The merge is audited, and
+        reported by mail.
         """
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Merging members"
@@ -414,7 +415,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def set_union_contact(self, session: Session, member: Member, body: UnionChoice) -> UnionChoice:
         """Record that a member agreed to be contacted about union work, or no longer does.
 
-        An agreement also needs `membership:contacts`, since it shows the member's contact details.
+        Consent reveals the member's contact details, so recording it needs `membership:contacts`.
         """
         if body.agreed:
             self.caller.require(CONTACTS_SCOPE)
@@ -436,14 +437,14 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @job(3600)
     def delete_former_addresses(self) -> bool:
-        """Delete the former and requested e-mail addresses that no mail needs any more."""
+        """Delete members' old and unconfirmed e-mail addresses once they need no more mail."""
         with self.database.transaction() as session:
             delete_old_addresses(session)
         return False
 
     @job(3600)
     def delete_merge_details(self) -> bool:
-        """Delete the undo snapshots of member merges that are more than 30 days old."""
+        """Delete the data that is kept for undoing member merges, once it is 30 days old."""
         with self.database.transaction() as session:
             delete_old_details(session)
         return False

@@ -55,7 +55,7 @@ class MatchedRecord:
 
 @dataclass(frozen=True, kw_only=True)
 class MatchResponse:
-    """A new `member` and an `earlier` record that may be one person. Null without `X-Purpose`."""
+    """A new member who may duplicate an earlier record. Both are null without `X-Purpose`."""
 
     id: UUID
     reasons: list[Reason]
@@ -65,7 +65,7 @@ class MatchResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MatchesResponse:
-    """A page of likely matches, and the `total` of all pages."""
+    """A page of new members who may be duplicates. `total` counts them across all pages."""
 
     items: list[MatchResponse]
     next: str | None
@@ -74,7 +74,7 @@ class MatchesResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class MatchDecision:
-    """The result of deciding a likely match. `member_id` is the new member's id from now on."""
+    """The result of deciding whether a new member is a duplicate. `member_id` is their id now."""
 
     member_id: UUID
 
@@ -82,7 +82,7 @@ class MatchDecision:
 def list_matches(
     session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
 ) -> MatchesResponse:
-    """Return a page of undecided matches, oldest first. Personal details need a `vault`."""
+    """Return a page of new members who may be duplicates. Personal details need a `vault`."""
     new, earlier = aliased(Member), aliased(Member)
     undecided = (
         select(LikelyMatch)
@@ -128,7 +128,7 @@ def _lock_pair(
 
 
 def dismiss_match(session: Session, match: LikelyMatch, must_reach: CheckReach) -> MatchDecision:
-    """Record that the two are different people. Confirm the new member if that was on hold."""
+    """Record that a new member is not a duplicate, and confirm them if only this prevented it."""
     member, earlier = _lock_pair(session, match, must_reach)
     if "merged" in (member.status, earlier.status):
         raise Conflict("member_merged", "One of the records has been merged. Read the list again.")
@@ -141,7 +141,7 @@ def dismiss_match(session: Session, match: LikelyMatch, must_reach: CheckReach) 
 def merge_match(
     session: Session, tree: Tree, vault: Vault, match: LikelyMatch, must_reach: CheckReach
 ) -> MatchDecision:
-    """Merge the new record into the earlier one, which takes the new contact details.
+    """Merge a new member into their earlier record, which gets the new contact details.
 
     A former member rejoins in the new record's unit. A current member keeps their own unit.
     """

@@ -1,4 +1,4 @@
-"""Merges one member into another, and keeps both records for 30 days so that it can be undone."""
+"""Merges a duplicate member into another member. A merge can be undone for 30 days."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -126,7 +126,7 @@ class MemberSnapshot(TypedDict):
 
 
 class MergeSnapshot(TypedDict):
-    """The data needed to undo a merge. The dict also has the moved rows' ids, by REFERENCES key."""
+    """The data needed to undo a merge. Each key of REFERENCES also lists the rows that moved."""
 
     rejoined_after: str | None
     courses: list[tuple[str, str, int]]
@@ -444,7 +444,7 @@ def delete_old_details(session: Session) -> None:
 
 
 def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Export a merged member's pre-merge data. The other member's data is left out."""
+    """Export a duplicate's data from before its merge, without the surviving member's data."""
     merge = session.get(MergeDetails, member_id)
     if merge is None:
         return []

@@ -1,6 +1,6 @@
 """Finds the officers who can transfer a member to a unit outside the caller's units.
 
-The caller may not make that transfer, or they could place invented members in any branch.
+If callers could make such transfers themselves, they could place invented members in any branch.
 """
 
 from dataclasses import dataclass

@@ -59,7 +59,7 @@ from services.membership.register.addresses import record_change_without_notice
 from services.membership.welcome.trials.random_assignments import enrol_in_trial
 
 RECENT_DAYS = 30
-"""The maximum age of a join date, in days, for callers without `membership:write`."""
+"""How many days back a new member's join date may be, if the caller lacks `membership:write`."""
 
 
 class NewMembership(NamedTuple):
@@ -112,7 +112,7 @@ def prepare_new_memberships(
 ) -> list[NewMembership]:
     """Take the lock that serialises new memberships, and build each request's member.
 
-    `people` are the requests' blind indexes, if the caller has them already.
+    `people` has the hashes of each request's identifying details, if they are already computed.
     """
     lock_identities(session)
     people = people or [identity_indexes_of(vault, personal_part(each)) for each in requests]
@@ -153,7 +153,7 @@ class NewMembershipRules:
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
     def accept(self, new: NewMembership) -> tuple[Member, bool]:
-        """Check one new member, and return (member, is new). A replay gets the earlier member."""
+        """Validate a new member. Return (member, is new), with the stored member for a replay."""
         request, member = new
         earlier = self._by_id.get(member.id)
         if earlier is not None and earlier.digest == member.digest:
@@ -249,9 +249,9 @@ def id_of_new_member(vault: Vault, request: MemberRequest) -> UUID:
 
 
 def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:
-    """Return a new member's id. It is derived from the request if that identifies the person.
+    """Return a new member's id, derived from the request so that a replay gets the same id.
 
-    A replay then gets the same id. Name and join date are not enough, as two people can share both.
+    The id is random if the request has no identifying number, phone or e-mail address.
     """
     if any((request.personal_number, request.member_number, request.email, request.phone)):
         return UUID(bytes=vault.index("member.id", digest.hex())[:16], version=4)

@@ -1,4 +1,4 @@
-"""Matches single sign-on accounts to members, and guards the number that they are matched on.
+"""Matches single sign-on accounts to members by id, member number or personal number.
 
 That number gives access to the member's pages and roles, so changing it is treated like changing
 the e-mail address. The identity provider is trusted to state the account's number.
@@ -38,8 +38,8 @@ class SingleSignOnMatching:
 def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> SingleSignOnMember:
     """Find the current member whose id or number is `claim`, as stated by the identity provider.
 
-    A branch could give an invented member somebody else's number, so a record that head office
-    entered is preferred. A tie is refused, because a guess could give access to a stranger's pages.
+    If several members match, the record entered by head office wins, since a branch could invent a
+    member with somebody else's number. Otherwise nobody is returned, as a guess could be wrong.
     """
     try:
         if vault.single_sign_on_field == "id":
@@ -86,8 +86,8 @@ def check_holder_keeps_number(
 ) -> None:
     """Raise Conflict if a merge or its undoing would change an officer's single sign-on number.
 
-    A lower officer could plant a duplicate with their own number, wait for a chair to merge it, and
-    then sign in with the officer's roles without any invitation.
+    Otherwise an attacker could register a duplicate of the officer with the attacker's own number,
+    wait for a chair to merge the two, and then sign in as the officer.
     """
     before = _number_of(vault, vault.decrypt(member.personal))
     if _number_of(vault, after) not in (None, before) and has_roles(session, member):

@@ -79,7 +79,7 @@ def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None
 def list_union_contacts(
     session: Session, vault: Vault, tree: Tree, query: UnitPageQuery
 ) -> UnionContactsResponse:
-    """Return the present members who agreed, latest first. The caller must log the access."""
+    """Return the current members who agreed to union contact, latest first. Callers log access."""
     agreed = (
         select(UnionConsent.member_id, UnionConsent.consent_at, Member.unit)
         .join(Member, Member.id == UnionConsent.member_id)

@@ -43,7 +43,7 @@ from services.membership.welcome.task_counts import TaskCounts, count_lists
 class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        """On every route of the service, check that a person still holds the token's roles."""
+        """Check, on every route, that the calling officer still holds the roles in their token."""
         if caller.person is not None and caller.person.roles:
             with database.read_only() as session:
                 check_still_holder(session, caller.person, caller.unit)
@@ -55,8 +55,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     ) -> Created[HeldRole]:
         """Give a member a role or a task in a unit.
 
-        A member who shares their e-mail address gets the role, but no invitation. An officer who
-        appoints somebody must have confirmed their identity recently.
+        A member who shares an e-mail address with another member gets no invitation to sign in. An
+        officer who appoints somebody must have confirmed their identity recently.
         """
         self._check_appointer(body.role)
         return Created(*held_roles.start_role(session, tree, body))
@@ -215,7 +215,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         query: nominations.NominationsQuery,
         headers: OptionalPurpose,
     ) -> nominations.NominationsResponse:
-        """List ending mandates, candidates and office holders for a nominating committee."""
+        """Show a nominating committee the expiring mandates, candidates and office holders."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = nominations.ending_mandates(session, tree, query)
         ids = {each.member_id for each in page.items}
@@ -266,7 +266,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def match_nominee(
         self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
     ) -> Nomination:
-        """Link a nomination to the member it names. This is final. The nominator cannot do it."""
+        """Permanently link a nomination to the member it names. The nominator may not do this."""
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
         return nomination
 

@@ -13,10 +13,10 @@ ROLES = (ELECTED_OFFICE, *PROGRAMME.roles, *TASK_ROLES)
 """The roles that a member can be given."""
 
 SPHERES = ("party", "off_board", "public")
-"""The kinds of elected office: on the unit's board, outside it (an auditor), or public office."""
+"""The kinds of elected office: on the unit's board, off the board (an auditor), or public."""
 
 Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_OFFICE, "mentor"]})]
-"""A role as stored, which may come from an earlier programme."""
+"""The name of a stored role. The party's current programme may no longer define that role."""
 
 Sphere = Annotated[str, Word(*SPHERES)]
 
@@ -26,10 +26,10 @@ class RoleStarted(MembershipFact, subject="role/{role_id}"):
     """A member started a role or a task in a unit.
 
     `first` is true for the member's first role. `days_since_joined` counts from the member's latest
-    join date, and is omitted for an imported member or an unknown day. `uninvited` is true if the
-    holder gets no invitation now, because the role was imported or their e-mail address is shared.
-    `veteran` is true for an imported role that is not known to have begun in the last six months,
-    so that its holder's training is unknown.
+    join date, and is omitted if they were imported or the date is unknown. `uninvited` is true if
+    the member gets no invitation to sign in, because the role was imported or their e-mail address
+    is shared. `veteran` is true for an imported role that may be over six months old, so nobody
+    knows whether the member was trained for it.
     """
 
     role_id: UUID

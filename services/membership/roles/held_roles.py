@@ -92,7 +92,7 @@ class RoleResponse(RoleRequest):
     """A member's role or task in a unit."""
 
     role: Role
-    """The officer's role, elected office or kind of task. It can be from an earlier programme."""
+    """The officer's role, elected office or kind of task. The programme may no longer have it."""
     is_start_known: bool
     """False if the real start is unknown, and `started_on` is the day the role was imported."""
     ended_on: date | None
@@ -108,9 +108,9 @@ class RoleResponse(RoleRequest):
 @dataclass(frozen=True, kw_only=True)
 class ListedRole(RoleResponse):
     contact: ContactResponse = UNSET
-    """Needs `X-Purpose`. Without the scope `membership:contacts`, it has only the name."""
+    """Contact details, if `X-Purpose` is sent. Without `membership:contacts`, only the name."""
     shares_address: bool = UNSET
-    """Whether the e-mail address is shared. Needs `X-Purpose` and `membership:appoint`."""
+    """Whether the holder shares an e-mail address. Needs `X-Purpose` and `membership:appoint`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""Keeps anybody from taking over or removing a role by changing its holder's record.
+"""Protects officers' member records, so that nobody can steal or remove a role by editing one.
 
 Every use case that changes a member's identity, e-mail address, membership or unit calls
 `check_may_change` first. Jobs have no caller, and pass every check here.
@@ -37,10 +37,10 @@ def check_may_change(
 ) -> None:
     """Raise Forbidden if the member is an officer whose record the caller may not change.
 
-    The caller must be allowed to appoint all the member's roles, including those that voiding a
-    departure would reopen. Officers may also change their own record with a passkey, unless the
-    change `moves_roles`, because nobody may appoint themselves. A person must have confirmed their
-    identity recently. The member must be locked.
+    The caller must be allowed to appoint to all the member's roles, including roles that ended when
+    the member left. Officers may also change their own record, but not if `moves_roles` is set,
+    since nobody may appoint themselves. A person must have confirmed their identity recently. The
+    member must be locked.
     """
     about = context.current()
     if about.unit is None or not (units := _role_units(session, member, left_on)):
@@ -59,7 +59,7 @@ def check_may_change(
 
 
 def check_still_holder(session: Session, person: Person, unit: str) -> None:
-    """Raise Forbidden if one of the token's roles has ended since the token was issued."""
+    """Raise Forbidden if the person has lost a role since their access token was issued."""
     held = select(HeldRole.role).filter_by(member_id=person.member_id, unit=unit).where(IS_HELD)
     if not set(person.roles) <= set(session.scalars(held)):
         raise Forbidden(
@@ -69,7 +69,7 @@ def check_still_holder(session: Session, person: Person, unit: str) -> None:
 
 
 def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None:
-    """Raise Conflict if a person is about to remove the party's last chair. The operator may."""
+    """Raise Conflict if an officer tries to remove the party's last chair. Operators are exempt."""
     ids = [
         each.id
         for each in removed
@@ -91,7 +91,7 @@ def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None
 
 
 def has_roles(session: Session, member: Member) -> bool:
-    """Return whether the member is an officer, or would be if their departure were voided."""
+    """Return whether the member is an officer, or was one until they left the party."""
     return bool(_role_units(session, member, None))
 
 
@@ -119,7 +119,7 @@ def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | Non
     """Return the ids of the members who share an e-mail address with a current member in `unit`.
 
     Pass the caller's unit, or the result would reveal that an address belongs to a member
-    elsewhere. A record that an unrelated unit entered could be invented, so it does not count.
+    elsewhere. Members whom an unrelated unit registered are ignored, as they could be invented.
     """
     other = aliased(Member)
     query = (

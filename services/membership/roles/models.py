@@ -16,7 +16,7 @@ UNIT_KINDS_OF_ROLE = {
 
 
 REQUIRED_ROLES = tuple(UNIT_KINDS_OF_ROLE)
-"""The roles that the programme asks for. A unit that lacks one needs support."""
+"""The roles that the programme requires units to fill. A unit with a vacancy needs support."""
 
 
 class Period:

@@ -75,7 +75,7 @@ class Holders:
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsResponse:
-    """A page of mandates. Every page includes the same `candidates` and `holders`."""
+    """A page of expiring mandates. Every page repeats the same `candidates` and `holders`."""
 
     items: list[Mandate]
     next: str | None

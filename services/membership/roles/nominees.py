@@ -1,10 +1,10 @@
-"""Members' nominations of each other.
+"""Lets members nominate each other for elections.
 
-The nominator writes a name, and the nominating committee matches it to a member, so a nominator
-never learns who is a member.
+The nominator writes a name, and the nominating committee links it to a member, so a nominator never
+learns who is a member.
 
-A match shows the committee contact details, so it is final, and nobody matches their own
-nomination. Otherwise one nomination could be used to read every member's contact details.
+The link reveals the nominee's contact details, so it is final, and the nominator may not make it.
+Otherwise one nomination could be used to read every member's contact details.
 """
 
 from collections.abc import Mapping
@@ -67,8 +67,8 @@ class NominationContent(TypedDict):
 class Nomination(Base):
     """A member's nomination of somebody by name. `nominee_id` is set once they are identified.
 
-    `content` has the name, role and reason, encrypted. The blind indexes of the first and last name
-    let an erasure find the nomination.
+    `content` has the name, role and reason, encrypted. Hashes of the nominee's first and last name
+    are stored, so that the nomination can be found if the nominee is erased.
     """
 
     __tablename__ = "nomination"
@@ -177,7 +177,7 @@ def select_nominations(unit: str) -> Select[Nomination]:
 def list_nominations(
     view: MemberView, tree: Tree, vault: Vault, query: UnitPageQuery
 ) -> Page[ListedNomination]:
-    """Return a unit's nominations, newest first, and log whose details they show."""
+    """Return a unit's nominations, newest first, and log the access to each member shown."""
     order = (Nomination.made_on, Nomination.id)
     rows = page(view.session, select_nominations(query.unit), order, query)
 

@@ -22,7 +22,7 @@ from services.membership.roles.models import HeldRole
 
 @dataclass(frozen=True, kw_only=True)
 class ListExported(MembershipFact, subject="unit/{unit}"):
-    """Somebody exported a list of members in `unit`. `chair_ids` are the members to be told."""
+    """Somebody exported a list of members in `unit`. `chair_ids` are the chairs to notify."""
 
     unit: UnitCode
     day: date
@@ -65,7 +65,7 @@ def _chairs(session: Session, units: Collection[str]) -> dict[str, set[UUID]]:
 
 
 def _chairs_to_notify(chairs: Mapping[str, set[UUID]], reader_id: UUID | None) -> list[UUID]:
-    """Choose the nearest chairs to tell about a reader. `chairs` is by unit, from the reader's up.
+    """Choose the chairs to notify of a bulk read. `chairs` lists them by unit, nearest first.
 
     If the reader is a chair, the chairs above are preferred, then fellow chairs, then the reader.
     """

@@ -1,4 +1,4 @@
-"""The members who receive harassment reports. Their records are protected like party officers'."""
+"""Harassment reports and their recipients, whose records are protected like party officers'."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -46,7 +46,7 @@ class HarassmentReport(Base):
     to None if that member is erased, or leaves the party and rejoins. `content` is encrypted.
     `digest` is a hash of the request, and does not reveal the sender.
 
-    A recipient's closure column is set while their access is suspended: see `close_reports`.
+    `first_closure` and `second_closure` say why that recipient's access is suspended, if it is.
     `notice_due_at` is None once the recipients have been notified.
     """
 
@@ -75,11 +75,10 @@ class HarassmentReport(Base):
             self.second_closure = closure
 
     def waiting_for(self, member_id: UUID) -> UUID | None:
-        """Return the report's other recipient, if `member_id` can restore their suspended access.
+        """Return the other recipient, if their access is suspended and `member_id` may restore it.
 
-        A recipient whose passkeys were reset can still do so, because their new invitation went to
-        their own mailbox. The report therefore survives even if both recipients lose their
-        passkeys.
+        `member_id` may do so even after their own passkeys were reset, but not after their e-mail
+        address changed. The report thus survives if both recipients lose their passkeys.
         """
         other = self.second if member_id == self.first else self.first
         is_trusted = self.closure_of(member_id) != "address"
@@ -92,7 +91,7 @@ def receives_reports(member_id: UUID | InstrumentedAttribute[UUID]) -> ColumnEle
 
 @dataclass(frozen=True, kw_only=True)
 class ReportRecipientChanged(MembershipFact, subject="member/{member_id}"):
-    """A member was named to receive harassment reports, or can no longer read any."""
+    """A member became a recipient of harassment reports, or lost access to all such reports."""
 
     member_id: UUID
     is_recipient: bool
@@ -102,7 +101,7 @@ class ReportRecipientChanged(MembershipFact, subject="member/{member_id}"):
 class ReportRecipientReset(MembershipFact, subject="member/{member_id}"):
     """A recipient of harassment reports had their passkeys reset, or their e-mail address changed.
 
-    `partner_ids` are the members who receive reports with them, and are to be told.
+    `partner_ids` are the other recipients of the same reports, who should be notified.
     """
 
     member_id: UUID
@@ -110,7 +109,7 @@ class ReportRecipientReset(MembershipFact, subject="member/{member_id}"):
 
 
 def close_reports(session: Session, member_id: UUID, closure: Literal["reset", "address"]) -> None:
-    """Suspend a recipient's access to their reports, since their account may have a new owner."""
+    """Suspend a member's access to harassment reports, as their account may have a new owner."""
     if not is_recipient(session, member_id):
         return
     pairs = [each.members for each in session.scalars(select(HarassmentContacts))]

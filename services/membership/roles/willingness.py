@@ -121,7 +121,7 @@ def consenting_members(
 
 
 def select_willing(tree: Tree, unit: str) -> Select[TaskConsent]:
-    """Select the consents of the members in a unit's subtree who agreed to something."""
+    """Select the consents to tasks or elected offices of the members in a unit's subtree."""
     return (
         select(TaskConsent)
         .join(Member, Member.id == TaskConsent.member_id)
@@ -131,7 +131,7 @@ def select_willing(tree: Tree, unit: str) -> Select[TaskConsent]:
 
 
 def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[Any]]:
-    """Return the willing members of a unit and its descendants, most recently joined first."""
+    """Return the members of a unit's subtree who are open to tasks or offices, newest first."""
     held = select(func.count()).where(
         HeldRole.member_id == Member.id,
         HeldRole.ended_on.is_(None),
@@ -162,7 +162,7 @@ def erase_consents(session: Session, member_id: UUID) -> None:
 
 
 def reassign_consents(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Keep the more recent consent when two members are merged."""
+    """When two members are merged, keep the more recent of their consents to tasks and offices."""
     merged, target = session.get(TaskConsent, from_id), session.get(TaskConsent, into_id)
     if merged is not None and (target is None or target.consent_at < merged.consent_at):
         _upsert(session, into_id, from_attributes(WillingnessRequest, merged))

@@ -1,1 +1,1 @@
-"""Whom to call, the calls, mentors, and a new member's steps to a first task."""
+"""Welcoming new members: call lists, phone calls, mentors, and the steps to a first task."""

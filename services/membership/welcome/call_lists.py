@@ -1,4 +1,4 @@
-"""The welcome officer's lists of people to call: prospects, new members and lapsed fees."""
+"""Lists whom a welcome officer should call: prospects, new members and members who owe the fee."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -90,9 +90,9 @@ class CallListQuery(UnitPageQuery):
 class CallCounts:
     """The number of people on each call list.
 
-    `all` is everybody who is due for a call, and is the sum of four lists: `newcomers` wait for the
-    welcome call, `prospects` wait for an answer, `offers` are other new members who are owed an
-    offer of training, and `fees` are other members whose fee has expired.
+    `newcomers` wait for the welcome call, and `prospects` wait to be called. `offers` are other new
+    members who must be offered training, and `fees` are other members whose fee has expired. `all`
+    is the sum of those four lists.
 
     `leaving` members said that they want to leave. `done` people were called or offered training in
     the last 30 days, and need no call now. `requests` are the prospects from the public form whom
@@ -124,7 +124,7 @@ class LatestCall:
 
 @dataclass(frozen=True, kw_only=True)
 class FirstTask:
-    """A member's earliest open local task. `id` identifies the member's role, not the task."""
+    """The local task that a member has held longest. `id` is their role's id, not the task's."""
 
     id: UUID
     unit: UnitCode
@@ -153,7 +153,7 @@ class MemberToCall:
     """What an officer needs to know when calling a member.
 
     `fee_due_on` is the last day that an expired fee covered. `welcome_due_on` is the deadline of a
-    pending welcome call. `instruction` is what a trial asks the officer to do in the call.
+    pending welcome call. If the member is in a randomised trial, `instruction` guides the call.
     """
 
     joined_on: PartialDate | None
@@ -198,7 +198,7 @@ class FoundPeople:
 
 @dataclass(frozen=True, kw_only=True)
 class Mentor:
-    """A member who holds the role of mentor in `unit`, and has `mentees` open mentorships."""
+    """A member who is a mentor in `unit`. `mentees` is the number of people they now mentor."""
 
     member_id: UUID
     unit: UnitCode
@@ -241,7 +241,7 @@ def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, s
 
 
 def awaits_welcome() -> ColumnElement[bool]:
-    """SQL condition: the member joined lately, takes calls, and no call has reached them."""
+    """SQL condition: the member joined recently, accepts calls, and has not yet answered one."""
     if not WELCOME_WITHIN:
         return false()
     since = clock.today() - timedelta(days=WELCOME_DAYS)
@@ -256,14 +256,14 @@ def awaits_welcome() -> ColumnElement[bool]:
 
 
 def may_be_called() -> ColumnElement[bool]:
-    """SQL condition: the member accepts calls, and no earlier call has postponed the next call."""
+    """SQL condition: the member accepts calls, and is not in the pause that follows a call."""
     again = MemberCall.call_again_on
     pauses = union_all(_calls(again.is_(None)), _calls(again > clock.today())).subquery()
     return and_(Member.id.not_in(select(pauses.c.id)), ~refuses_calls(Member.id))
 
 
 def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
-    """Select the people on a call list. The columns are the sort key, ending with the id."""
+    """Select the people on a call list. The columns form the sort key, with the id last."""
     members = and_(is_within(Member.unit, tree, unit), Member.status == "member")
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
     awaits_offer = and_(is_new_member(), _awaits_offer())
@@ -307,7 +307,7 @@ def _calls(next_call: ColumnElement[bool], *members: ColumnElement[bool]) -> Sta
 
 
 def _is_paused() -> ColumnElement[bool]:
-    """SQL condition: the prospect was called lately, and has not been in touch since."""
+    """SQL condition: the prospect was called recently, and has not contacted the party since."""
     today = clock.today()
     later, no_reply = (
         today - timedelta(days=DAYS_TO_NEXT_CALL[answer] or 0) for answer in ("later", "no_reply")
@@ -340,10 +340,9 @@ def _seconds(when: Any) -> ColumnElement[int]:
 
 
 def _awaits_offer() -> ColumnElement[bool]:
-    """SQL condition: an offer of training is still owed to the member.
+    """SQL condition: the party must still offer the member training.
 
-    The training service reports its obligations a moment after a member joins. Until then, the
-    member counts as waiting.
+    This also holds just after joining, before the training service has reported what is owed.
     """
     kinds = STEPS.keys() & PROGRAMME.obligations.keys()
     if not kinds:

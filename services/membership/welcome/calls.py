@@ -1,4 +1,4 @@
-"""Records phone calls to members, and publishes which new members were called in time."""
+"""Records phone calls to members, and publishes an event when a new member is called in time."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -58,7 +58,7 @@ Payments take a few days to be registered. Members who want to leave the party a
 ANSWERS = tuple(DAYS_TO_NEXT_CALL)
 
 TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
-"""The answers that complete a welcome call. After the others, the member is called again."""
+"""The call outcomes that complete a welcome call. After any other, the member is called again."""
 
 
 _OBLIGATION = PROGRAMME.obligations.get(WELCOME_CALL)
@@ -112,10 +112,10 @@ class MemberCallResponse(MemberCallRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberWelcomed(MembershipFact, subject="member/{member_id}"):
-    """Somebody called a new member before the deadline, with or without a reply.
+    """A new member got their welcome call before the deadline, whether or not they answered.
 
-    `unit` and `joined_on` are where and when the membership began. Each membership is welcomed at
-    most once, and memberships with the source `import` never are.
+    `unit` and `joined_on` are where and when the membership began. The event is published at most
+    once per membership, and never for a membership with the source `import`.
     """
 
     member_id: UUID
@@ -235,7 +235,7 @@ def _welcomes(session: Session, member: Member) -> list[MemberWelcomed]:
 
 
 def latest_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, MemberCall]:
-    """Return each member's latest call since they joined or last paid."""
+    """Return the latest call to each member, ignoring calls before they joined or last paid."""
     query = select(MemberCall).join(Member, Member.id == MemberCall.member_id)
     calls = session.scalars(query.where(MemberCall.member_id.in_(member_ids), is_latest_call()))
     return {call.member_id: call for call in calls}
@@ -252,7 +252,7 @@ def calls_since_joining(session: Session, member: Member) -> Sequence[MemberCall
 
 
 def has_talked() -> ColumnElement[bool]:
-    """SQL condition: a call has reached the member since they joined."""
+    """SQL condition: the member has answered a call since they joined."""
     call = aliased(MemberCall)
     return exists().where(
         call.member_id == Member.id,

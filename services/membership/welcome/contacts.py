@@ -1,6 +1,6 @@
-"""A member's contacts (mentor, mentees and officers), and the details that each chooses to show.
+"""Shows members their mentor, mentees and officers, with the details that each chooses to share.
 
-These readings are not logged. The log would tell an officer which members had opened their page.
+This access is not logged, as the log would tell an officer which members had opened their page.
 """
 
 from collections.abc import Mapping, Sequence
@@ -30,7 +30,7 @@ Relation = Literal["mentor", "mentee", "officer"]
 
 
 class ContactChoice(Base):
-    """Which details a member shows to their contacts.
+    """Which personal details a member shows to their mentor, mentees or local members.
 
     A merge does not move the choice, so a mistaken merge exposes nobody's details.
     """
@@ -45,7 +45,7 @@ class ContactChoice(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class Visibility:
-    """Which of a member's details are shown to the members who have them as a contact."""
+    """Which details a member shows to those who have them as a mentor, mentee or local officer."""
 
     shows_name: bool
     shows_phone: bool

@@ -92,7 +92,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         body: PersonSearchRequest,
         headers: RequiredPurpose,
     ) -> call_lists.FoundPeople:
-        """Search all members and prospects, and describe them as the call list does.
+        """Search all members and prospects, and return the same details as a call list has.
 
         Each result is recorded in the access log.
         """
@@ -129,7 +129,7 @@ class WelcomeEntrypoints(EntrypointsBase):
     def record_member_call(
         self, session: Session, member: Member, body: MemberCallRequest
     ) -> Created[MemberCall]:
-        """Record a phone call to a member. The answer decides when the next call is due.
+        """Record a phone call to a member. Its outcome decides when the next call is due.
 
         The access token's subject is recorded as the person who called.
         """
@@ -143,7 +143,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         checks_itself=("call_id",),
     )
     def void_member_call(self, session: Session, call_id: UUID, body: VoidRequest) -> MemberCall:
-        """Void a call that was recorded by mistake. The call before it applies again."""
+        """Void a call that was recorded by mistake. The previous call becomes the latest again."""
         must_reach = partial(self.caller.must_reach, self.unit_tree(session))
         return void_call(session, call_id, must_reach)
 
@@ -154,7 +154,7 @@ class WelcomeEntrypoints(EntrypointsBase):
 
     @route("GET", "/path", "membership:read")
     def get_path(self, session: Session, tree: Tree, query: PathQuery) -> PathResponse:
-        """Count how many took each step from prospect to active member, for one unit and year."""
+        """Count people who took each step from prospect to active member, in a unit and year."""
         return describe_path(session, tree, query.unit, query.year or clock.today().year)
 
     @route("GET", "/retention", "membership:read")

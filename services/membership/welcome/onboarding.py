@@ -29,7 +29,7 @@ STEPS = {"digital_introduction": "introduction", "member_education": "education"
 
 NEW_MEMBER_MONTHS = 6
 OWED_MONTHS = 12
-"""How many months a new member stays listed while a training offer is still due."""
+"""For how many months after joining a member is listed as waiting for an offer of training."""
 
 
 NO_DUE_DAY = date(9999, 12, 31)
@@ -68,7 +68,7 @@ class Journey(Base):
 
 
 class OwedTraining(Base):
-    """The latest record, per member and kind, of training that the party must offer."""
+    """Training that the party must offer a member. Only the latest of each kind is stored."""
 
     __tablename__ = "journey_owed"
 
@@ -184,7 +184,7 @@ class WelcomeCall:
 
 @dataclass(frozen=True, kw_only=True)
 class JourneyResponse(Steps):
-    """A member's onboarding steps. If `has_unknown_past`, steps may have gone unrecorded."""
+    """A member's onboarding steps. If `has_unknown_past` is true, some may be unrecorded."""
 
     member_id: UUID
     unit: UnitCode
@@ -399,8 +399,8 @@ def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> N
 def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
     """Merge one member's onboarding progress into another's.
 
-    The earliest completion dates are kept. The duplicate's obligations are dropped, because the
-    training service cancels them and credits their offers to the target's obligations.
+    The earliest completion dates are kept. Training that is owed to the duplicate is dropped,
+    because the training service cancels it and credits any offers to the remaining member.
     """
     names = ("kind", "completed_on", "count")
     query = select(CompletedTraining).where(CompletedTraining.member_id == from_id)
@@ -428,7 +428,7 @@ def return_courses(
 ) -> None:
     """Move course completions back to the duplicate when a merge is undone.
 
-    The training service does the same without events. Completions voided since the merge stay void.
+    The training service moves its own records back, but publishes no events about that.
     """
     remaining = {(kind, day): count for kind, day, count in courses_of(session, into_id)}
     counts: dict[tuple[UUID, str, date], int] = {}

@@ -28,7 +28,7 @@ class PathQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class PathSteps:
-    """How many of a year's people took each step from prospect to active member.
+    """How many people took each step from prospect to active member, among those new in one year.
 
     `prospects` includes all new members. Steps after `joined` count only within a year of joining.
     """
@@ -43,7 +43,10 @@ class PathSteps:
 
 @dataclass(frozen=True, kw_only=True)
 class PathResponse:
-    """A year's counts from prospect to active member. `steps` omits the `imported` new members."""
+    """A year's counts of the steps from prospect to active member.
+
+    Imported new members are counted in `imported`, and left out of `steps`.
+    """
 
     unit: UnitCode
     year: int

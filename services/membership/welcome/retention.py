@@ -17,7 +17,7 @@ from infra.validation.query_strings import UnitQuery
 from services.membership.member_details.member import Member, PastMembership
 
 MONTHS = (3, 6, 12, 18, 24, 36, 48, 60, 84, 120)
-"""The lengths of membership at which a curve can have a point."""
+"""The lengths of membership, in months, at which a retention curve can have a point."""
 
 MIN_AT_RISK = 20
 """The fewest members who must still be observed in a month for a retention curve to continue."""
@@ -28,12 +28,12 @@ Grouping = Literal["unit", "year", "source"]
 @dataclass(frozen=True, kw_only=True)
 class RetentionQuery(UnitQuery):
     by: Grouping = "unit"
-    """What to draw one curve for: each child `unit`, or (party only) each `year` or `source`."""
+    """Whether to give one curve per child `unit`, or (party only) per `year` or `source`."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class CurvePoint:
-    """The estimated share who are still members this many months after joining."""
+    """The estimated share of people who are still members `months` months after joining."""
 
     months: int
     percent: int
@@ -84,7 +84,7 @@ class LifeTable:
         return entered - gone, sum(self.departures[month] for month in range(after + 1, until + 1))
 
     def estimate(self, min_at_risk: int = MIN_AT_RISK) -> dict[int, float]:
-        """Return the share of members retained after each month, while enough are at risk."""
+        """Return the share of members retained after each month, until too few are observed."""
         shares, share, at_risk = {}, 1.0, 0
         for month in range(1, MONTHS[-1] + 1):
             at_risk += self.entries[month - 1] - self.exits[month - 1]
@@ -251,7 +251,7 @@ def _position(day: date) -> int:
 
 
 def _sql_position(day: Any) -> ColumnElement[int]:
-    """Like `_position`. The databases have no common way to count months, and EXTRACT is slower."""
+    """SQL for `_position`, which numbers the days as if each month had 31. EXTRACT is slower."""
     year, month, number = (
         func.substr(day.cast(String), *place).cast(Integer) for place in ((1, 4), (6, 2), (9, 2))
     )

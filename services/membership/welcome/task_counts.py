@@ -1,4 +1,4 @@
-"""Counts the lists of tasks, mentors and nominations, as the caller sees them."""
+"""Counts the entries in the caller's lists of tasks, mentors and nominations."""
 
 from dataclasses import dataclass
 from typing import Any

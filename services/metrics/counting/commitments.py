@@ -63,7 +63,7 @@ def apply_commitments(
 
 
 def recount_commitments(session: Session) -> list[Increment]:
-    """Return the increments that adjust the counters to the programme's present commitments.
+    """Return the increments that correct the counters after the programme's commitments changed.
 
     The caller must have locked the units.
     """

@@ -64,7 +64,7 @@ def membership_voided(data: VoidedMembershipData) -> Iterator[Increment]:
 
 
 def member_welcomed(data: WelcomeData) -> Iterator[Increment]:
-    """Count a welcome call on the member's joining day, the same day on which it counts as due."""
+    """Count an on-time welcome call. It is dated on the joining day, as the calls due are."""
     yield Increment(data.unit, CALLS_ON_TIME, data.joined_on, 1)
 
 
@@ -101,8 +101,7 @@ def _membership_began(data: MembershipData) -> Iterator[Increment]:
     """Count a new member from their joining day, or the earliest possible day if it is inexact.
 
     The member also counts as recruited, unless the year is unknown or they left earlier that year.
-    A welcome call is due only if the exact day is known. No call is due for an imported member,
-    because the previous register does not say who was called.
+    A welcome call counts as due if the exact day is known and the member was not imported.
     """
     unit, day, left_on = data.unit, first_day(data.joined_on), data.previous_left_on
     yield Increment(unit, MEMBERS, day, 1)

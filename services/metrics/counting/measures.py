@@ -1,7 +1,7 @@
-"""Checks the names of the measures that counting rules write against the declared counters.
+"""Checks that the measures which the counting rules write are exactly the declared ones.
 
-A measure is one stored number, such as `conversations.door`. Each module of rules claims its
-measures as constants, so a mismatch stops the service at import.
+A measure is one stored number, such as `conversations.door`. Each module of rules registers its
+measures when it is imported, so a mismatch keeps the service from starting.
 """
 
 from functools import lru_cache

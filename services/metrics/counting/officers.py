@@ -84,7 +84,7 @@ def apply_officers(session: Session, events: Sequence[Event[RoleData]]) -> list[
 def units_with_officers(
     session: Session, units: UnitStates, roles: Collection[str] | None = None
 ) -> list[Increment]:
-    """Return increments that count a unit while it has a holder of a role, for `roles` or all."""
+    """Return the increments that count a unit while a role is filled. `roles` limits the roles."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
     column = CountedRole.role
     is_counted = column.not_in(BUILT_IN_ROLES) if roles is None else column.in_(roles)

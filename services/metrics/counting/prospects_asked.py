@@ -20,7 +20,7 @@ VOIDED = "membership.prospect_ask_voided.v1"
 
 
 class CountedAsk(Base):
-    """The times a prospect was asked to join. `asks` maps "DAY UNIT" to asks minus voided asks."""
+    """When a prospect was asked to join. `asks` has the net number of times for each "DAY UNIT"."""
 
     __tablename__ = "counted_ask"
 

@@ -25,7 +25,7 @@ DECIDING_KINDS = [
 OF_DECISION_MEETINGS = frozenset(
     f"{name}.{kind}" for name in ("activities", "participants", "guests") for kind in DECIDING_KINDS
 )
-"""The measures of decision meetings. They count towards no goal, so prefix matching skips them."""
+"""The measures of formal meetings, such as annual meetings. No goal or prefix includes them."""
 
 
 def matches(measure: str, names: Collection[str]) -> bool:

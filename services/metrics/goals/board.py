@@ -1,4 +1,4 @@
-"""Reads the goal board of any unit, year and day: its goals, and the figures without a target."""
+"""Reads a unit's goal board for any year or day: its goals, and its statistics without a target."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -225,7 +225,7 @@ SUMMED_MEASURES = {
     "policy_inputs_received": ("policy_inputs.",),
     "policy_inputs_answered": ("policy_inputs_answered.",),
 }
-"""Maps each figure to its measures. A trailing dot means all measures with that prefix."""
+"""Maps each statistic on the goal board to the measures it sums. A trailing dot marks a prefix."""
 
 SPLIT_FIGURES = (
     "prospects",

@@ -25,9 +25,9 @@ class CachePolicy(NamedTuple):
 
 
 FAST_CHANGING = CachePolicy(0.05, 0.25, follows_events=True)
-"""The policy for values that any event can change.
+"""The cache policy for values that any event can change.
 
-The limits are short because this process does not see events that other replicas handle.
+The time limits are short because this process does not see events that other replicas handle.
 """
 
 SLOW_CHANGING = CachePolicy(0.5, 1.0)

@@ -14,7 +14,7 @@ from infra.security.caller import Caller
 COUNTER = "left"
 
 ANY_UNIT = ("unit",)
-"""A route's `checks_itself` value that lets a caller read other units' goals, except departures."""
+"""Lets a route accept any `unit`, since callers may read all units' goals except on departures."""
 
 
 def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:

@@ -243,7 +243,7 @@ class GoalEntrypoints(WithLag):
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
         """Get a unit's progress on the main goals that have a target.
 
-        The list is empty until the party is set up, as the programme's targets may be examples.
+        The list is empty until the party has members and has set a target of its own.
         """
         today = clock.today()
         with self.database.read_only() as session:
@@ -348,7 +348,7 @@ class GoalEntrypoints(WithLag):
         return read
 
     def _author(self) -> str:
-        """Return who to record as changing a target: an officer's unit and session, or a system."""
+        """Return who is changing a target: an officer's unit and session, or a system's name."""
         caller = self.caller
         return f"officer:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 

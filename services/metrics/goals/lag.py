@@ -1,4 +1,4 @@
-"""Caches a subscription's lag, so that each response can say how current its data is."""
+"""Caches how far event handling is behind, so that each response can say how current it is."""
 
 from collections.abc import Mapping
 from contextlib import suppress

@@ -1,4 +1,4 @@
-"""The reporting period, and whether a goal is on pace in it."""
+"""Defines the reporting period, and works out whether a goal is on pace to reach its target."""
 
 from calendar import isleap
 from dataclasses import dataclass

@@ -69,7 +69,7 @@ class Goal(model.Goal):
 
     @cached_property
     def per_unit(self) -> Mapping[str, int]:
-        """For a goal that counts units, how much one unit of each level adds to the target."""
+        """For a goal that counts units: how much one district, branch etc. adds to its target."""
         if self.counter == "commitments":
             return COMMITMENTS_OF_KIND
         levels = ("district", "branch") if self.counter == "conference" else self.levels
@@ -77,7 +77,7 @@ class Goal(model.Goal):
 
     @property
     def unit_target(self) -> float | None:
-        """The target that all units have if the goal is a percentage, or None for other goals."""
+        """A percentage goal's target, which is the same for all units. None for other goals."""
         if self.kind not in SHARES:
             return None
         return 1 if self.target is None and self.part in TRAINING_OBLIGATIONS else self.target
@@ -92,7 +92,7 @@ class Goal(model.Goal):
         return self.kind is not Kind.PANEL or unit_kind in PANEL_UNITS
 
     def check_followed(self, unit_kind: str, year: int) -> None:
-        """Raise Invalid unless the goal is on the board of this kind of unit in the year."""
+        """Raise Invalid unless this kind of unit has the goal in that year."""
         if not self.is_followed_in(unit_kind):
             message = "This kind of unit does not have this goal. `GET /goals` lists its goals."
             raise invalid("unit", message)

@@ -39,7 +39,7 @@ class GoalsQuery:
 @dataclass(frozen=True, kw_only=True)
 class BoardQuery(GoalsQuery):
     as_of: Annotated[date | None, Day(date(FIRST_YEAR, 1, 1))] = None
-    """Count only what happened up to this day. It also selects the year."""
+    """Count only what happened up to this day. The day's year is the year that is reported."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -56,7 +56,7 @@ class GoalResponse:
     main: bool
     """Whether it is one of the programme's main goals."""
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
-    """`flow` and `ceiling` are yearly sums, and `stock` is a running total. Others are ratios."""
+    """The kind of goal: a yearly sum (`flow`, `ceiling`), a running total (`stock`) or a ratio."""
     value: Number
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
@@ -73,7 +73,7 @@ class GoalResponse:
     gap: Number
     """`expected` minus `value`."""
     rate_needed: Number
-    """For a `flow`, the amount needed per day from tomorrow to reach the target."""
+    """For a `flow` goal, the amount needed per day from tomorrow to reach the target."""
     forecast: Number
     """For a yearly sum, the value at the year's end if the pace stays the same."""
     baseline: Number
@@ -134,7 +134,7 @@ class OneGoalResponse(GoalResponse):
     forecast: Number
     """For a yearly sum, the value at the year's end, by the method in `forecast_by`."""
     forecast_line: Number
-    """The linear forecast, as on the goal board."""
+    """The year-end value if the pace so far continues. The goal board shows this forecast."""
     forecast_by: Annotated[str | None, Word("line", "shape")]
     """The forecast method: `shape` uses earlier years' seasonal pattern, and `line` is linear."""
     forecast_low: Number
@@ -177,7 +177,7 @@ class RemainderResponse:
     value: Number
     """The goal's value for the part of the unit that is outside the listed sub-units."""
     target: Number
-    """The unit's target minus the listed sub-units' targets. Null for a ratio or if it has none."""
+    """The unit's target minus its listed sub-units' targets. Null for a ratio or no target."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -188,7 +188,7 @@ class BreakdownResponse:
     children: list[ChildResponse]
     """The result of each unit below."""
     remainder: RemainderResponse
-    """What the listed units do not account for."""
+    """The part of the unit's value and target that the units in `children` do not account for."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,1 +1,1 @@
-"""This service's part of a person's export."""
+"""Exports the personal data that the metrics service stores about a person."""

@@ -1,8 +1,7 @@
-"""Replays all feed events into a shadow database, then swaps in the rebuilt tables.
+"""Rebuilds the counters by replaying all events into a temporary "shadow" database.
 
-Just before the swap, live event handling is paused, so that the shadow database can catch up with
-the live one. The swap is a single transaction. It also merges the deduplication records of the two
-databases.
+Live event handling is then paused until the shadow database has caught up. One transaction replaces
+the live tables, and merges the two databases' records of which events were handled.
 """
 
 import time
@@ -60,7 +59,7 @@ BATCH_PAUSE_SECONDS = 0.02
 
 BACKOFF_SECONDS = (0.5, 1.0, 2.0, 4.0, 8.0, 15.0, 30.0)
 MAX_ROUNDS = 20
-"""The maximum number of catch-up rounds before live handling is paused for the swap."""
+"""How many times a rebuild tries to catch up with new events before it pauses live handling."""
 
 
 class RebuildFailed(Exception):
@@ -79,7 +78,7 @@ class Source:
         return {"source": self.name, "position": self.position, "head": self.head}
 
     def check(self, page: Page) -> None:
-        """Record the feed's head. Raises RebuildFailed if the feed has begun a new epoch."""
+        """Record the feed's latest position. Raises RebuildFailed if its epoch has changed."""
         if page.epoch != self.epoch:
             raise _new_epoch(self.name)
         self.head = page.head

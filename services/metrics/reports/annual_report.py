@@ -69,7 +69,7 @@ def write_annual_report(
 
 
 def first_year(session: Session) -> int:
-    """Return the first year with a target or reported data, or at latest the year of installation.
+    """Return the first year with a target or reported data, or the installation year if earlier.
 
     Imported members' join dates do not count as data.
     """
@@ -85,8 +85,7 @@ def first_year(session: Session) -> int:
 def _has_data(reader: GoalReader, unit: str) -> bool:
     """Return whether the party used Samtal in the year, and the unit had anything to count.
 
-    Members and roles do not prove use: an import adds them to earlier years, but lacks the people
-    who had left by then.
+    Members and roles are no proof of use, because an import adds them to earlier years too.
     """
     year, this_year = reader.period.year, reader.period.day.year
     if year > this_year:
@@ -156,10 +155,10 @@ def _part_names(goal: Goal) -> Mapping[str, Mapping[str, str]]:
 
 
 def _key_figures(unit_kind: str, year: int) -> list[Goal]:
-    """Return the goals to follow over time and by unit: the member count and the main goals.
+    """Return the goals that the report shows by month and by unit: members and the main goals.
 
-    Panel goals are left out because they have no monthly values, and departures because not every
-    reader may see them.
+    Survey goals are left out because they have no monthly values. Goals about members leaving are
+    left out because not every reader may see them.
     """
     goals = goals_of(unit_kind, year)
     members = [goal for goal in goals if goal.counts == "members"][:1]

@@ -22,7 +22,7 @@ MAX_FROZEN_REPORT_BYTES = 256_000
 class ReportEntrypoints(WithLag):
     @route("GET", "/annual-report", "metrics:read", checks_itself=ANY_UNIT)
     def get_annual_report(self, query: schemas.AnnualReportQuery) -> schemas.AnnualReport:
-        """Show a unit's draft annual report for one or more years, as it would be frozen now."""
+        """Show a draft of a unit's annual report, for one or more years, with today's figures."""
         period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)
@@ -46,7 +46,7 @@ class ReportEntrypoints(WithLag):
     def freeze_report(
         self, body: schemas.FrozenReportRequest
     ) -> Created[schemas.FrozenReportResponse]:
-        """Freeze the annual report of a unit and year. A frozen report never changes."""
+        """Freeze a unit's annual report for a year, by storing a copy that never changes."""
         period, by = requested_period(body.year), f"{self.caller.logged_as} {self.caller.unit}"
         if period.year > period.day.year:
             raise invalid("year", "The year has not begun. Use this year or an earlier one.")
@@ -75,7 +75,7 @@ class ReportEntrypoints(WithLag):
     def list_frozen_reports(
         self, session: Session, tree: Tree, query: schemas.FrozenReportsQuery
     ) -> Page[schemas.FrozenReportSummary]:
-        """List a unit's own frozen reports, newest first."""
+        """List the saved ("frozen") copies of a unit's own annual reports, newest first."""
         tree.check_known(query.unit)
         return frozen_reports.list_frozen_reports(session, query)
 
@@ -88,6 +88,6 @@ class ReportEntrypoints(WithLag):
     def get_frozen_report(
         self, session: Session, tree: Tree, frozen_report_id: UUID
     ) -> schemas.FrozenReportResponse:
-        """A frozen report. Goals and lessons that the caller may not read are omitted."""
+        """Get a saved copy of an annual report, without the parts that the caller may not read."""
         stored = frozen_reports.get_frozen_report(session, frozen_report_id)
         return frozen_reports.redact_frozen_report(stored, self.caller, tree)

@@ -1,4 +1,4 @@
-"""The "lessons" of a frozen report: retention, trials and templates, from other services.
+"""The figures from other services in a frozen annual report: retention, trials and templates.
 
 The metrics service calls no other service, so the client reads these figures and sends them with
 the request to freeze. Only their format is validated, and the printed report says so.

@@ -36,15 +36,15 @@ class FrozenReportRequest:
     unit: UnitCode = ROOT
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
     first_year: Annotated[int | None, Count(FIRST_YEAR, LAST_YEAR)] = None
-    """The first year of a report that covers several. It defaults to `year`."""
+    """The first year of a report that covers several years. It defaults to `year`."""
     lessons: Lessons | None = None
-    """Figures that the caller has read from other services. They are stored as they are sent."""
+    """Figures on retention, trials and templates, which the caller has read from other services."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class AnnualReportQuery(GoalsQuery):
     first_year: Annotated[int | None, QueryCount(FIRST_YEAR, LAST_YEAR)] = None
-    """The first year of a report that covers several. It defaults to `year`."""
+    """The first year of a report that covers several years. It defaults to `year`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -138,9 +138,9 @@ class AnnualReportMove(UnitResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class FrozenBy:
-    """The roles of the person who froze a report (none for a system), and the name of their unit.
+    """The roles of the person who saved a final annual report, and the name of their unit.
 
-    The person is not named, because a frozen report cannot be erased.
+    A system has no roles. The person is not named, because a saved report cannot be erased.
     """
 
     roles: list[str]
@@ -154,11 +154,11 @@ class AnnualReport(UnitResponse):
     `has_data` is false if nothing was recorded in the year. `lagging` is true if events may have
     been waiting to be counted. The tree of units is shown as it was on the day `as_of`.
 
-    `has_panel` is true if the programme has goals that the panel measures, in any kind of unit.
-    `key_figures` lists the goals that the report follows over time and by unit.
+    `has_panel` is true if the programme has any goal that is measured by the member survey.
+    `key_figures` lists the goals that the report shows by year, by month and by unit.
 
-    `earlier_goals` has the goals of each year with data, from `first_year` until before `year`.
-    Only a frozen report can have `lessons` and `frozen_by`.
+    If the report covers several years, `earlier_goals` has the goals of the years before `year`.
+    Only a saved ("frozen") report can have `lessons` and `frozen_by`.
     """
 
     year: int

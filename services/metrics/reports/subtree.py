@@ -1,4 +1,4 @@
-"""The annual report's facts about sub-units: which reported, moved or fulfilled commitments."""
+"""Finds, for the annual report, which sub-units reported work, moved or fulfilled commitments."""
 
 from collections import Counter
 from dataclasses import replace
@@ -36,7 +36,7 @@ def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
 def moves(
     tree: Tree, history: UnitHistory, unit: str, period: Period
 ) -> list[schemas.AnnualReportMove]:
-    """Return the year's reorganisations: moves of the unit, its branches, or units in and out."""
+    """Return the year's moves of the unit, of its branches, and of units into or out of it."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
         old, new = history.path(code, day - timedelta(days=1)), history.path(code, day)
@@ -71,7 +71,7 @@ def coverage(reader: GoalReader, unit: str) -> schemas.AnnualReportCoverage:
 
 
 def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommitment]:
-    """Count the units that have fulfilled each commitment. Units without members owe none."""
+    """Count the units that have fulfilled each commitment. Units without members are exempt."""
     kinds = {node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS}
     pairs = fulfilled_on_day(reader.session, kinds, reader.period.as_of)
     members, active = reader.members(list(kinds)), {code for code, _ in pairs}
@@ -93,7 +93,7 @@ def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommi
 
 
 def parts_exceed_target(reader: GoalReader, unit: str, goal: Goal) -> bool:
-    """Whether the child units' targets exceed the unit's, such as after its target was lowered."""
+    """Return whether the child units' targets add up to more than the unit's own target."""
     if not goal.is_divisible:
         return False
     below = reader.tree.children(unit)

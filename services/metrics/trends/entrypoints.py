@@ -40,7 +40,7 @@ class TrendEntrypoints(Service):
     def get_goal_waves(
         self, session: Session, tree: Tree, key: str, query: schemas.WavesQuery
     ) -> schemas.WavesResponse:
-        """A survey goal's results per wave, with confidence intervals.
+        """A survey goal's result from each run ("wave") of the survey, with confidence intervals.
 
         Results are available for the party and for districts.
         """
@@ -51,7 +51,7 @@ class TrendEntrypoints(Service):
     def list_panel_results(
         self, session: Session, tree: Tree, query: schemas.WavesQuery
     ) -> schemas.PanelResultsResponse:
-        """The results per wave of every measure of the member panel, with or without a goal."""
+        """The results of each run of the member survey, including measures that are not goals."""
         goals = [Goal(key=each, name={}, counts=f"panel.{each}") for each in PANEL_MEASURES]
         items = [panel_waves(session, tree, goal, query.unit) for goal in goals]
         return schemas.PanelResultsResponse(items=items)

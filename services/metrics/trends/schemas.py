@@ -31,7 +31,7 @@ class SeriesQuery:
     unit: UnitCode = ROOT
     """The unit's code. Its figures include the units below it."""
     first: Annotated[date | None, SeriesDay(data_key="from")] = None
-    """The first day. It defaults to 1 January of the last day's year."""
+    """The first day of the series. It defaults to 1 January of the year in which it ends."""
     last: Annotated[date | None, SeriesDay(data_key="to")] = None
     """The last day. It defaults to today, or to `from` if that is later."""
     step: Annotated[str, Word(*STEPS)] = "day"
@@ -56,7 +56,7 @@ class PointResponse:
     last: Annotated[date, Day(data_key="to")]
     """The last day of the period that the point covers."""
     value: schemas.Number
-    """The goal's sum or share in the point's period, or its running total when the period ends."""
+    """The goal's value for this point's period. For a running total, the value at its end."""
     total: schemas.Number
     """For a goal that is summed over the year, the total from 1 January to the point's last day."""
     due: int | None
@@ -135,7 +135,7 @@ class WaveResponse:
     high: schemas.Number
     """The upper end of the 95 % confidence interval."""
     change: schemas.Number
-    """`share` minus that of the previous wave."""
+    """How much the share of positive answers has changed since the previous survey wave."""
     more_than_noise: bool | None
     """Whether the change is significant at the 95 % level."""
 

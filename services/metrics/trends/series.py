@@ -153,7 +153,7 @@ class StepReader:
         return values
 
     def _calls_due(self) -> list[int | None]:
-        """Count the welcome calls due per time step, except pending calls that are not yet late."""
+        """Count the welcome calls due per time step, except those that may still come on time."""
         return [
             (due or 0) - count_waiting(self.session, [self.unit], step.first, step.last)[self.unit]
             for step, due in zip(self.steps, self._sums(DUE), strict=True)

@@ -1,1 +1,1 @@
-"""Courses and their sessions, study plans, and which courses each branch has nearby."""
+"""Courses, their sessions, units' study plans, and which courses are held near each branch."""

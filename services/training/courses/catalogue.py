@@ -72,7 +72,7 @@ class CourseRequest:
     required: Prerequisites = field(default_factory=list)
     """The ids of the courses that a member must complete first."""
     always_open: bool = False
-    """Whether the course is self-paced. If so, it has a single session with the course's id."""
+    """Whether members take the course at any time. Its only session then has the course's id."""
     link: Link | None = None
     """The URL where members take the course, if it is self-paced (`always_open`)."""
 
@@ -94,7 +94,7 @@ class CourseResponse(CourseRequest):
 
     version: Annotated[int, Count(1)]
     grade: Annotated[float | None, validate.Range(1, 5)]
-    """The participants' mean rating from 1 to 5, or null with too few reviews."""
+    """The participants' mean rating from 1 to 5, or null if too few have rated the course."""
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
     """The number of ratings that `grade` is the mean of."""
 

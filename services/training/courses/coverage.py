@@ -1,4 +1,4 @@
-"""The courses that each branch can attend nearby or remotely."""
+"""Finds the courses that each branch's members can attend nearby or remotely."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -29,7 +29,7 @@ DEFAULT_KM = 50
 
 @dataclass(frozen=True, kw_only=True)
 class CoverageQuery(UnitPageQuery):
-    """Filters for course coverage. `within` is the maximum distance in kilometres."""
+    """Filters for the courses near each branch. `within` is the maximum distance in kilometres."""
 
     kind: Annotated[str | None, Word(*COURSE_KINDS)] = None
     course_id: UUID | None = None

@@ -153,7 +153,7 @@ class CourseEntrypoints(Service):
         course_id: UUID,
         body: study_plans.PlannedCourseRequest,
     ) -> study_plans.PlannedCourseResponse:
-        """Set how often a unit plans to hold a course in a term of the programme.
+        """Set how often a unit plans to hold a course during a term (a multi-year period).
 
         `year` can be any year of the term.
         """
@@ -163,7 +163,7 @@ class CourseEntrypoints(Service):
     def get_study_plan(
         self, session: Session, tree: Tree, year: int, query: study_plans.StudyPlanQuery
     ) -> Page[study_plans.StudyPlanResponse]:
-        """List the courses that a unit plans to hold in a term of the programme.
+        """List the courses that a unit plans to hold during a term (a multi-year period).
 
         `year` can be any year of the term.
         """

@@ -31,7 +31,7 @@ INTRODUCTION_ID = UUID("00000000-0000-4000-8000-000000000001")
 class Course(Replayable):
     """A course owned by a unit. Each change increments `version`.
 
-    A multi-part programme is stored as a course, with the parts as prerequisites.
+    A course in several parts is stored as one course that has the parts as prerequisites.
 
     If `always_open` is true, the course is self-paced. A self-paced course has one CourseSession,
     with the same id and `link` as the course.

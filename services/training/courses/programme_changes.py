@@ -1,4 +1,4 @@
-"""Checks a new programme against the stored courses, and moves courses when units merge."""
+"""Checks a revised party programme against the stored courses, and moves merged units' courses."""
 
 from sqlalchemy import func, or_, select, update
 from sqlalchemy.orm import Session
@@ -19,7 +19,7 @@ def find_faults(session: Session, programme: Programme) -> list[Fault]:
 
 
 def hand_over_courses(session: Session, merge: UnitMergeData) -> None:
-    """Move a merged unit's courses and upcoming course sessions to its successor."""
+    """Move a unit's courses and upcoming course sessions to the unit that it was merged into."""
     session.execute(update(Course).where(Course.unit == merge.code).values(unit=merge.into))
     is_always_open = CourseSession.id == CourseSession.course_id
     is_coming = or_(CourseSession.starts_on >= merge.merged_on, is_always_open)

@@ -68,7 +68,7 @@ class SessionRequest:
     address: Annotated[str | None, Text(high=200)] = None
     """The venue."""
     link: Link | None = None
-    """The online meeting. Required for a remote or hybrid session with a start time."""
+    """The online meeting's URL. Required for a remote or hybrid session with a start time."""
     capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = None
     """The number of seats, or null for no limit."""
     open: bool = True
@@ -112,7 +112,7 @@ class SessionResponse(SessionRequest):
     """Why the session was cancelled."""
     version: Annotated[int, Count(1)]
     grade: Annotated[float | None, validate.Range(1, 5)]
-    """The participants' mean rating from 1 to 5, or null with too few reviews."""
+    """The participants' mean rating from 1 to 5, or null if too few have rated the session."""
     reviews: Annotated[int | None, Count(MIN_PEOPLE)]
     """The number of ratings that `grade` is the mean of."""
 
@@ -120,7 +120,7 @@ class SessionResponse(SessionRequest):
 @dataclass(frozen=True, kw_only=True)
 class SessionsQuery(UnitPageQuery):
     stage: Annotated[str | None, Word("upcoming", "begun")] = None
-    """Only dated sessions that are `upcoming`, or that have `begun` (listed latest first)."""
+    """Only sessions that are `upcoming`, or have `begun` (latest first). Omits self-paced ones."""
     course_id: UUID | None = None
     """Only sessions of this course."""
     from_: Annotated[date | None, Day(data_key="from")] = None

@@ -26,7 +26,7 @@ FIRST_YEAR, LAST_YEAR = 2019, 2098
 
 
 class PlannedCourse(Base):
-    """How many times a course should be held in one term.
+    """How many times a course should be held in one term (a planning period of several years).
 
     `year` is the first year of the term. `unit` is the unit that set the number. `level` is the
     kind of unit that must hold the course. For example, a district can set a number for each of its
@@ -49,10 +49,9 @@ MAX_SESSIONS = 1000
 
 @dataclass(frozen=True, kw_only=True)
 class StudyPlanQuery(UnitQuery):
-    """Selects a unit's study plan.
+    """Selects a unit's study plan, which says how often to hold each course.
 
-    If `level` is given, the query selects the plan that applies to the unit's sub-units of that
-    kind.
+    With a `level` such as `branch`, it selects the plan for the branches below the unit instead.
     """
 
     level: Annotated[str | None, Word(*LEVELS)] = None
@@ -73,7 +72,7 @@ class PlannedCourseRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PlannedCourseResponse(PlannedCourseRequest):
-    """A stored study plan entry. `year` is the first year of the term."""
+    """How often a course should be held in a multi-year term. `year` is the term's first year."""
 
     year: Annotated[int, Count(FIRST_YEAR, LAST_YEAR)]
     unit: UnitCode
@@ -108,7 +107,7 @@ The limit is needed because plans are not paginated.
 
 
 def term_of(year: int) -> int:
-    """Return the first year of the programme's term that includes `year`."""
+    """Return the first year of the party's multi-year planning term that includes `year`."""
     if not FIRST_YEAR <= year <= LAST_YEAR:
         raise invalid("year", f"Use a year from {FIRST_YEAR} to {LAST_YEAR}.")
     return year - (year - PROGRAMME.term.first_year) % TERM_YEARS
@@ -193,7 +192,7 @@ def plan_of_unit(
 
 
 def _check_level(tree: Tree, unit: str, level: str | None) -> str:
-    """Return the given level, defaulting to the unit's own level.
+    """Return `level`, a kind of unit such as "branch", or by default the kind of `unit`.
 
     Raises Invalid if the given level is higher in the organisation than the unit.
     """

@@ -1,4 +1,4 @@
-"""The course sessions that a member is enrolled in, and who may read them."""
+"""Lists a member's course sessions for their calendar, and checks who may read them."""
 
 from uuid import UUID
 

@@ -65,8 +65,8 @@ class CompletionVoidRequest:
 class CompletionFact(TrainingFact):
     """The fields shared by course completion events.
 
-    `unit` is the unit that held the course session, or the member's unit for a self-paced digital
-    introduction. For a self-paced (always-open) course, `session_id` equals `course_id`.
+    `unit` is the unit that held the course session. For the self-paced introductory course, it is
+    the member's unit. For any self-paced course, `session_id` equals `course_id`.
     """
 
     session_id: UUID
@@ -133,9 +133,9 @@ def complete_course(
 def _counting_unit(
     session: Session, course_session: CourseSession, kind: str, member_id: UUID
 ) -> str:
-    """Return the unit that a completion counts for, which is normally the course session's.
+    """Return the unit that is credited with a completion, normally the one holding the session.
 
-    A self-paced introduction has no organiser, so it counts for the member's unit.
+    The self-paced introductory course has no organiser, so the member's unit is credited.
     """
     if course_session.always_open and kind == INTRODUCTION:
         return units_of_members(session, [member_id]).get(member_id, course_session.unit)
@@ -171,7 +171,7 @@ def complete_courses(
 
 
 def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:
-    """Void a mistaken completion, which may reopen the member's training obligation.
+    """Void a mistaken course completion. The member may then be owed that training again.
 
     The call is idempotent.
     """
@@ -263,7 +263,7 @@ def _check_participant(
 ) -> None:
     """Check that the course session has begun and the member is enrolled in it.
 
-    A member of the caller's own units need not be enrolled, but must be eligible to enrol.
+    If the caller has access to the member's unit (`is_own`), being eligible to enrol is enough.
     """
     if not course_session.always_open:
         starts_on = course_session.starts_on

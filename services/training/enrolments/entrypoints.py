@@ -82,7 +82,7 @@ class EnrolmentEntrypoints(Service):
     def enrol(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.EnrolRequest
     ) -> schemas.EnrolledResponse:
-        """Enrol members in a course session, all or nothing.
+        """Enrol members in a course session. If any member is rejected, none is enrolled.
 
         If the session is full, members are put on the waiting list. Callers can enrol members of
         their own units, even in another unit's open session. To start a self-paced (always-open)
@@ -165,8 +165,8 @@ class EnrolmentEntrypoints(Service):
     ) -> Created[Completion]:
         """Record that a member completed a course in this course session.
 
-        A member of the token's units need not be enrolled, but a guest from another unit needs a
-        seat. A member can complete a course at most once per year.
+        The member must have a seat, unless the caller has access to the member's unit. A member can
+        complete a course at most once per year.
         """
         lock_known_members(session, [body.member_id])
         course_session = get_row(session, CourseSession, session_id, lock=True)
@@ -195,7 +195,7 @@ class EnrolmentEntrypoints(Service):
         completion_id: UUID,
         body: completions.CompletionVoidRequest,
     ) -> Completion:
-        """Void a mistaken completion. This may reopen the member's training obligation."""
+        """Void a mistaken course completion. The member may then be owed that training again."""
         reaches = partial(self.caller.reaches, tree)
         return completions.void_completion(session, reaches, completion_id)
 
@@ -252,7 +252,7 @@ class EnrolmentEntrypoints(Service):
 
     @route("GET", "/introduction", "training:read")
     def get_introduction(self, session: Session, tree: Tree) -> IntroductionResponse:
-        """Read the text of the digital introduction."""
+        """Read the text of the online introductory course for new members."""
         self.caller.must_reach(tree, ROOT)
         return read_texts(session)
 
@@ -260,21 +260,21 @@ class EnrolmentEntrypoints(Service):
     def replace_introduction(
         self, session: Session, tree: Tree, body: IntroductionRequest
     ) -> IntroductionResponse:
-        """Replace the text of the digital introduction for the whole party."""
+        """Replace the text of the online introductory course, for the whole party."""
         self.caller.must_reach(tree, ROOT)
         replace_texts(session, body)
         return read_texts(session)
 
     @route("GET", "/me/introduction", "me")
     def get_my_introduction(self, session: Session) -> OwnIntroduction:
-        """Read the digital introduction, as the member who has signed in."""
+        """Read the online introductory course, and see whether the caller has completed it."""
         return read_own(session, self.caller.require_person().member_id)
 
     @route("PUT", "/me/introduction", "me")
     def set_my_introduction(
         self, session: Session, body: OwnIntroductionRequest
     ) -> OwnIntroduction:
-        """Complete the digital introduction as the member who has signed in, or undo that."""
+        """Mark the online introductory course as completed by the caller, or undo that."""
         member_id = self.caller.require_person().member_id
         return set_completed(session, member_id, body.is_completed)
 
@@ -326,7 +326,7 @@ class EnrolmentEntrypoints(Service):
 
     @internal("training:mail")
     def internal_get_week(self, body: WeekRequest) -> NearestSeats:
-        """Get the member education session closest to a unit that still has a free seat."""
+        """Get the nearest session of the basic course for members that has a free seat."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return NearestSeats(seats=invitations.nearest_seats(session, tree, body.unit))

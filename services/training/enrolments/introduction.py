@@ -1,4 +1,4 @@
-"""The digital introduction of the programme: a course that members read on their own page."""
+"""The online introductory course, which new members read when they are signed in."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -31,7 +31,7 @@ from services.training.obligations.records import Completion, completion_days
 
 
 class IntroductionText(Base):
-    """The party's own text of the introduction in one language, which overrides the programme's."""
+    """The party's edited text of the introductory course in one language, replacing the default."""
 
     __tablename__ = "introduction_text"
 
@@ -59,7 +59,7 @@ class IntroductionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnIntroduction(IntroductionResponse):
-    """The introductory course's text, and the day the member first completed an introduction.
+    """The introductory course's text, and the day the member first completed such a course.
 
     `is_open` is false if head office has closed the course, so that nobody can complete it.
     """
@@ -106,7 +106,7 @@ def read_texts(session: Session) -> IntroductionResponse:
 
 
 def replace_texts(session: Session, request: IntroductionRequest) -> None:
-    """Store the introduction's texts. A text that equals the programme's default is not stored."""
+    """Store the introductory course's text in each language, unless it equals the default text."""
     for language, text in request.texts.items():
         if text in (None, _programme_texts()[language]):
             session.execute(delete(IntroductionText).filter_by(language=language))
@@ -115,7 +115,7 @@ def replace_texts(session: Session, request: IntroductionRequest) -> None:
 
 
 def read_own(session: Session, member_id: UUID) -> OwnIntroduction:
-    """Return the introduction and the member's progress. Raises Forbidden for a former member."""
+    """Return the introductory course's text, and whether this current member has completed it."""
     if former_members(session, [member_id]):
         raise based_on_copy(
             Forbidden(

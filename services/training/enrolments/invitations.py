@@ -1,4 +1,4 @@
-"""The course sessions that members can be invited to, and the mail service's queries about them."""
+"""Finds course sessions to invite members to, and answers the mail service's queries on them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -37,8 +37,8 @@ from services.training.obligations.deadlines import INTRODUCTION
 class UpcomingSession:
     """A course session that members can be invited to. A self-paced course has no `starts_on`.
 
-    `free_seats` is null if seats are unlimited. `km` is the distance from the queried unit's
-    branch, and is null unless the session is held nearby.
+    `free_seats` is null if seats are unlimited. `km` is the distance from the branch that the
+    request is about, or null if the session is not held nearby.
     """
 
     id: UUID
@@ -56,7 +56,7 @@ class UpcomingSession:
 
 
 INTRODUCTION_PAGE = "/me/introduction"
-"""The introduction's page. The mail service prefixes a bare path with the site's URL."""
+"""The URL path of the introductory course. The mail service adds the site's URL to it."""
 
 
 def details_of(session: Session, tree: Tree, course_session: CourseSession) -> OccasionDetails:
@@ -93,7 +93,7 @@ def list_upcoming(
 
 
 def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
-    """Return the nearest session of member education with a free seat. The earliest wins a tie."""
+    """Return the nearest session of the basic course for members that has a free seat."""
     is_offered = is_open_around(tree, unit) | is_within(CourseSession.unit, tree, unit)
     statement = select_upcoming().where(is_offered, Course.kind == "member_education")
     sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
@@ -106,7 +106,7 @@ def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
 
 
 def select_upcoming() -> Select[CourseSession]:
-    """Select the planned sessions from today on, and the courses that are always open."""
+    """Select the course sessions that are planned for today or later, or are self-paced."""
     is_always_open = (CourseSession.id == Course.id) & Course.always_open
     is_coming = (CourseSession.id != Course.id) & (CourseSession.starts_on >= clock.today())
     statement = select(CourseSession).join(Course, Course.id == CourseSession.course_id)
@@ -114,7 +114,7 @@ def select_upcoming() -> Select[CourseSession]:
 
 
 def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
-    """Build a SQL filter for open sessions held near the unit, in its district or by the party."""
+    """Return a SQL filter for open sessions held near the unit, by its district or by the party."""
     district = tree.path(unit)[-2:][0]
     is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))
     return CourseSession.open & (is_related(CourseSession.unit, tree, district) | is_near)
@@ -180,7 +180,7 @@ def ids_with_participants(session: Session, day: date) -> list[UUID]:
 
 
 def digital_introduction(session: Session, tree: Tree, unit: str) -> CourseSession | None:
-    """Return the session of the unit's self-paced introduction, or else its nearest ancestor's."""
+    """Return the self-paced introductory course's session, from the unit or nearest above."""
     if INTRODUCTION not in PROGRAMME.obligations:
         return None
     path = tree.path(unit) if tree.get(unit) else [ROOT]

@@ -18,8 +18,8 @@ class Enrolment(Base):
     `offer_id` identifies the training offer that this enrolment created, if any. `member_id` is
     None after the member is erased.
 
-    `state_at_cancellation` is the state that the enrolment had before a cancelled session or a
-    member merge withdrew it. It decides who is notified.
+    If the session was cancelled, or a member merge made the enrolment a duplicate,
+    `state_at_cancellation` is the enrolment's earlier state. It decides who is notified.
     """
 
     __tablename__ = "enrolment"

@@ -1,4 +1,4 @@
-"""The courses on a member's own pages: enrol, withdraw and grade."""
+"""Lets a signed-in member list courses, enrol, withdraw and rate a course session."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -48,7 +48,7 @@ class OwnSession(UpcomingSession):
 
 @dataclass(frozen=True, kw_only=True)
 class OwnCompletion:
-    """A course that the member completed. `can_grade` is true until they grade its session."""
+    """A course that the member completed. `can_grade` is true until they rate its session."""
 
     session_id: UUID
     title: str
@@ -60,7 +60,7 @@ class OwnCompletion:
 class OwnCoursesResponse:
     """A member's upcoming and completed courses.
 
-    `next_session_id` is the member education session to suggest, unless they completed that course.
+    `next_session_id` suggests a session of the basic course for members, unless already completed.
     """
 
     sessions: list[OwnSession]
@@ -167,7 +167,7 @@ def _completions(session: Session, member_id: UUID) -> list[OwnCompletion]:
 
 
 def unit_of_member(session: Session, member_id: UUID) -> str | None:
-    """Return a member's unit, or None until `member_joined` arrives. Refuses a former member."""
+    """Return a member's unit, or None if not yet known. Raises Forbidden if they have left."""
     if former_members(session, [member_id]):
         raise based_on_copy(
             Forbidden(

@@ -37,8 +37,8 @@ class EnrolmentFact(TrainingFact):
 class EnrolmentRecorded(EnrolmentFact, subject="session/{session_id}"):
     """A member enrolled in a course session that has a date and is not over.
 
-    `waiting` is true if they are on the waiting list. If the member enrols again after withdrawing,
-    or a departure is voided, the event is published again with the same `enrolment_id`.
+    `waiting` is true if they are on the waiting list. The event is published again, with the same
+    `enrolment_id`, if the member re-enrols or a withdrawn enrolment is restored.
     """
 
     waiting: bool
@@ -51,7 +51,7 @@ class SeatAssigned(EnrolmentFact, subject="session/{session_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(EnrolmentFact, subject="session/{session_id}"):
-    """A member lost their seat in an upcoming course session, other than by erasure.
+    """A member lost their seat in an upcoming course session. Not published for erased members.
 
     `seat_changes` increases with each of these events for the same course session.
     """

@@ -1,4 +1,4 @@
-"""Handles departures, transfers and merges, whose events may arrive before `member_joined`."""
+"""Updates training data when members leave, move or are merged, in any order of events."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -64,7 +64,7 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
 
 
 def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) -> None:
-    """Cancel open obligations and free the course seats of members who left the party."""
+    """Free the course seats of members who left the party, and cancel training still owed them."""
     causes = {departure.data.member_id: departure for departure in departures}
     lock_members(session, causes)
     store_revisions(session, departures)

@@ -70,7 +70,7 @@ def delete_released_places(session: Session, members: Collection[UUID]) -> None:
 
 
 def erase_restorations(session: Session, members: Collection[UUID]) -> None:
-    """Delete the members' undo records, which would link anonymised enrolments back to them."""
+    """Delete the data kept for undoing these members' departures and merges, as it names them."""
     delete_released_places(session, members)
     session.execute(delete(MovedRecord).where(MovedRecord.member_id.in_(members)))
 
@@ -90,10 +90,10 @@ def return_records(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def _publish_lost_seats(session: Session, member_id: UUID, into_id: UUID) -> None:
-    """Publish SeatReleased for the seats that either member loses when a merge is voided.
+    """Publish SeatReleased for the course seats that are lost when a member merge is undone.
 
-    The surviving member loses the seats that are returned. The restored member loses the seats that
-    the merge withdrew as duplicates.
+    `into_id` loses the seats that go back to `member_id`. `member_id` loses the seats that the
+    merge withdrew because both members were enrolled.
     """
     records = select(MovedRecord.record_id).where(MovedRecord.member_id == member_id)
     query = select(CourseSession, Enrolment).join(Enrolment).where(Enrolment.id.in_(records))

@@ -27,8 +27,8 @@ def deadlines_of_new_membership(
     Deadlines count from the day the member joined. If an imported member's deadline has already
     passed, it counts from `known_on` instead, which is the day the membership was recorded.
 
-    An imported member who joined more than six months before that day is owed nothing, because the
-    previous register does not say what they have already been offered.
+    An imported member who joined more than six months before `known_on` gets no deadlines, because
+    nobody knows what training they have already been offered.
     """
     deadlines = {kind: add_months(joined_on, count) for kind, count in MONTHS.items()}
     if not imported:

@@ -22,11 +22,11 @@ from services.training.obligations.models import Obligation
 from services.training.obligations.records import Offer
 
 OPENING_BATCH_SIZE = 500
-"""How many obligations one transaction creates. Short transactions keep other requests fast."""
+"""How many training obligations one transaction creates, kept low to avoid long locks."""
 
 
 OVERDUE_BATCH_SIZE = 1000
-"""How many obligations one transaction marks as overdue, which takes about 30 ms in PostgreSQL."""
+"""How many training obligations one transaction marks as overdue."""
 
 SQLITE_OVERDUE_BATCH_SIZE = 500
 
@@ -43,13 +43,13 @@ class ObligationEntrypoints(Service):
     def list_obligations(
         self, session: Session, tree: Tree, query: schemas.ObligationsQuery
     ) -> Page[schemas.ObligationResponse]:
-        """List the obligations of a unit and its descendants, earliest deadline first."""
+        """List the obligations to offer members training, in and below a unit, by deadline."""
         page = queries.list_obligations(session, tree, query)
         return Page(queries.describe_obligations(session, page.items), page.next)
 
     @route("GET", "/obligations.csv", "training:read", public=True)
     def export_obligations(self, query: schemas.ObligationsExportQuery) -> Raw:
-        """Export the obligations of a unit and its descendants as CSV."""
+        """Export the obligations to offer members training, in and below a unit, as CSV."""
         read = self.whole_list(queries.export_rows, schemas.ObligationsQuery, query)
         return exports.as_csv(queries.EXPORT_COLUMNS, read)
 
@@ -57,23 +57,23 @@ class ObligationEntrypoints(Service):
     def get_obligation_summary(
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> schemas.SummaryResponse:
-        """Count the obligations of a unit and its descendants by status."""
+        """Count the obligations to offer members training, in and below a unit, by status."""
         return queries.summarise(session, tree, query)
 
     @route("GET", "/obligations/summaries", "training:read")
     def list_obligation_summaries(
         self, session: Session, tree: Tree, query: schemas.SummaryQuery
     ) -> Page[schemas.SummaryResponse]:
-        """Count obligations by status for each direct child unit, and for the unit itself."""
+        """Count training obligations by status, for a unit and each of its direct children."""
         return Page(queries.summarise_parts(session, tree, query), None)
 
     @route("POST", "/obligations/open", "training:write")
     def open_introductions(
         self, tree: Tree, body: schemas.OpeningRequest
     ) -> schemas.OpeningResponse:
-        """Record that members who joined before a given day must be offered the introduction.
+        """Require that members who joined before a given day are offered the introductory course.
 
-        The deadline for offering this introductory course counts from today. Each batch is
+        The deadline for the offer counts from today. Members are processed in batches that are
         committed separately, so repeating an interrupted request resumes the work.
         """
         opened, limit = 0, body.most or sys.maxsize
@@ -91,7 +91,7 @@ class ObligationEntrypoints(Service):
     ) -> Created[Offer]:
         """Record a conversation in which a member was offered a course session.
 
-        The first offer of each kind of training fulfils the matching obligation.
+        A member's first offer of a kind of training fulfils the party's obligation to offer it.
         """
         reaches = partial(self.caller.reaches, tree)
         return Created(*offers.record_offer(session, reaches, body))
@@ -115,7 +115,7 @@ class ObligationEntrypoints(Service):
     ) -> Offer:
         """Withdraw a training offer.
 
-        The training obligation reopens, unless another offer or a completed course fulfils it.
+        The member is then owed an offer again, unless they had another or completed a course.
         """
         reaches = partial(self.caller.reaches, tree)
         offer, _ = offers.withdraw_offer(session, reaches, offer_id)
@@ -131,7 +131,7 @@ class ObligationEntrypoints(Service):
     def withdraw_member_offers(
         self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest
     ) -> Obligation:
-        """Withdraw every offer that fulfils a member's latest obligation of one kind."""
+        """Withdraw the offers that fulfil a member's latest training obligation of one kind."""
         reaches = partial(self.caller.reaches, tree)
         return offers.withdraw_offers(session, reaches, member_id, body.kind)
 

@@ -61,15 +61,15 @@ class ObligationCancelled(ObligationFact, subject="obligation/{obligation_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationReopened(ObligationFact, subject="obligation/{obligation_id}"):
-    """A training obligation was reopened.
+    """A member is again owed an offer of training.
 
-    Either the training offer was withdrawn, or the member has a new elected office.
+    Either the earlier offer was withdrawn, or the member has a new elected office.
     """
 
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationMoved(ObligationFact, subject="obligation/{obligation_id}"):
-    """The unit or opening date of a training obligation changed.
+    """An obligation to offer a member training got another unit or start date.
 
     Either the member moved to another unit, or an elected office with an earlier start date was
     recorded.

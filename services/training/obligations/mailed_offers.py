@@ -1,4 +1,4 @@
-"""Records the course invitations that the mail service has sent as training offers."""
+"""Records a training offer for each course invitation that the mail service has sent."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -54,7 +54,7 @@ def store_mailed_offers(
 
 
 def _owed_kinds(session: Session, session_ids: Collection[UUID]) -> dict[UUID, str]:
-    """Map each course session to its kind, if that is a kind that members can be owed."""
+    """Map each course session to its kind of training, if the party must offer that kind."""
     query = (
         select(CourseSession.id, Course.kind)
         .join(Course, Course.id == CourseSession.course_id)

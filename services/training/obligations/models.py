@@ -99,7 +99,7 @@ class Obligation(Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     counted_in: Mapped[str | None] = mapped_column(String(64))
-    """The member's unit at the end of the deadline's year, if they have changed unit since.
+    """The unit that the member had in the deadline's year, if they moved in a later year.
 
     Events name this unit, so that a transfer or a merge does not change an earlier year's counts.
     """
@@ -175,18 +175,18 @@ class Obligation(Base):
         return self.status if self.status in OPEN_STATUSES else "open"
 
     def _first_offer(self, member: MemberState) -> date | None:
-        """Return the date of the first training offer recorded during the membership.
+        """Return the date on which the member was first offered this training, or None.
 
-        If there is no offer, return the date of the first course completion. If there is neither,
-        return None. A mailed offer counts only if it is earlier than that date, so that a later
-        mass invitation cannot make an obligation that was met on time look late.
+        This is the date of the first recorded offer, or else of the first completed course. A
+        mailed invitation is used only if it is earlier, so that a mass mailing cannot make an offer
+        look late.
         """
         recorded = self._days(member, member.offer_days)
         recorded += self._days(member, member.completion_days)
         return min(recorded[:1] + self._days(member, member.mailed_days), default=None)
 
     def _days(self, member: MemberState, by_kind: Mapping[str, Sequence[date]]) -> list[date]:
-        """Return the dates for this obligation's kind of training that are in the membership."""
+        """Return the dates in `by_kind` for this kind of training, during the membership."""
         if self._is_void(member):
             return []
         end = self._membership_end(member)

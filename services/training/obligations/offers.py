@@ -1,6 +1,6 @@
-"""Records and withdraws training offers.
+"""Records and withdraws offers of training to members.
 
-The first offer of each kind of training fulfils the member's matching obligation.
+A member's first offer of a kind of training fulfils the party's obligation to offer it.
 """
 
 from collections.abc import Collection, Sequence
@@ -42,9 +42,9 @@ from services.training.obligations.use_cases import (
 
 @dataclass(frozen=True, kw_only=True)
 class OfferRequest:
-    """A conversation in which a member was offered a course session. `via` says how it was held.
+    """A conversation in which a member was offered a course session. `via` is its channel.
 
-    For a course that is always open, `session_id` is the id of the course.
+    For a self-paced course, `session_id` is the id of the course.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -75,7 +75,7 @@ class KindWithdrawalRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class KindWithdrawalResponse(KindWithdrawalRequest):
-    """A training obligation after its offers were withdrawn.
+    """An obligation to offer a member training, after the offers were withdrawn.
 
     `offered_on` is null unless the member has completed a course that fulfils the obligation.
     """
@@ -171,7 +171,7 @@ def withdraw_offer(session: Session, reaches: Reaches, offer_id: UUID) -> tuple[
 
 
 def withdraw_offers(session: Session, reaches: Reaches, member_id: UUID, kind: str) -> Obligation:
-    """Withdraw the offers for the member's latest obligation of a kind, and return it."""
+    """Find a member's latest training obligation of `kind`, withdraw its offers and return it."""
     member_id = lock_known_members(session, [member_id])[member_id]
     obligations = _lock_unless_erased(session, {member_id})[member_id]
     owed = [each for each in obligations if each.kind == kind]
@@ -197,7 +197,10 @@ def erase_offer_details(session: Session, members: Collection[UUID]) -> None:
 
 
 def _lock_unless_erased(session: Session, members: set[UUID]) -> dict[UUID, list[Obligation]]:
-    """Lock and return the members' obligations. Skips erased members, to keep their unit secret."""
+    """Lock and return the members' training obligations.
+
+    Erased members are skipped, so that nobody can find out which unit they belonged to.
+    """
     return lock_obligations(session, members - erased_members(session, members))
 
 
@@ -262,8 +265,8 @@ def _choose_obligation(
 def _obligations_of_offer(offer: Offer, obligations: Sequence[Obligation]) -> list[Obligation]:
     """Return the obligations that this training offer could have fulfilled.
 
-    Normally this is the obligation that the offer refers to. If that is missing, as it is for a
-    mailed offer or after a member merge, the obligations are matched by kind of training.
+    Normally this is the obligation that the offer refers to. A mailed offer refers to none, and a
+    member merge can break the reference. Obligations are then matched by kind of training.
     """
     of_kind = [each for each in obligations if each.kind == offer.kind]
     if offer.obligation_id is None:

@@ -18,11 +18,11 @@ EVENT_FIELDS = ("member_id", "unit", "kind", "opened_on", "due_on", "status", "v
 
 
 def mark_overdue(session: Session, today: date, limit: int) -> int:
-    """Mark up to `limit` open obligations as overdue, and return the count.
+    """Mark up to `limit` training obligations as overdue if due before `today`. Return how many.
 
-    An obligation is overdue if its deadline was before `today`. A pseudonymised member's obligation
-    is cancelled instead, because nobody could make the offer. It is not cancelled at the erasure,
-    because the branch's goal would then visibly change on that day.
+    An erased member's obligation is cancelled instead, because nobody can make the offer.
+    Cancelling it at the erasure would have revealed the member's branch, whose figures would change
+    that day.
     """
     selected = (
         select(TABLE.c.id)

@@ -53,7 +53,7 @@ HAS_LEFT = exists().where(
     | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
 )
 IS_ERASED = exists().where(KnownMember.member_id == Obligation.member_id, KnownMember.is_erased)
-"""Matches the obligations of erased members, which lists omit so as not to reveal their unit."""
+"""SQL that matches erased members' training obligations. Lists hide them, as they name a unit."""
 
 IS_AT_STAGE = {
     "owed": Obligation.status.in_(OPEN_STATUSES),
@@ -63,7 +63,7 @@ IS_AT_STAGE = {
 }
 
 StatusCount = Row[str, str, int, int, int]
-"""Obligation counts: `unit`, `status`, `total`, `offered` and `took_part`."""
+"""A row of training obligation counts: `unit`, `status`, `total`, `offered` and `took_part`."""
 
 Reaches = Callable[[str], bool]
 """A function that returns whether the caller has access to a unit."""

@@ -19,8 +19,8 @@ REQUEST_FIELDS = ("member_id", "session_id", "offered_on", "via")
 class Offer(Replayable):
     """A record that a member was offered a course session.
 
-    `via` says how the offer was made. A mailed offer has no `obligation_id`, because its event can
-    arrive before `member_joined`.
+    `via` says how the offer was made. An offer by mail has no `obligation_id`, because it can be
+    recorded before this service knows of the member.
     """
 
     __tablename__ = "offer"
@@ -59,7 +59,7 @@ class Completion(Replayable):
 
 
 class MovedRecord(Base):
-    """A training offer, completion or enrolment that a merge moved away from a member."""
+    """A training offer, completion or enrolment that a merge moved from one member to another."""
 
     __tablename__ = "moved_record"
 
@@ -70,9 +70,9 @@ class MovedRecord(Base):
 def offer_days(
     session: Session, members: Collection[UUID], *, mailed: bool = False
 ) -> defaultdict[UUID, defaultdict[str, list[date]]]:
-    """Return each member's offer dates by kind of training, for either mailed or other offers.
+    """Return the dates on which each member was offered training, by kind, in recording order.
 
-    Dates are in the order the offers were recorded. Withdrawn offers are left out.
+    `mailed` selects either the offers made by mail or all others. Withdrawn offers are left out.
     """
     query = (
         select(Offer.member_id, Offer.kind, Offer.offered_on)

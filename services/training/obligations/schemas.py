@@ -26,10 +26,10 @@ class ObligationResponse:
     opened_on: date
     """The day on which the member joined, or began their first elected office.
 
-    If only the month or the year of joining is known, this is its first day.
+    If only the month or year of joining is known, the first day of that month or year is used.
     """
     due_on: date | None
-    """The deadline for offering the training, or null if it has none, as for leader education."""
+    """The deadline for offering the training, or null if this kind of training has no deadline."""
     offered_on: date | None
     """The day the obligation was met, by an offer of training or by a completed course."""
     completed_on: date | None
@@ -37,7 +37,7 @@ class ObligationResponse:
     on_time: bool | None
     """Whether the offer was made by the deadline, or null without an offer."""
     status: Annotated[str, Word(*STATUSES)]
-    """`open` or `overdue` before training is offered, `met` or `met_late` after, or `cancelled`."""
+    """`open` or `overdue` until training is offered, then `met` or `met_late`; or `cancelled`."""
     version: Annotated[int, Count(1)]
     completed_in: UnitCode | None
     """The unit that held the course, if a completed course met the obligation."""
@@ -52,7 +52,7 @@ class SummaryQuery(UnitQuery):
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
     stage: Annotated[str | None, Word("owed", "offered")] = None
-    """Selects members who are still `owed` an offer, or were `offered` a course not yet taken."""
+    """`owed` selects members awaiting an offer, and `offered` those yet to take the course."""
     status: Annotated[str | None, Word(*STATUSES)] = None
     """Only obligations with this status."""
 
@@ -64,7 +64,7 @@ class ObligationsQuery(ObligationsExportQuery, Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class SummaryResponse:
-    """Obligation counts by status for a unit and its descendants.
+    """The number of obligations to offer members training, by status, in a unit and below it.
 
     `on_time_share` is `met` divided by the sum of `met`, `met_late` and `overdue`, or null if that
     sum is 0. Among the members who got an offer, `took_part` counts those who have completed a
@@ -84,7 +84,7 @@ class SummaryResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OpeningRequest:
-    """A request to require a digital introduction for existing members.
+    """A request that existing members must also be offered the online introductory course.
 
     `most` is the maximum number of members to include. Null means no limit.
     """

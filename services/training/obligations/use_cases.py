@@ -92,7 +92,7 @@ def lock_obligations(
 
 
 ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
-"""Obligation ids are derived from this namespace. Changing it would duplicate every obligation."""
+"""The UUID namespace of training obligation ids. Changing it would duplicate every obligation."""
 
 
 def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
@@ -145,7 +145,7 @@ def _renew_obligations(session: Session, starts: Sequence[Event[JoinedSourceData
 
 
 def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[object]]) -> None:
-    """Open, cancel or reopen these members' obligations for leader education.
+    """Update the obligations to offer these members the training for holders of elected office.
 
     An elected member has one obligation, however many offices they hold. The caller must hold the
     row locks on the members.
@@ -165,12 +165,12 @@ def recompute_leader_education(session: Session, causes: Mapping[UUID, Event[obj
 def open_introductions(
     session: Session, tree: Tree, request: OpeningRequest, limit: int = 500
 ) -> BatchResult:
-    """Create digital introduction obligations for up to `limit` members who lack one.
+    """Create obligations to offer the introductory course, for up to `limit` members without one.
 
-    The programme's deadline counts from today.
+    The deadline for the offer counts from today.
 
-    In the result, `selected` is the number of members processed. `changed` is the number of
-    members who got an open obligation. Call again until `selected` is less than `limit`.
+    In the result, `selected` is the number of members processed. `changed` is the number of members
+    who got an open obligation. Call again until `selected` is less than `limit`.
     """
     if INTRODUCTION not in MONTHS:
         raise invalid("kind", f"Add {INTRODUCTION} to the programme.")
@@ -200,7 +200,7 @@ def open_introductions(
 def _memberships_without_introduction(
     tree: Tree, request: OpeningRequest
 ) -> Select[MembershipStart]:
-    """Select current memberships that match the request and have no introduction obligation."""
+    """Select the matching current members not yet owed an offer of the introductory course."""
     moves = select(Transfer.to_unit).where(
         Transfer.member_id == MembershipStart.member_id,
         Transfer.moved_on >= MembershipStart.joined_on,

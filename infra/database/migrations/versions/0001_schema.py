@@ -124,6 +124,6 @@ def upgrade() -> None:
 
 
 def _create_partitions() -> int | None:
-    """Create the feed's first partitions, and return their last position, or None on SQLite."""
+    """Partition the event feed; return the highest position that fits, or None on SQLite."""
     connection = op.get_bind()
     return partitions.extend(connection, 0, 0) if connection.dialect.name == "postgresql" else None

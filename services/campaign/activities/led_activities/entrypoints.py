@@ -34,7 +34,7 @@ class LeaderEntrypoints(Service):
 
     @route("PUT", "/me/leader-offer", "me")
     def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
-        """Offer to lead activities in any unit (needs a public office), or withdraw the offer."""
+        """Make or withdraw an offer to lead activities. Only public office holders can offer."""
         member_id = self._lock_member(session)
         leaders.set_offer(session, member_id, body)
         return leaders.get_offer(session, member_id)

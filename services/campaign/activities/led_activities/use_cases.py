@@ -30,7 +30,7 @@ SHEET_PERIOD = timedelta(days=7)
 
 @dataclass(frozen=True, kw_only=True)
 class LeaderAnswerRequest:
-    """Accepts or declines to lead an activity, and with `series` also its later dates."""
+    """A member's answer when asked to lead an activity. `series` also answers for later dates."""
 
     accepts: bool
     is_public: bool = False
@@ -52,7 +52,7 @@ class SheetReport:
 
 @dataclass(frozen=True, kw_only=True)
 class LedActivity:
-    """An activity as its leader sees it. `link` is included once the member has accepted.
+    """An activity as its leader sees it. The meeting `link` is included once the leader accepts.
 
     `has_sheet` is true while the leader may see the participants' names.
     """
@@ -85,7 +85,7 @@ def _select_led(member_id: UUID) -> Select[Activity]:
 
 
 def _get_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
-    """Lock the activity and its series. The caller must have locked merges."""
+    """Return an activity that the member leads, locking its series. Call `lock_merges` first."""
     query = _select_led(member_id).filter_by(id=activity_id)
     if activity := session.scalar(query):
         lock_later_dates(session, activity)
@@ -132,7 +132,7 @@ def answer_request(
 
 
 def get_sheet(session: Session, request: SheetRequest) -> Sheet:
-    """Return the attendance sheet: first the leader, and then the people who signed up."""
+    """Return the names on an activity's attendance sheet: the leader, then those who signed up."""
     activity = session.scalar(_select_led(request.leader_id).filter_by(id=request.activity_id))
     if activity is None or not _has_sheet(activity):
         return Sheet(unit=None, entries=[], guests=0)
@@ -156,7 +156,7 @@ def get_sheet(session: Session, request: SheetRequest) -> Sheet:
 def report_sheet(
     session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
 ) -> Activity:
-    """Record the attendance that a leader reports. Attendees not on the leader's sheet are kept."""
+    """Record the attendance that a leader reports, keeping attendees not on the leader's list."""
     activity = _get_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
         raise Conflict(

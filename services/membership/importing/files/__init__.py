@@ -1,1 +1,1 @@
-"""Reads a file, and converts its rows to requests."""
+"""Reads an uploaded spreadsheet, and converts its rows to API requests."""

@@ -34,7 +34,7 @@ MIN_LIKENESS = 85
 MIN_ABBREVIATION = 4
 
 ASKED_FOR = ("name", *NAME_PARTS, "birth_date", "unit", "association", "joined_on", "paid_until")
-"""The fields that are also recognised in a header that is phrased as a question."""
+"""The fields whose column is recognised even if its header is a question, as in a survey."""
 
 OTHER_PERSON = re.compile("|".join(HEADERS.pop("other_person")), re.IGNORECASE)
 
@@ -43,7 +43,7 @@ Columns = Mapping[str, str]
 
 
 def header_test(fields: Collection[str], chosen: Columns) -> IsHeader:
-    """Return a predicate that tests whether a cell is a known or user-mapped header."""
+    """Return a function that tells whether a cell's text is a recognised column header."""
     known = _fields_by_header(fields)
     return lambda text: text in chosen or _normalise(text) in known
 
@@ -90,7 +90,7 @@ def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
 
 
 def _field_in(header: str, known: Mapping[str, str]) -> str | None:
-    """Return the field that a phrase inside the header names. Two-word phrases are tried first."""
+    """Return the field whose name occurs within a longer column header, or None."""
     words = header.replace("/", " ").replace("_", " ").split()
     phrases = [*map("".join, pairwise(words)), *words]
     allowed = ("email", "phone", *(ASKED_FOR if WORDS["question"].search(header) else ()))

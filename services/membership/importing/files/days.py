@@ -95,7 +95,7 @@ def _shape(text: str) -> str:
 
 
 def _read_in_each_order(text: str, years_ahead: int) -> dict[str, date]:
-    """Return the date that the text means in each valid order, such as "dmy", likeliest first."""
+    """Parse a date in each possible order of day, month and year. The likeliest comes first."""
     if not (match := THREE_NUMBERS.fullmatch(text) or SIX_DIGITS.fullmatch(text)):
         return {}
     first, separator, second, third = match.groups()

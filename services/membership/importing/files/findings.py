@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from infra.errors import Invalid
 
 SKIP = "skip"
-"""The answer that tells the import to ignore the cells that a question is about."""
+"""The answer with which the uploader tells the import to ignore a doubtful cell."""
 
 MAX_DETAIL_CHARACTERS = 60
 
@@ -33,7 +33,7 @@ class Finding:
 
 
 def ask(answers: Mapping[str, str], question: Finding) -> Finding:
-    """Return the question with the uploader's answer, or else with its first choice."""
+    """Return the question with its answer filled in. The default answer is the first choice."""
     answer = answers.get(question.key)
     proposed = question.choices[0]
     return Finding(
@@ -42,7 +42,7 @@ def ask(answers: Mapping[str, str], question: Finding) -> Finding:
 
 
 class Rejected(Invalid):
-    """Raised if the row as a whole cannot be used. Other errors only leave their cells out."""
+    """Raised to reject a whole imported row, as opposed to skipping one invalid cell."""
 
     def __init__(self, cause: str, field: str, text: str, example: str = "") -> None:
         super().__init__("The row is rejected.", {field: [text]})

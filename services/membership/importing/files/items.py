@@ -1,4 +1,4 @@
-"""Converts rows of conversations and completions to request bodies, or to error messages."""
+"""Converts spreadsheet rows about conversations or completed courses to API request bodies."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
@@ -45,10 +45,10 @@ class RowRules:
 
 
 class Items:
-    """Converts a table's rows to request items. The same table can be converted repeatedly.
+    """Converts a table's rows to API request bodies. A table can be converted more than once.
 
-    `id_of_member` looks up a member number, for requests that have a `member_id`. Raises
-    ValueError if no unit has the name or code `rules.unit`.
+    `id_of_member` returns the member id for a member number. Raises ValueError if `rules.unit` is
+    not the name or code of a unit.
     """
 
     def __init__(

@@ -26,7 +26,7 @@ FIELDS = schema_of(RegisterRow).fields | {
 FIELDS |= dict.fromkeys(("first_name", "last_name", "care_of"), FIELDS["name"])
 
 OFTEN_EMPTY = ("left_on", "reason", "union.organisation", "care_of", "affiliations")
-"""In these columns, a dash or a "no" means that there is no value, and causes no warning."""
+"""The columns in which a dash or a "no" is read as an empty cell, without a warning."""
 
 SEVERAL = {
     "email": re.compile(r"[^\s,;/<>:()]+@[^\s,;/<>()]*\w"),
@@ -45,7 +45,7 @@ EPOCH = date(1970, 1, 1)
 
 
 class Cells:
-    """Parses one row's cells into valid `values` for a RegisterRow, and collects `findings`."""
+    """Parses one imported row's cells into member fields (`values`) and warnings (`findings`)."""
 
     def __init__(self, days: Days, answers: Mapping[str, str]) -> None:
         self.values: dict[str, Any] = {}
@@ -93,7 +93,7 @@ class Cells:
             values["union"] = union
 
     def _read_status(self, text: str, header: str) -> bool:
-        """Interpret a yes or no in a status column. Returns whether the cell was handled."""
+        """Read a yes or no that says whether the person is a member. Returns True if handled."""
         if WORDS["still_member"].fullmatch(fold_words(header)):
             if WORDS["denial"].search(text):
                 self.values["has_left"] = True
@@ -171,7 +171,7 @@ class Cells:
             self.read_day(field, text)
 
     def read_paid(self, text: str, header: str) -> None:
-        """Parse a fee cell. The latest date wins, since a file can have a column per year."""
+        """Parse a cell about a paid fee into `paid_until`. With several cells, the latest wins."""
         if WORDS["no"].fullmatch(text):
             return
         years, this_year = YEARS.findall(header), clock.today().year

@@ -45,7 +45,7 @@ PARSERS: dict[str, Callable[[Any], Any]] = {
 
 
 class MemberRows:
-    """Validates a table's rows, after a first pass that finds the date order and the units."""
+    """Validates the rows of an imported file of members."""
 
     def __init__(
         self, table: Table, columns: Columns, places: Places, answers: Mapping[str, str]
@@ -64,7 +64,7 @@ class MemberRows:
         self._people = People()
         self._claims: dict[tuple[str, str | None], set[str]] = defaultdict(set)
         self._last_rows: dict[str, tuple[int, str]] = {}
-        """Maps each personal number to the row number and joining date of its last row."""
+        """For each personal number, the number and joining date of the last row that has it."""
         self._days, holders = self._survey()
         self._count_claims(holders)
 
@@ -89,11 +89,11 @@ class MemberRows:
             yield {"number": row.number, "content": content, "person": person, "new_units": new}
 
     def _without_union(self, row: Row) -> list[str]:
-        """Return the row's texts without the trade union, which needs consent to be stored."""
+        """Return the row's cells except the trade union, which may be stored only with consent."""
         return ["" if n in self._union_columns else text for n, text in enumerate(row.texts)]
 
     def _records(self) -> Iterator[Row]:
-        """Yield the rows, with the cell above in place of each ditto mark."""
+        """Yield the rows, replacing each ditto mark with the value of the cell above it."""
         above: dict[str, str] = {}
         for row in self._table.records():
             for header, text in row.cells.items():
@@ -103,7 +103,7 @@ class MemberRows:
             yield row
 
     def _survey(self) -> tuple[Days, list[Row]]:
-        """Scan the file and resolve its units. Returns a date parser and the rows with roles."""
+        """Scan the file's units and dates. Returns a date parser and the rows that list roles."""
         dated = [header for header, field in self._plain if field in DATE_FIELDS]
         pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
         for row in self._records():
@@ -222,7 +222,7 @@ class Person(NamedTuple):
 
 
 class People:
-    """Detects rows that repeat the person, or an identifying value, of an earlier row in a file."""
+    """Detects when two rows of an imported file describe the same person."""
 
     def __init__(self) -> None:
         self._first: dict[tuple[str, str], Person] = {}
@@ -253,6 +253,6 @@ class People:
 
 
 def restore_row(values: Mapping[str, Any]) -> RegisterRow:
-    """Build the row from the `values` of `MemberRows`, without validating them again."""
+    """Rebuild a RegisterRow from JSON values that `MemberRows` has already validated."""
     parsed = {name: PARSERS[name](values[name]) for name in values.keys() & PARSERS.keys()}
     return RegisterRow(**{**values, **parsed})

@@ -1,4 +1,4 @@
-"""Resolves a row's unit and association cells to a unit, and plans any new associations."""
+"""Works out which unit each imported row belongs to, and which associations must be created."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
@@ -30,7 +30,7 @@ MAX_NAME_CHARACTERS = 100
 MAX_NEW_IN_BRANCH = 200
 
 FEW_ASSOCIATIONS = 20
-"""If a file names more associations than this, and over one per two rows, the column is suspect."""
+"""A file may name this many associations before the import suspects a wrongly mapped column."""
 
 
 class Place(NamedTuple):
@@ -46,7 +46,7 @@ class Place(NamedTuple):
 
 
 class Places:
-    """Resolves the unit and association cells of one file's rows. `top` is the import's unit."""
+    """Works out which unit each row of a file belongs to. `top` is the unit imported into."""
 
     def __init__(
         self,
@@ -58,7 +58,7 @@ class Places:
     ) -> None:
         self.names = UnitNames(units, HOME_KINDS)
         self.new: dict[str, dict[str, str]] = {}
-        """The name and parent of each planned association, by code."""
+        """The name and parent of each association that the import will create, by unit code."""
         self._top, self._answers, self._may_create = top, answers, may_create
         self._default = top if top and self.names.kind_of(top) in HOME_KINDS else None
         self._new_in: dict[str, list[str]] = defaultdict(list)
@@ -66,7 +66,7 @@ class Places:
         self._choices = [CREATE, SKIP]
 
     def plan(self, cells: Counter[tuple[str, str]]) -> None:
-        """Resolve all (unit, association) pairs. New associations get the commonest spelling."""
+        """Find the unit for each pair of unit and association names that occurs in the file."""
         names = {association for _, association in cells}
         if len(names) > max(FEW_ASSOCIATIONS, cells.total() / 2):
             self._choices.reverse()
@@ -81,7 +81,7 @@ class Places:
                 self._places[pair] = rejection
 
     def of(self, unit: str, association: str) -> Place:
-        """Return the row's place. Raises Rejected if it is outside the import's unit."""
+        """Return the unit that a row's cells name. Raises Rejected if outside the import's unit."""
         place = self._places[unit, association]
         if isinstance(place, Rejected):
             raise place.with_traceback(None)

@@ -1,6 +1,6 @@
-"""Copies a file without the rows of people with protected personal details.
+"""Removes the rows of people with protected personal details from an uploaded file.
 
-The copy replaces the upload, so no choice of sheet, header row or columns brings a row back.
+The cleaned copy replaces the upload, so reading the file with other settings cannot restore them.
 """
 
 import gzip
@@ -30,11 +30,11 @@ DROPPED = (
 )
 
 PLACEHOLDER = ["-"]
-"""Replaces a protected row. An empty row would be skipped, so the preview could not explain it."""
+"""The row that replaces a protected person's row, so that the preview can report the removal."""
 
 
 def screened_copy(sheets: list[Sheet], is_header: IsHeader, encoding: str | None) -> str | None:
-    """Return the sheets as JSON without the protected rows, or None if there are no such rows."""
+    """Return the sheets as JSON without protected people's rows, or None if they have none."""
     marked = [set(_marked_rows(sheet, is_header)) for sheet in sheets]
     if not any(marked):
         return None

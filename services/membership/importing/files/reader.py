@@ -27,7 +27,7 @@ from services.membership.importing.files.columns import (
 from services.membership.importing.files.protected_rows import read_copy, screened_copy
 
 MAX_MEMORY_BYTES = 320 * 2**20
-"""Leaves room for the service in a container of 512 MB."""
+"""The memory limit of the file-reading process. It leaves room for the service within 512 MB."""
 
 
 MAX_CPU_SECONDS = 600
@@ -42,7 +42,7 @@ LOOKS: dict[str, Callable[[str], bool]] = {
     "email": lambda text: "@" in text,
     "personal_number": PERSONAL_NUMBERS.is_in,
 }
-"""For each field, a test of whether a cell looks like it. Used for columns with unknown headers."""
+"""Tests that guess a column's field from its cells, for columns whose header is not recognised."""
 
 CHUNK_ROWS = 500
 """The maximum number of rows that the reader process sends to the service in one message."""
@@ -58,7 +58,7 @@ NO_TABLE: dict[str, Any] = {
 
 
 class Task(TypedDict):
-    """The reader's job: describe the table or, if `columns` is given, validate its rows."""
+    """A job for the file-reading process: describe a file, or validate it if `columns` is set."""
 
     fields: list[str]
     layout: dict[str, Any]

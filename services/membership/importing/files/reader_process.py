@@ -29,9 +29,10 @@ TOO_COMPLEX = {
 def run_reader(
     task: reader.Task, pieces: Iterable[bytes]
 ) -> Generator[dict[str, Any] | None, None, None]:
-    """Yield the reader's messages, and None while waiting. Closing the generator ends the reader.
+    """Read a file in a subprocess. Yields the subprocess's messages, or None while waiting.
 
-    If the reader exceeds its limits, the last message is a `{"problem"}`.
+    Closing the generator stops the subprocess. If it runs out of time or memory, the last message
+    has a `problem` key.
     """
     # Keep secrets from the reader process. It only needs the programme, for the column headers.
     env = {name: value for name, value in os.environ.items() if not name.startswith("SAMTAL_")}

@@ -14,7 +14,7 @@ from services.membership.importing.files.spellings import ROLES, WORDS, fold_wor
 from services.membership.importing.files.unit_names import is_misspelling
 
 TITLE = "elected_office"
-"""The role that an unrecognised title gets. The title is shown, but grants no permissions."""
+"""The role given to a member whose title is not recognised. It grants no permissions."""
 
 MAX_TITLE_CHARACTERS = 60
 MAX_ROLES = 10
@@ -31,7 +31,7 @@ LEVELS = {
 def read_roles(
     text: str, place: Place, places: Places, answers: Mapping[str, str], findings: list[Finding]
 ) -> list[dict[str, Any]]:
-    """Parse the cell, and return the fields of a RowRole for each role that is still held."""
+    """Parse a cell that lists a member's roles, and return a dict for each current role."""
     roles: list[dict[str, Any]] = []
     is_former = False
     parts = [part.strip() for part in WORDS["between_roles"].split(text)[:MAX_ROLES]]
@@ -92,7 +92,7 @@ def _read_role(
 
 
 def _read_where(words: str, place: Place, places: Places) -> dict[str, str] | None:
-    """Return the level, or the unit in the row's branch, that the words name, or else None."""
+    """Parse the words that say where a role is held. Returns a `level` or a `unit`, or None."""
     words = WORDS["before_unit"].sub("", words)
     if words in LEVELS:
         return {"level": LEVELS[words]}

@@ -30,7 +30,7 @@ def abbreviates(short: str, name: str) -> bool:
 
 
 def expand(short: str, known: Mapping[str, str]) -> str | None:
-    """Return the value in `known` whose name `short` abbreviates, or None if it is ambiguous."""
+    """Look up an abbreviation among the keys of `known`. Returns None if it is ambiguous."""
     values = {value for name, value in known.items() if abbreviates(short, name)}
     return values.pop() if len(values) == 1 else None
 

@@ -94,7 +94,7 @@ class UnitNames:
         return {unit["code"]: unit["name"] for unit in units if unit["open"]}
 
     def similar(self, text: str, within: str | None) -> tuple[str | None, list[str]]:
-        """Return the code of the unit that a misspelt name likely means, and other candidates."""
+        """Return the code of the unit that a misspelt name probably means, and other candidates."""
         scores = self._similar(text, within)
         codes = list(scores)
         sure = [code for code in codes if scores[code] >= SURE_LIKENESS]
@@ -151,7 +151,7 @@ class UnitNames:
         return unit["code"] == code or (parent is not None and self._is_within(parent, code))
 
     def _similar(self, text: str, within: str | None) -> dict[str, float]:
-        """Return the likeness, from 0 to 100, of the most similar units, by code."""
+        """Return the units whose names most resemble the text, as {code: score from 0 to 100}."""
         folded = _fold(text)
         # Also try without the last word, which may be a misspelt suffix such as "kommun".
         stems = {*_stems(text), _without_accents(folded.rpartition(" ")[0]).removesuffix("s")}
@@ -181,7 +181,7 @@ def has_initial(name: str) -> bool:
 
 
 def may_mean(text: str, name: str) -> bool:
-    """Return whether the text is the name misspelt, with a remark, or with an initial."""
+    """Return whether `text` could be a misspelt, abbreviated or annotated form of `name`."""
     is_short = has_initial(text) and abbreviates(stem_of(text), stem_of(name))
     return is_short or is_misspelling(REMARK.sub("", text), REMARK.sub("", name), edits=1)
 

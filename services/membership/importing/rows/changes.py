@@ -1,4 +1,4 @@
-"""Compares an imported row with its member, and applies it with the same events as the API."""
+"""Updates an existing member from an imported row, and publishes the same events as the API."""
 
 from collections.abc import Mapping
 from typing import Any

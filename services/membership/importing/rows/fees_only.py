@@ -24,7 +24,7 @@ from services.membership.register.lists.search import may_have_name
 
 
 class FeesImport(RegisterImport):
-    """Imports fees. Names, units and joining dates only identify members who have no number."""
+    """Imports fee payments. A row's name is used only to find a member who has no member number."""
 
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         lock_identities(self.session)
@@ -49,7 +49,7 @@ class FeesImport(RegisterImport):
         ]
 
     def _find_by_name(self, row: RegisterRow) -> Member | None:
-        """Find the only member without a number who has the row's name and unit or join date."""
+        """Find a member who has no member number by name, plus unit or joining date, if unique."""
         if not row.name:
             return None
         query = select(Member).where(

@@ -17,7 +17,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 SETUP = "samtal setup"
-"""The `recruited_by` value that marks the member created by setup, until an import matches them."""
+"""The `recruited_by` value that marks the first chair, until an imported row matches them."""
 
 
 SAME_SOUNDS = (
@@ -50,7 +50,7 @@ def is_first_row(vault: Vault, member: Member, row: RegisterRow) -> bool:
 
 
 def is_same_name(name: str, other: str) -> bool:
-    """Return whether two names differ only in spelling, in order, or by further names.
+    """Return whether two names are the same apart from spelling, word order or extra names.
 
     A family may share an e-mail address, so a common surname or a similar first name is not enough.
     """

@@ -92,7 +92,7 @@ def derive_id(tree: Tree, vault: Vault, row: RegisterRow) -> UUID:
 def find_namesakes(
     session: Session, tree: Tree, vault: Vault, reaches: Reaches, row: RegisterRow
 ) -> set[UUID]:
-    """Return the members in the row's branch whose name and birth date fit the row."""
+    """Return the ids of the members in the row's branch who match its name and birth date."""
     blind_indexes = blind_indexes_of_name(vault, row.name)
     named = (
         select(NameWord.member_id)
@@ -148,7 +148,7 @@ def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
 
 
 def _find_renamed(session: Session, people: Sequence[Indexes]) -> dict[bytes | None, list[Match]]:
-    """Find members without a number by the blind index of their former name and e-mail address."""
+    """Find members who have no member number by the name and e-mail address they used to have."""
     blind_indexes = [
         blind_index.hex() for indexes in people if (blind_index := indexes[FORMER_IDENTITY])
     ]

@@ -1,4 +1,4 @@
-"""Registers the people of a file who match no member."""
+"""Creates members for the imported rows that match no existing member."""
 
 from collections.abc import Collection, Mapping
 from contextlib import suppress
@@ -33,7 +33,7 @@ Outcomes = dict[int, Outcome[Member]]
 
 @dataclass(frozen=True)
 class NewMembers:
-    """Registers the imported rows that match no member. Dicts are keyed by the row's index."""
+    """Creates members for the imported rows that match no existing member."""
 
     session: Session
     tree: Tree
@@ -47,14 +47,14 @@ class NewMembers:
         return outcomes
 
     def preview(self, requests: Requests, holders: Collection[int]) -> Outcomes:
-        """Simulate `store`. The caller must roll back. `holders` are the rows that list roles."""
+        """Return what `store` would do. The caller must roll the transaction back afterwards."""
         outcomes = self._accept_strangers({n: requests[n] for n in requests if n not in holders})
         rules, others = self._judge({n: requests[n] for n in requests if n not in outcomes})
         insert_ignore(self.session, Member, [member for _, member in rules.accepted])
         return outcomes | others
 
     def _accept_strangers(self, requests: Requests) -> Outcomes:
-        """Quickly preview the new members who match no stored record, and skip the others."""
+        """Preview, without writing anything, the rows that resemble no record in the register."""
         if self.lookup is None:
             return {}
         people, ids = self.lookup.people, {}

@@ -1,4 +1,4 @@
-"""Gives a member the roles in their row. A role that cannot be given is skipped and reported."""
+"""Gives members the roles listed in an imported file, and reports roles that cannot be given."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -38,7 +38,7 @@ class RowRoles:
     revealed: set[UUID]
 
     def start(self, member: Member, row: RegisterRow) -> Iterator[Finding]:
-        """Start the row's roles that the member lacks, and yield a finding for each role."""
+        """Give the member any roles in the row that they lack, and yield a remark on each role."""
         query = select(HeldRole).where(HeldRole.member_id == member.id)
         earlier = self.session.scalars(query).all()
         for row_role in dict.fromkeys(row.roles or ()):
@@ -72,7 +72,7 @@ class RowRoles:
                 yield self._start(member, row, row_role, unit, question)
 
     def _unit_of(self, member: Member, row_role: RowRole) -> str:
-        """Return the role's unit. The default is the member's unit, which grants the least."""
+        """Return the unit in which an imported role is held, by default the member's own unit."""
         if row_role.unit and self.tree.get(row_role.unit):
             return row_role.unit
         path = self.tree.path(member.unit)
@@ -123,7 +123,7 @@ class RowRoles:
         return question
 
     def _with_free_title(self, request: RoleRequest, title: str) -> RoleRequest:
-        """Append a number to a title that is taken, since a title has one holder per unit."""
+        """Add a number to the role's title if somebody in the unit already holds that title."""
         query = select(HeldRole.single_role).filter_by(unit=request.unit, ended_on=None)
         taken = set(self.session.scalars(query))
         sphere = "off_board" if WORDS["off_board"].search(title) else "party"

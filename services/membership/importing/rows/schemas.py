@@ -77,7 +77,7 @@ class RegisterRow(MemberPatch):
 
     @property
     def member_fields(self) -> dict[str, Any]:
-        """The member's own fields that the row states."""
+        """The fields of a member record for which this row has a value."""
         fields = provided_fields(self).items()
         return {
             name: value for name, value in fields if value is not None and name not in OWN_FIELDS

@@ -26,7 +26,7 @@ from services.membership.register.merges import POSTAL_ADDRESS
 
 @dataclass(frozen=True)
 class StaleCells:
-    """Removes the cells whose values Samtal has since replaced. Call `load` before `remove`."""
+    """Drops imported values that are older than the register's. Call `load` before `remove`."""
 
     session: Session
     tree: Tree
@@ -82,7 +82,7 @@ class StaleCells:
     def _current_membership(
         self, member: Member, row: RegisterRow, replaced: Replaced
     ) -> dict[str, Any]:
-        """Return replacements for the row's unit, joining date and departure, where outdated."""
+        """Return the register's unit and membership dates where the imported row's are outdated."""
         cells: dict[str, Any] = {}
         former_units = replaced.get("unit", ())
         if any(self.tree.within(unit, row.unit or "") for unit in former_units):
@@ -101,7 +101,7 @@ class StaleCells:
 
 
 def _is_stale_departure(member: Member, row: RegisterRow, formers: Collection[str]) -> bool:
-    """Return whether the row's information about leaving has since been changed in Samtal.
+    """Return whether the row's leaving date is an old value that was later changed in Samtal.
 
     `formers` has the member's earlier values of `left_on`. An empty string means "had not left".
     """

@@ -68,13 +68,13 @@ class RegisterImport:
     preview: bool = False
     answers: Mapping[str, str] = field(default_factory=dict)
     findings: dict[int, list[Finding]] = field(default_factory=lambda: defaultdict(list))
-    """The questions and warnings, by the row's index."""
+    """The questions and warnings about each imported row, by the row's index."""
     changed_fields: dict[UUID, list[str]] = field(default_factory=dict)
     """The fields that the rows have changed, by member id."""
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended."""
     revealed: set[UUID] = field(default_factory=set)
-    """The ids of possible duplicates that a rejected row reveals, which go in the access log."""
+    """The ids of members whose existence a row's error reveals. They go in the access log."""
 
     people: list[Indexes] = field(default_factory=list)
     """The blind indexes of each row that was passed to `store`, in order."""
@@ -152,7 +152,7 @@ class RegisterImport:
         return outcomes | self._join(again)
 
     def _with_departure(self, n: int, row: RegisterRow, member: Member | None) -> RegisterRow:
-        """Fill in a departure's missing date or reason, from the register if possible."""
+        """Fill in a missing leaving date or reason in the row, from the register if possible."""
         if not (row.left_on or row.reason or row.has_left):
             return row
         left_on, reason = row.left_on, row.reason
@@ -174,7 +174,7 @@ class RegisterImport:
     def _without_faults(
         self, n: int, row: RegisterRow, problem: Problem, member: Member | None = None
     ) -> RegisterRow | None:
-        """Return the row without the cells that caused the problem, or None to reject it."""
+        """Return the row without the cells that caused `problem`, or None to reject the row."""
         if isinstance(problem, Rejected | Duplicate | Erased):
             return None
         named = {name.partition(".")[0] for name in problem.errors}
@@ -240,7 +240,7 @@ class RegisterImport:
         )
 
     def _differences(self, member: Member, row: RegisterRow) -> list[str]:
-        """Return the fields that differ. Raises a Problem if the row must not be applied."""
+        """Return the fields that the row would change. Raises a Problem if it is not allowed."""
         if member.status == "erased":
             text = "This member was erased. Remove the row. A new join needs a new id."
             raise Rejected("removed", "id", text)
@@ -262,7 +262,7 @@ class RegisterImport:
         return fields
 
     def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
-        """Raise Erased if the row would backdate the join date into an erased membership."""
+        """Raise Erased if the row's joining date reaches back into a membership that was erased."""
         if last_day(row.joined_on) < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
             if erased.includes(self.tree, member, first_day(row.joined_on)):

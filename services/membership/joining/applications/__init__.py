@@ -1,1 +1,1 @@
-"""The public form for joining. `register/admissions.py` makes members of the applicants."""
+"""The public form for joining the party. Applicants are admitted in `register/admissions.py`."""

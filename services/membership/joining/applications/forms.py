@@ -49,7 +49,7 @@ MAX_UNCONFIRMED_PER_CLIENT = 100
 
 MAX_UNCONFIRMED_PER_UNIT = 500
 MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""The forms that each client may still send to a unit that has reached its daily limit."""
+"""How many unconfirmed forms one IP address may send in a day if the unit is at its daily limit."""
 
 
 MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
@@ -64,9 +64,9 @@ SIGN_IN_GRACE = timedelta(minutes=5)
 def submit_form(
     session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
 ) -> bool:
-    """Store a joining form. Returns False if its mailbox is over the limit and gets no code.
+    """Store a joining form. Returns False if too many mails were sent to mail another code.
 
-    The call is idempotent, and never looks at the register.
+    The call is idempotent, and never looks at the member register.
     """
     details = Details(
         name=request.name,
@@ -111,7 +111,7 @@ def submit_form(
 
 
 def check_application(caller: Caller, tree: Tree, application: Application) -> None:
-    """Raise unless the caller may decide on the application."""
+    """Raise an error unless the caller may approve or decline the application."""
     caller.must_reach(tree, application.unit)
     if application.status == "unconfirmed":
         raise NotFound("There is no such application.")
@@ -145,11 +145,10 @@ def has_sender(
 
 
 def erase_applications(session: Session, person: Member | Prospect) -> None:
-    """Empty the joining forms that have the person's e-mail address and first name.
+    """Erase the personal data in the joining forms that have the person's e-mail and first name.
 
-    The name must match because relatives share addresses. Other units' forms are kept, or erasing
-    an invented record could cancel anybody's form. An emptied form still counts for the rate
-    limits.
+    The name must match because relatives share e-mail addresses. Forms sent to other units are
+    kept, because an officer could otherwise cancel anybody's form by erasing a fake member.
     """
     forms = update(Application).where(has_sender(person))
     if top := caller_unit():
@@ -191,7 +190,7 @@ def has_too_many_new_memberships(session: Session, client_index: bytes | None) -
 
 
 def free_mailbox_index(session: Session, vault: Vault, email: str, client: bytes) -> bytes | None:
-    """Return the mailbox's blind index, or None if the mailbox has reached its daily mail limit."""
+    """Return a hash that identifies the mailbox, or None if it has had too many mails today."""
     blind_index = vault.index("mailbox", mailbox_of(email))
     is_mailed = Application.mailbox_index == blind_index
     total = _count_recent_forms(session, is_mailed)
@@ -235,7 +234,7 @@ def use_up_codes(session: Session, application: Application) -> None:
 
 
 def use_sign_in(session: Session, token: str) -> UUID:
-    """Return the id of the member whom this form token just created. A token works only once."""
+    """Exchange a joining form's token for the new member's id, to sign them in. Works only once."""
     application = lock_by_token(session, token)
     if application and application.sign_in_index:
         blind_index, application.sign_in_index = application.sign_in_index, None

@@ -38,15 +38,15 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 
 MAX_SHARING_PHONE = 10
-"""A phone number that more members share is an office's or a placeholder, and is not a match."""
+"""A phone number is ignored in matching if more members than this share it, as in an office."""
 
 
 def find_member(
     session: Session, tree: Tree, vault: Vault, application: Application
 ) -> KnownMember | None:
-    """Return the best match among the visible members who have the applicant's e-mail address.
+    """Return the member who has the applicant's e-mail address and best matches their name.
 
-    A current member's record from an unrelated unit could be fake, so it never counts as `member`.
+    A record from an unrelated unit could be fake, so it never marks the applicant as a member.
     """
     details = details_of(vault, application)
     query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
@@ -71,11 +71,11 @@ def find_member(
 
 
 def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
-    """Lock and return the applicant's own prospect records, earliest first.
+    """Lock and return the prospect records that describe the applicant, earliest first.
 
-    A record matches by e-mail address, or by the token of an interest form plus the first name. The
-    token counts only if that form is the record's sole source, because anybody who knows a
-    prospect's details can add a form to their record.
+    A record matches by e-mail address, or by first name and the token of an earlier interest form.
+    That form must be the record's only source, because anybody who knows a prospect's details can
+    add a form to their record.
     """
     email_index = blind_index_of_email(vault, details)
     is_same = Prospect.email_index == email_index
@@ -123,7 +123,7 @@ def find_likely_members(
 
 
 def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElement[bool]:
-    """SQL condition: a word in the member's name begins like a word in `name`.
+    """SQL condition: a word in the member's name has the same first letters as a word in `name`.
 
     Members outside `branch` need two such words. This keeps the number of members to decrypt small.
     """

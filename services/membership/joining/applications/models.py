@@ -22,11 +22,11 @@ RETENTION = {
     "joined": timedelta(days=1),
     "declined": timedelta(days=7),
 }
-"""How long an application is kept in each status. Rate limits need it for at least a day."""
+"""How long an application is kept, by status. The minimum is a day, for the daily rate limits."""
 
 
 class Details(TypedDict):
-    """What the applicant sent, stored encrypted. `interest_token` is a hexadecimal digest."""
+    """The personal details in a joining form, stored encrypted. `interest_token` is hashed."""
 
     name: str
     email: str
@@ -87,7 +87,7 @@ def blind_index_of_email(vault: Vault, details: Details) -> bytes:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicationSubmitted(MembershipFact, subject="application/{application_id}"):
-    """Somebody sent the joining form and awaits a code. It is unverified, so do not count it."""
+    """Somebody sent the joining form, but has not yet confirmed it. Statistics must ignore it."""
 
     application_id: UUID
 

@@ -100,9 +100,9 @@ def _applicant(session: Session, tree: Tree, vault: Vault, application: Applicat
 def export_applications(
     session: Session, vault: Vault, person: Member | Prospect, *, is_own: bool = False
 ) -> list[Mapping[str, object]]:
-    """Return the form that created the member, and those with their e-mail address and first name.
+    """Return the joining forms that a person has sent, for their personal data export.
 
-    The name must match because relatives share addresses. Officers get only their units' forms.
+    Forms match by e-mail address and first name. An officer gets only the forms of their own units.
     """
     tree, top = load_tree(session), None if is_own else caller_unit()
     author = person.identified_by if isinstance(person, Member) else None

@@ -20,10 +20,10 @@ EARLIEST_BIRTH = date(1900, 1, 1)
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningRequest:
-    """A person's own request to join. The page generates `token`, and confirms the form with it.
+    """A person's request to join the party. The web page generates `token` to identify the form.
 
-    `interest_token` is the token of an earlier `POST /interest`, and links the applicant to the
-    prospect who sent only that request. `via` is the token in a recruiting member's personal link.
+    `interest_token` links the applicant to their earlier `POST /interest` request, if any. `via` is
+    the token in the personal link of the member who recruited them.
     """
 
     token: LinkToken
@@ -60,14 +60,14 @@ class JoiningRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningResponse:
-    """If `is_over_limit`, the form was stored but no code was mailed. Use an earlier code."""
+    """The result of sending a joining form. If `is_over_limit`, no new code was mailed."""
 
     is_over_limit: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
-    """Confirms a joining form with a mailed code. `token` is the form's, or else a new one."""
+    """Confirms a joining form with a mailed code. Send the form's `token`, or a new one if lost."""
 
     token: LinkToken
     email: PastedEmail
@@ -81,7 +81,7 @@ class DecisionRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicationStatus:
-    """A `waiting` application needs a registrar's decision."""
+    """The status of an application to join. `waiting` means that a registrar must decide."""
 
     status: Literal["waiting", "joined", "declined"]
     unit: UnitCode
@@ -127,7 +127,7 @@ class ApplicationResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicationsResponse:
-    """A page of applications, and the `total` of all pages."""
+    """A page of applications to join. `total` is the number of applications on all pages."""
 
     items: list[ApplicationResponse]
     next: str | None

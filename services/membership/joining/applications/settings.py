@@ -13,7 +13,7 @@ from infra.validation.schema import from_attributes
 
 
 class JoiningSettings(Base):
-    """The party's settings for joining. The table has one row, or none until they are changed."""
+    """The party's settings for joining. The table's only row is created when they first change."""
 
     __tablename__ = "joining_settings"
 
@@ -37,7 +37,7 @@ class JoiningFee:
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningRule(JoiningFee):
-    """With `needs_approval`, nobody joins by the public form until a registrar approves."""
+    """The fee details, and whether applicants need a registrar's approval to become members."""
 
     needs_approval: bool
 

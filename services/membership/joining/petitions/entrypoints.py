@@ -48,12 +48,12 @@ class PetitionEntrypoints(EntrypointsBase):
 
     @route("GET", "/petitions/<uuid:petition_id>", None, checks_itself=("petition_id",))
     def get_petition(self, session: Session, tree: Tree, petition_id: UUID) -> PetitionResponse:
-        """Read a petition and its counts. It names no signer."""
+        """Get a petition and its number of signatures, without the signers' names."""
         return describe_petition(tree, get_row(session, Petition, petition_id))
 
     @route("GET", "/me/petitions", "me")
     def list_my_petitions(self, session: Session, tree: Tree) -> schemas.OpenPetitions:
-        """List the open petitions of the member's unit and those above it, newest first."""
+        """List the open petitions of the member's unit and the units above it, newest first."""
         unit = get_own_member(session).unit
         return schemas.OpenPetitions(items=use_cases.list_open_above(session, tree, unit))
 
@@ -63,7 +63,7 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> PetitionResponse:
         """Change a petition.
 
-        The wording cannot change once somebody has signed. After closing, only `paper` can change.
+        The wording is fixed once somebody has signed. A closed petition accepts only `paper`.
         """
         use_cases.change_petition(session, tree, petition, body)
         return describe_petition(tree, petition)
@@ -80,7 +80,7 @@ class PetitionEntrypoints(EntrypointsBase):
     def write_petition_outcome(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.OutcomeRequest
     ) -> PetitionResponse:
-        """Publish a closed petition's outcome and mail it to the signers. This works once."""
+        """Publish a closed petition's outcome and mail it to the signers. It cannot be changed."""
         use_cases.write_outcome(session, tree, petition, body.outcome)
         return describe_petition(tree, petition)
 
@@ -103,7 +103,7 @@ class PetitionEntrypoints(EntrypointsBase):
         "POST", "/signatures/<uuid:signature_id>/remove", ORGANISE, checks_itself=("signature_id",)
     )
     def remove_signature(self, session: Session, signature_id: UUID, body: NoContent) -> NoContent:
-        """Delete a signature that is false or whose signer asks for it. This is audit-logged."""
+        """Delete a signature that is fake, or at the signer's request. This is audit-logged."""
         signature = get_row(session, Signature, signature_id)
         petition = self.get_reachable(session, Petition, signature.petition_id)
         signers.withdraw_signature(session, signature)
@@ -114,10 +114,10 @@ class PetitionEntrypoints(EntrypointsBase):
     def submit_signature(
         self, session: Session, vault: Vault, body: schemas.SignatureRequest
     ) -> NoContent:
-        """Ask to sign. A code of twelve digits is sent by mail, and is valid for 30 minutes.
+        """Sign a petition. The signer confirms with a mailed 12-digit code, valid for 30 minutes.
 
-        A mailbox gets at most six mails a day, and four from one client, which the response does
-        not reveal. After 100 forms for a petition in a day, a client gets status 429.
+        One e-mail address gets at most six mails a day, four per client. Further mails are silently
+        dropped. A client may send 100 forms a day for one petition (status 429).
         """
         client, tree = context.current().client, self.unit_tree(session)
         signing.submit_form(session, tree, vault, body, client.address if client else "")

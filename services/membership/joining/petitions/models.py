@@ -21,11 +21,11 @@ MAX_PAPER = 1_000_000
 
 
 class Petition(Replayable):
-    """A public demand to a `recipient`, which people can sign. `revision` rises with rewording.
+    """A public demand to a `recipient`, which people can sign. Rewording it increases `revision`.
 
-    `online` counts the confirmed signatures, even after their details are deleted, and `paper` the
-    signatures on paper. Paper signatures count towards goals on the day `paper_on` in the unit
-    `paper_unit`. Both are set once, so that a correction applies to the same day and unit.
+    `online` and `paper` are the numbers of confirmed online signatures and of paper signatures. For
+    goals, paper signatures are credited to the day `paper_on` and the unit `paper_unit`. These two
+    never change, so that a corrected number replaces the original.
     """
 
     __tablename__ = "petition"
@@ -59,7 +59,7 @@ class Petition(Replayable):
 
 
 class SignerData(TypedDict):
-    """What a signer sent, stored as encrypted JSON. `via` is removed at the confirmation."""
+    """A signer's personal details, stored encrypted. `via` is removed once they have confirmed."""
 
     name: str
     email: str
@@ -69,11 +69,11 @@ class SignerData(TypedDict):
 
 
 class Signature(MailedCode):
-    """A signature form. Once confirmed, it counts on the day `signed_on` in the unit `counted_in`.
+    """A signature on a petition. For goals, it is credited to `signed_on` and unit `counted_in`.
 
-    `personal` holds the encrypted SignerData. `token_digest` is the hash of the browser's token,
-    and `link_digest` of the token in the signer's mail. `mailbox_index` limits each mailbox to one
-    signature. Export and erasure find the row by `email_index` and `first_name_index`.
+    `personal` holds the encrypted SignerData. `token_digest` and `link_digest` are hashes of the
+    tokens in the signer's browser and mail. `mailbox_index` limits each mailbox to one signature.
+    Export and erasure find the row by `email_index` and `first_name_index`.
     """
 
     __tablename__ = "signature"
@@ -95,14 +95,14 @@ IS_SIGNED = Signature.signed_on.is_not(None)
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
-    """Somebody signed a petition and awaits a mailed code. It is unverified: do not count it."""
+    """Somebody signed a petition, but has not yet confirmed it. Do not count it in statistics."""
 
     signature_id: UUID
 
 
 @dataclass(frozen=True, kw_only=True)
 class SignaturesCounted(MembershipFact, subject="unit/{unit}"):
-    """A unit's count of petition signatures on the day `counted_on` changed by `change`.
+    """The number of petition signatures that a unit collected on one day went up or down.
 
     The event names no petition, because that could reveal what a new prospect has signed.
     """
@@ -114,7 +114,7 @@ class SignaturesCounted(MembershipFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True, kw_only=True)
 class PetitionOutcomeWritten(MembershipFact, subject="petition/{petition_id}"):
-    """An officer wrote what came of a petition. Each event names up to 1,000 signatures to mail."""
+    """An officer published a petition's outcome. Each event lists up to 1,000 signers to mail."""
 
     petition_id: UUID
     signature_ids: list[UUID]

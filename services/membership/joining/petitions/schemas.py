@@ -88,7 +88,7 @@ class SignatureRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureCodeRequest:
-    """Confirms a signature with the mailed `code`. `token` is the token that the form sent."""
+    """Confirms a signature with the mailed `code`. `token` is the one sent with the signature."""
 
     token: LinkToken
     code: TypedCode

@@ -1,4 +1,4 @@
-"""Lists, exports and deletes the details of those who have signed."""
+"""Lists, exports and deletes the personal details of people who have signed a petition."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -39,7 +39,7 @@ DELETE_BATCH_SIZE = 500
 def list_signers(
     session: Session, vault: Vault, petition: Petition, query: Paging
 ) -> Page[ListedSignature]:
-    """Return a page of names, oldest first. The caller logs the access."""
+    """Return a page of a petition's signers, oldest first. The caller must log the access."""
     signed = select(Signature).where(Signature.petition_id == petition.id, IS_SIGNED)
     rows = page(session, signed, (Signature.id,), query, ascending=True)
     items = [
@@ -75,7 +75,7 @@ def withdraw_signature(session: Session, signature: Signature) -> None:
 
 
 def delete_expired_signatures(session: Session) -> bool:
-    """Delete a batch of unconfirmed forms and old signatures. Returns whether more may wait."""
+    """Delete a batch of expired signatures, confirmed or not. Returns whether more may remain."""
     cutoff = clock.today() - RETENTION
     closed_units = select(Unit.code).where(~Unit.open, Unit.valid_from < cutoff)
     over = select(Petition.id).where((Petition.last_day < cutoff) | Petition.unit.in_(closed_units))
@@ -89,9 +89,9 @@ def delete_expired_signatures(session: Session) -> bool:
 
 
 def erase_signatures(session: Session, person: Member | Prospect) -> None:
-    """Delete the signatures with the person's e-mail address and first name, in the caller's units.
+    """Delete a person's signatures on the petitions of the caller's units.
 
-    The counts are kept, or erasing an invented record would reveal whether somebody has signed.
+    The totals stay the same, or an officer could learn who has signed by erasing a fake member.
     """
     is_reached = is_within(Petition.unit, load_tree(session), caller_unit() or ROOT)
     is_theirs = has_sender(person, Signature)
@@ -115,7 +115,7 @@ def export_signatures(
 
 
 def withdraw_all_but(session: Session, kept: set[UUID], known_until: datetime) -> int:
-    """After a restore from backup, withdraw again the signatures that had been withdrawn.
+    """After a restore from backup, delete the signatures that were withdrawn since the backup.
 
     These are the signatures sent by `known_until` that are not in `kept`. Returns their number.
     """

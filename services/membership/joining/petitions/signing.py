@@ -32,11 +32,11 @@ from services.membership.member_details.identities import blind_index_of_first_n
 from services.membership.member_details.vault import Vault
 
 MAX_DAILY_FORMS_PER_CLIENT = 100
-"""The limit per petition. It lets a whole meeting sign from one IP address, but stops a bot."""
+"""The daily limit on signatures per petition and IP address. It allows for a whole meeting."""
 
 MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 4
-"""The daily limit on mails that one client can trigger to one mailbox, over all petitions."""
+"""The daily limit on confirmation mails that one IP address can trigger to one mailbox."""
 
 
 def submit_form(
@@ -94,7 +94,7 @@ def _find_form(session: Session, token: str) -> Signature | None:
 
 
 def _link_token(vault: Vault, petition_id: UUID, email: str) -> str:
-    """Derive the link token from the e-mail address, so that every mail has the same link."""
+    """Return the token for a signer's link. It is the same in every mail about one petition."""
     return vault.index("signature.link", f"{petition_id} {email.casefold()}").hex()[:32]
 
 
@@ -112,7 +112,7 @@ def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest
 
 
 def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None:
-    """Count a form whose code was right. If the mailbox has already signed, update its details."""
+    """Confirm a signature. If its e-mail address has already signed, only update the details."""
     # Take this lock first, because an erasure locks prospects and signatures in the other order.
     lock_identities(session)
     signed = select(Signature.petition_id).filter_by(token_digest=digest(token))
@@ -143,7 +143,7 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None
 
 
 def count_signature(session: Session, petition: Petition, row: Signature, change: int) -> None:
-    """Add `change` to the counts for a confirmed signature. The caller has locked the petition."""
+    """Add `change` to the petition's number of signatures. The petition must be locked."""
     if row.signed_on and row.counted_in:
         petition.online += change
         event = SignaturesCounted(unit=row.counted_in, counted_on=row.signed_on, change=change)
@@ -151,7 +151,7 @@ def count_signature(session: Session, petition: Petition, row: Signature, change
 
 
 def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLetter]:
-    """Return the mail details for confirmed signatures, and for forms whose code is still valid."""
+    """Return the details needed to mail signers. Forms whose code has expired are skipped."""
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(Signature.id.in_(ids), IS_SIGNED | Signature.is_open())
     letters = []

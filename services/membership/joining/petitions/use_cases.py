@@ -84,7 +84,7 @@ def close_petition(petition: Petition) -> None:
 
 
 def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str) -> None:
-    """Publish a closed petition's outcome, and have it mailed to the signers, only once."""
+    """Publish a closed petition's outcome and have it mailed to the signers, once per petition."""
     if petition.outcome == outcome:
         return
     if petition.is_open(tree):

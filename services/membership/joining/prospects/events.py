@@ -28,7 +28,7 @@ class ProspectAsked(MembershipFact, subject="prospect/{prospect_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectAskVoided(MembershipFact, subject="prospect/{prospect_id}"):
-    """A `prospect_asked` of that day was recorded by mistake, and subscribers should undo it."""
+    """A `prospect_asked` event was a mistake, and subscribers should undo its effects."""
 
     prospect_id: UUID
     unit: UnitCode

@@ -51,7 +51,10 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
 
 
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
-    """Erase all prospects with this e-mail address, and unconfirmed ones with variants of it."""
+    """Erase every prospect with this e-mail address, and block the address from resubscribing.
+
+    Unconfirmed prospects with another spelling of the same mailbox are erased too.
+    """
     session.add(
         FormAttempt(blind_index=prospect.mailbox_index, expires_at=clock.now() + WITHDRAWAL_PERIOD)
     )

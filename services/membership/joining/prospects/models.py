@@ -21,9 +21,9 @@ Statistics still count the row, but the API treats it as not found.
 
 
 WITHDRAWN = "withdrawn"
-"""Like DELETED, but not counted in statistics.
+"""The status of a prospect whose public form submissions were withdrawn or discarded as spam.
 
-This status is set when the person's submissions from the public form are withdrawn or discarded.
+It works like DELETED, but statistics do not count the prospect.
 """
 
 
@@ -102,7 +102,7 @@ class Prospect(Base):
 
     @hybrid_property
     def from_public_form(self) -> bool:
-        """Whether the prospect has a request from the public form, which always states a wish."""
+        """Whether the prospect has submitted the public interest form."""
         return self.wish is not None
 
     @from_public_form.inplace.expression

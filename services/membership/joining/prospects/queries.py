@@ -1,4 +1,4 @@
-"""Finds prospects, and lists those to contact. Members of the unit are left out of that list."""
+"""Finds prospects, and lists the ones whom a unit should contact."""
 
 from collections.abc import Collection, Sequence
 from typing import cast

@@ -64,7 +64,7 @@ def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
 
 
 def delete_prospect(session: Session, prospect_id: UUID) -> None:
-    """Erase a prospect, who still counts in statistics. The caller must hold the row lock."""
+    """Erase a prospect's personal data, but keep them in statistics. The row must be locked."""
     _erase(session, [prospect_id], status=DELETED)
 
 

@@ -21,7 +21,7 @@ class BirthYearRequest:
     year: Annotated[int, Count(1900, 2100)]
     """The year of birth."""
     consent_at: Annotated[datetime, CONSENT_PERIOD]
-    """When the person agreed that the party stores this."""
+    """When the person agreed to let the party store their year of birth."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,7 +31,7 @@ class ProspectRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     consent_at: Annotated[datetime, CONSENT_PERIOD]
-    """When the person agreed that the party stores this."""
+    """When the person agreed to let the party store their details."""
     source: Annotated[str, Word(*SOURCES)]
     """How the person came to the party."""
     interests: VocabularyWords = field(default_factory=list)
@@ -61,9 +61,9 @@ class ProspectResponse:
     source: Annotated[str, Word(*SOURCES)]
     """How the person came to the party."""
     consent_at: datetime
-    """When the person agreed that the party stores this."""
+    """When the person agreed to let the party store their details."""
     registered_on: date
-    """The day of the first consent."""
+    """The day on which the prospect first agreed to be contacted."""
     interests: list[str]
     """Interests from `GET /vocabulary`."""
     conversation_id: UUID | None
@@ -71,17 +71,17 @@ class ProspectResponse:
     asks: int
     """How many times the prospect was asked to join."""
     asked_on: date | None
-    """The day on which they were first asked."""
+    """The day on which the prospect was first asked to join."""
     last_asked_on: date | None
-    """The day on which they were last asked."""
+    """The day on which the prospect was last asked to join."""
     answer: Annotated[str | None, Word(*ANSWERS)]
-    """Their latest reply."""
+    """The prospect's latest answer when asked to join."""
     declined_on: date | None
-    """The day on which they declined."""
+    """The day on which the prospect declined to join."""
     joined_on: date | None
     """The first day of the membership."""
     wish: Annotated[str | None, Word(*WISHES)]
-    """Their strongest choice on the public form: `know_more`, `come` or `join`, in rising order."""
+    """The most that the prospect asked for on the public form: `know_more`, `come` or `join`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -113,7 +113,7 @@ class Wish:
     """What the person asked for."""
     activity_id: UUID | None
     sent_on: date
-    """The day on which they last asked for it."""
+    """The day on which the person last submitted this wish."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -121,7 +121,7 @@ class ListedProspect(ProspectResponse):
     """A prospect in a list."""
 
     wishes: list[Wish]
-    """All their choices on the public form, with `join` first."""
+    """Everything that the prospect asked for on the public form, with `join` first."""
     contact: ContactResponse = UNSET
     """Contact details. They need `X-Purpose` and the scope `membership:contacts`."""
 

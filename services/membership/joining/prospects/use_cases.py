@@ -184,16 +184,16 @@ def _first_name(vault: Vault, prospect: Prospect) -> str | None:
 
 
 def prospect_revision(prospect: Prospect) -> str:
-    """Return a hash of everything that `change_prospect` can overwrite."""
+    """Return a hash of the prospect's editable fields, used to detect concurrent changes."""
     return sha256((prospect.personal or b"") + orjson.dumps(prospect.interests)).hexdigest()[:16]
 
 
 def change_prospect(
     session: Session, vault: Vault, prospect: Prospect, changes: ProspectPatch
 ) -> None:
-    """Set the provided fields. The caller must hold the row lock.
+    """Apply the changes to a prospect, whose row must be locked.
 
-    A correction is no new consent, so it does not extend the retention period.
+    A correction does not count as new consent, so it does not extend the retention period.
     """
     if prospect.status == "joined":
         raise Conflict("already_joined", "The prospect has joined. Change the member instead.")
@@ -247,7 +247,7 @@ def claim_prospect(claimed: ClaimedProspects, prospect_id: UUID, member_id: UUID
 
 
 def inherit_recruiters(session: Session, members: Collection[Member]) -> None:
-    """Give unsaved members the recruiter that they had as prospects, unless they have one."""
+    """Copy each new member's recruiter from their prospect record, if they have none yet."""
     by_prospect = {each.prospect_id: each for each in members if each.prospect_id}
     query = select(Prospect.id, Prospect.invited_by).where(Prospect.id.in_(by_prospect))
     for prospect_id, recruiter in session.execute(query):
@@ -285,7 +285,7 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
 
 
 def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
-    """Mark a new member's other prospect records as joined. The prospects must be locked."""
+    """Mark additional prospect records of a new member as joined. They must be locked."""
     copy_bounces(session, {each.id: member.id for each in prospects})
     for model in (InterestToken, ProspectNameWord):
         session.execute(delete(model).where(model.prospect_id.in_([each.id for each in prospects])))

@@ -1,1 +1,1 @@
-"""Answers the mail and access services: who is on a list, and what their e-mail addresses are."""
+"""Looks up recipients and their e-mail addresses for the mail and access services."""

@@ -82,7 +82,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_list_senders(self, body: SendersRequest) -> Senders:
-        """List the units whose mailings to all members a member may read."""
+        """List the units whose mailings this member may read, if they were sent to all members."""
         with self.database.read_only() as session:
             return list_senders(session, self.authorise_unit(session, ROOT), body.member_id)
 
@@ -147,7 +147,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @route("GET", "/single-sign-on-matching", "ops")
     def get_single_sign_on_matching(self, session: Session) -> SingleSignOnMatching:
-        """Show the field that single sign-on matches on, and how many members it fails for."""
+        """Show which member field single sign-on uses, and how many members lack a unique value."""
         self.authorise_unit(session, ROOT)
         return describe_matching(session, self.settings.single_sign_on_field)
 

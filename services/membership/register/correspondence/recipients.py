@@ -111,7 +111,7 @@ def address_id(person_id: UUID, email_index: bytes) -> UUID:
 def get_recipients(
     session: Session, vault: Vault, request: RecipientsRequest, who: str
 ) -> RecipientsResponse:
-    """Return the e-mail addresses, and log the access to each member who is returned."""
+    """Return the requested people's e-mail addresses, and write to each member's access log."""
     people = find_people(
         session,
         request.person_ids,
@@ -137,7 +137,7 @@ def get_recipients(
 
 
 def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes | None, list[UUID]]:
-    """Return the ids of the current members who share each e-mail address, by its blind index."""
+    """Return the ids of the current members at each e-mail address, keyed by the address's hash."""
     blind_indexes = {each.email_index for each in people if each.email_index}
     query = select(Member.email_index, Member.id).where(Member.email_index.in_(blind_indexes))
     households = defaultdict(list)
@@ -216,9 +216,10 @@ def first_name(name: str) -> str | None:
 
 
 def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str) -> FormerAddress:
-    """Return the e-mail address that a change replaced. Raises NotFound if none is stored.
+    """Return the e-mail address that a member had before a change, or raise NotFound.
 
-    The result carries the change's id, not the member's, so no merge or erasure stops the notice.
+    The result has the change's id instead of the member's, so that the notice to the old address is
+    still sent if the member is merged or erased.
     """
     change = session.get(AddressChange, change_id)
     if change is None or change.former is None:
@@ -256,7 +257,7 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
 
 
 def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -> Identities:
-    """Describe the current members among the requested ids, for signing in.
+    """Return what the access service needs to sign in these members. Former members are omitted.
 
     Nothing is logged, because an entry would tell a member that another shares their address.
     """
@@ -302,7 +303,7 @@ def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]
 def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -> None:
     """Erase the prospects who withdrew their consent, unless their e-mail address has changed.
 
-    Otherwise an officer could use a withdrawal link that was sent to their own address for anybody.
+    Otherwise an officer could erase any prospect with a link from a mail sent to the officer.
     """
     for each in sorted(withdrawals, key=lambda each: each.prospect_id):
         owner = _lock_owner(session, each.prospect_id, each.address_id)
@@ -332,7 +333,7 @@ def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> N
 def _lock_person(session: Session, person_id: UUID) -> Member | Prospect | None:
     """Lock and return the person's current record, following a prospect's joining and any merges.
 
-    The lock keeps a concurrent erasure from missing the flag that the caller is about to store.
+    The lock ensures that a concurrent erasure also erases what the caller is about to store.
     """
     person: Member | Prospect | None = session.get(Member, person_id, with_for_update=True)
     person = person or session.get(Prospect, person_id, with_for_update=True)

@@ -1,4 +1,4 @@
-"""Counts a unit's people who wait for a call, a course or a task, without decrypting anything."""
+"""Counts the people in a unit who are waiting for a call, a course or a task."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta

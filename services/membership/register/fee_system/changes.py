@@ -1,6 +1,6 @@
-"""Remembers the values that were replaced in Samtal, until the fee system's file has the new ones.
+"""Remembers members' old details until the party's fee system has the new values.
 
-An imported cell that equals a replaced value is outdated. Any other value is a real change.
+An import from the fee system can then tell an outdated value from a real change.
 """
 
 from collections import defaultdict
@@ -25,22 +25,22 @@ from services.membership.member_details.member import (
 from services.membership.member_details.vault import PersonalData, Vault
 
 PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
-"""The fields whose former values are stored as plain text, as they are in the member's row."""
+"""The member fields whose old values are stored as plain text instead of as hashes."""
 
 FORMER_IDENTITY = "name_email_index"
 RETIRED_NUMBERS = "retired_numbers"
 """The `UnsentChange.field` for a member number that went out of use in a merge."""
 
 Replaced = Mapping[str, Collection[str]]
-"""One member's old values that the fee system may still have, as blind indexes by field."""
+"""Maps each of a member's fields to hashes of old values that the fee system may still have."""
 
 
 class UnsentChange(Base):
     """An old value of a member's field, which was changed in Samtal but not yet in the fee system.
 
-    `former` is the old value's blind index, or the value itself for PLAIN_FIELDS. `status` becomes
-    `sent` when the change is downloaded, and `assumed` when a later import has the member but not
-    the field. An assumed change is no longer listed, but an import still cannot undo it.
+    `former` is the old value's keyed hash, or the value itself for PLAIN_FIELDS. `status` is `sent`
+    once an officer has downloaded the change. It is `assumed` if a later import has the member but
+    lacks the field: the change is then no longer listed, but imports cannot undo it.
     """
 
     __tablename__ = "unsent_change"
@@ -109,7 +109,7 @@ def note_details(
 
 @contextmanager
 def note_membership(session: Session, member: Member) -> Iterator[None]:
-    """Record the PLAIN_FIELDS that change in the `with` block, to tell the fee system later."""
+    """Record changes to a member's unit and dates in the `with` block, to tell the fee system."""
     before = {name: getattr(member, name) for name in PLAIN_FIELDS}
     yield
     formers = {
@@ -124,7 +124,7 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
 def note_merge(
     session: Session, vault: Vault, member_id: UUID, into_id: UUID, retired_number: str | None
 ) -> None:
-    """Record the member numbers that a merge retires, including those of earlier merges."""
+    """Record the member numbers that go out of use in a merge, to tell the fee system later."""
     formers = _retired_ids(session, member_id)
     if retired_number:
         content = vault.encrypt(RetiredNumberContent(member_number=retired_number))

@@ -1,4 +1,4 @@
-"""Lists the new members and changes that the fee system lacks, within the caller's permissions."""
+"""Lists the new members and changed details that the party's fee system does not have yet."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -31,7 +31,7 @@ from services.membership.register.fee_system.changes import (
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS
 
 TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until", RETIRED_NUMBERS)
-"""The fields that a treasurer may download: those of the fee lists, and retired member numbers."""
+"""The fields that a treasurer gets when downloading changes for the party's fee system."""
 
 CONTACT_FIELDS = ("email", "phone", "street", "postal_code", "city")
 ALL_FIELDS = (*TREASURERS_FIELDS, *CONTACT_FIELDS, "birth_date", "personal_number", "left_on")
@@ -47,7 +47,7 @@ class FeeSystemQuery(UnitQuery, Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class FeeSystemChange:
-    """A member whom the fee system lacks, or whose details are newer in Samtal."""
+    """A member who is missing from the party's fee system, or whose details there are outdated."""
 
     id: UUID
     member_number: str | None
@@ -126,7 +126,7 @@ def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str])
 def send_changes(
     session: Session, tree: Tree, vault: Vault, query: FeeSystemQuery, scopes: Collection[str]
 ) -> Page[FeeSystemChange]:
-    """Return a page of changes for the fee system, and mark them as sent. The route logs access."""
+    """Return a page of changes for the fee system, and mark them as sent. Callers log access."""
     fields = fields_for(scopes)
     statement = select(Member).where(_is_lacking(tree, query, fields))
     members = page(session, statement, (Member.id,), query, ascending=True)

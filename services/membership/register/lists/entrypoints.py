@@ -70,7 +70,7 @@ class ListEntrypoints(EntrypointsBase):
     def get_member_list_counts(
         self, session: Session, tree: Tree, query: named_lists.MemberFilters
     ) -> named_lists.MemberListCounts:
-        """Count the members on each named list. This reads no personal data."""
+        """Count the members on each predefined list, such as `unpaid`, without personal data."""
         return named_lists.count_lists(session, tree, query)
 
     @route("POST", "/member-list/search", NAMES_SCOPE)
@@ -103,7 +103,7 @@ class ListEntrypoints(EntrypointsBase):
         query: named_lists.MemberListSelection,
         headers: RequiredPurpose,
     ) -> Raw:
-        """Export a named list of at most 20,000 members as an Excel file, in order of name.
+        """Export a predefined list of at most 20,000 members as an Excel file, in order of name.
 
         An officer must have just used their passkey. The export is audited, and a chair is
         notified.
@@ -203,7 +203,7 @@ class ListEntrypoints(EntrypointsBase):
     def list_fees(
         self, tree: Tree, vault: Vault, query: fees.FeesQuery, headers: RequiredPurpose
     ) -> Page[fees.ListedFee]:
-        """List members with the day until which they have paid. The access log records each one."""
+        """List members and the last day that each has paid for. The access log records each."""
         with self.database.read_only() as session:
             page = fees.list_fees(session, tree, vault, query)
         self._log_listed((each.id for each in page.items), headers.purpose, "list")
@@ -211,7 +211,7 @@ class ListEntrypoints(EntrypointsBase):
 
     @route("GET", "/fees/counts", FEES_SCOPE)
     def get_fee_counts(self, session: Session, tree: Tree, query: UnitQuery) -> fees.FeeCounts:
-        """Count the members on each fee list. This reads no personal data."""
+        """Count the members by whether they have paid their fee. This reads no personal data."""
         return fees.count_fees(session, tree, query.unit, self.caller.scopes)
 
     @route("GET", "/fee-system/changes", EXPORT_SCOPE, public=True)
@@ -235,8 +235,8 @@ class ListEntrypoints(EntrypointsBase):
     ) -> Raw:
         """Export the new members and changes that the fee system lacks as an Excel file.
 
-        The export is audited. Without `membership:export` and `membership:personal`, it has only
-        current members, with their numbers and what the fee lists show.
+        The export is audited. Without the scopes `membership:export` and `membership:personal`, the
+        file has only current members, with their numbers, names, units, join dates and fees.
         """
         self.caller.require_confirmation()
         columns = outgoing.columns_of(outgoing.fields_for(self.caller.scopes))
@@ -271,7 +271,7 @@ class ListEntrypoints(EntrypointsBase):
         body: fees.Fee,
         headers: RequiredPurpose,
     ) -> fees.Fee:
-        """Record a payment, which confirms the member. The access log records the change."""
+        """Record a member's payment, which also marks them as verified. The change is logged."""
         before = member.paid_until
         fees.set_fee(session, vault, member, body)
         if member.paid_until != before:

@@ -1,4 +1,4 @@
-"""The fee lists, and the recording of a payment. Neither shows contact details."""
+"""Lists members by the state of their fee, and records payments. No contact details are shown."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -43,8 +43,7 @@ class FeeCounts:
 
     `unpaid` members have a fee that has expired, and `never_paid` members have no payment.
     `unknown` members were imported without fee data. `missing` members were absent from the latest
-    complete import. `lacking` counts the members whom the fee system lacks or has outdated details
-    for.
+    complete import. `lacking` members are absent from the fee system, or outdated in it.
     """
 
     unpaid: int
@@ -57,7 +56,7 @@ class FeeCounts:
 
 @dataclass(frozen=True, kw_only=True)
 class Fee:
-    """The last day that is paid for, or null if no payment is recorded."""
+    """The last day that a member has paid the fee for, or null if no payment is recorded."""
 
     paid_until: date | None
 
@@ -97,7 +96,7 @@ def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str])
 
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:
-    """Return a page of a fee list, by name within a branch and otherwise newest members first."""
+    """Return a page of members and their fees, by name in a branch and otherwise newest first."""
     is_listed = _owes_fees(tree, query.unit) & _lists().get(query.fee_list or "", true())
     if query.member_id:
         is_listed &= Member.id == query.member_id
@@ -126,7 +125,7 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
 
 
 def set_fee(session: Session, vault: Vault, member: Member, fee: Fee) -> None:
-    """Record a locked member's payment. This also marks the member as verified, permanently."""
+    """Record a member's payment, which also marks them as verified for good. Lock them first."""
     if member.status != "member":
         raise Conflict(
             "not_current_member", "The membership has ended. The person must join again first."

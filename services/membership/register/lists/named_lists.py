@@ -1,6 +1,6 @@
 """Predefined lists of members, such as `new` and `unpaid`, with their counts, order and export.
 
-Screens, exports and mail all select with these lists. An export has no personal number or union.
+Screens, exports and mailings all use these lists. Exports omit personal numbers and unions.
 """
 
 from collections.abc import Sequence
@@ -42,7 +42,7 @@ from services.membership.welcome.onboarding import (
 )
 
 LISTS = (*get_args(MemberList), "unconfirmed", "no_email", "left")
-"""All named lists. A mailing can go to any of them except the last three."""
+"""The names of all predefined member lists. A mailing can go to any except the last three."""
 
 
 STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "first_task", "done")
@@ -50,7 +50,7 @@ STEPS = ("fee", "welcome_call", "introduction", "education", "first_activity", "
 NAMES_PER_CHUNK = 1000
 
 MAX_EXPORTED_MEMBERS = 20_000
-"""The largest export. A larger one would take so long that the browser times out."""
+"""The most members in one export. With more, the browser would time out."""
 
 
 PERSONAL_COLUMNS: Final = (
@@ -127,7 +127,7 @@ class ListedDetails:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedMember:
-    """A member in a list. `next_step` is `fee` if theirs has expired, or an onboarding step."""
+    """A member in a list. `next_step` is their next onboarding step, or `fee` if it is overdue."""
 
     id: UUID
     name: str
@@ -310,7 +310,7 @@ def _next_step() -> Case[str | None]:
 def export_rows(
     session: Session, tree: Tree, vault: Vault, selection: MemberListSelection
 ) -> dict[UUID, list[Any]]:
-    """Return each member's row, in order of name. Raises Invalid if there are too many."""
+    """Return the rows of a member list's export, by name. Raises Invalid if there are too many."""
     query = select(Member.id, Member.personal, *OTHER_COLUMNS.values()).where(
         passes_filters(session, tree, selection), is_on_list(selection.member_list)
     )

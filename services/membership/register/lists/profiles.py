@@ -1,4 +1,4 @@
-"""What a person's page shows of a member or prospect, by the scopes of the reader."""
+"""Builds the profile of a member or prospect, with only the fields that the caller may see."""
 
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
@@ -39,8 +39,8 @@ MAX_NAMES = 500
 class NamesRequest:
     """A request for the names of members and prospects in `unit`, by default the caller's unit.
 
-    With `session_id`, the members who have a seat in that course session are found in any unit,
-    until 90 days after it. This needs `training:read` for the unit that holds the course session.
+    With `session_id`, members of any unit are named if they have a seat in that course session.
+    This works until 90 days after the session, and needs `training:read` for the unit holding it.
     """
 
     unit: UnitCode | None = None
@@ -200,7 +200,7 @@ def read_names(
 ) -> NamesResponse:
     """Return the requested names that the caller may see, and record each in the access log.
 
-    `seated` are the members in the caller's course session, who are named whatever their unit.
+    The members in `seated` attend the caller's course, so they are named even if in another unit.
     """
     query = select(Prospect).where(
         Prospect.id.in_(request.prospects), Prospect.status.not_in((DELETED, WITHDRAWN))

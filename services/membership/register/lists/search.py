@@ -1,7 +1,7 @@
 """Searches members and prospects by name, phone, e-mail address or number.
 
-A search returns at most MAX_FOUND + 1 results, and the extra one signals that there are more. A
-total would reveal information about people without logging the access.
+A search returns at most MAX_FOUND + 1 results, and the extra one signals that there are more. No
+total is returned, as it would reveal facts about people without an entry in their access logs.
 """
 
 from collections.abc import Collection

@@ -1,4 +1,4 @@
-"""A member's own record."""
+"""Describes the signed-in member's details, and the changes that they can make themselves."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -31,7 +31,7 @@ OWN_FIELDS: Final = (
 
 @dataclass(frozen=True, kw_only=True)
 class MeResponse:
-    """The signed-in member's details. `email_bounced` stops all but codes and security mail."""
+    """The signed-in member's details. If `email_bounced`, they get only codes and security mail."""
 
     id: UUID
     name: str | None
@@ -85,9 +85,9 @@ class LeftResponse:
 
 @contextmanager
 def acting_for_self(session: Session) -> Iterator[Member]:
-    """Lock the signed-in member, and act in their own unit without any officer permissions.
+    """Lock the signed-in member, and run the `with` block without any officer permissions.
 
-    No error can then reveal a member of another unit.
+    This keeps an error message from revealing a member of another unit.
     """
     member = get_own_member(session, lock=True)
     with context.working_on(replace(context.current(), unit=member.unit, scopes=("me",))):

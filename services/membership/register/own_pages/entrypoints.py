@@ -44,7 +44,7 @@ from services.membership.roles.willingness import TaskConsent, WillingnessReques
 from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
-"""The access log's purpose when a member edits their own details to match another member's."""
+"""The purpose that is logged when a member's own edit is refused for matching another member."""
 
 
 class OwnPageEntrypoints(EntrypointsBase):
@@ -193,7 +193,7 @@ class LeaderEntrypoints(EntrypointsBase):
     def find_public_leaders(
         self, vault: Vault, body: leaders.LeadersSearch
     ) -> Page[leaders.NamedLeader]:
-        """Name the leaders of upcoming open activities, if they agreed. No token is needed."""
+        """List the leaders of upcoming open activities who agreed to be named. Needs no token."""
         request = LeadersRequest(activity_ids=body.activity_ids)
         reply = self._ask_campaign("list_leaders", request, Leaders)
         with self.database.read_only() as session:
@@ -212,7 +212,7 @@ class LeaderEntrypoints(EntrypointsBase):
     def find_leaders(
         self, tree: Tree, vault: Vault, body: leaders.LeadersSearch
     ) -> Page[leaders.NamedLeader]:
-        """Name the leaders of activities that the caller can attend or organises."""
+        """List the names of the leaders of activities that the caller organises or may attend."""
         request = LeadersRequest(
             activity_ids=body.activity_ids,
             reader_id=self._own_id(),

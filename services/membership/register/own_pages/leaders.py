@@ -42,7 +42,7 @@ class LeadersSearch:
 class NamedLeader:
     """An activity's leader. `titles` are the leader's public offices.
 
-    The organisers and the unit's members get `phone` and `email`, if the leader shows them.
+    Only organisers and the unit's members get `phone` and `email`, and only if the leader agrees.
     """
 
     activity_id: UUID
@@ -54,7 +54,7 @@ class NamedLeader:
 
 @dataclass(frozen=True, kw_only=True)
 class OffersQuery(Paging):
-    """Filters the offers to lead activities. `district` is where the representative is a member."""
+    """Filters for politicians who offer to lead activities. `district` is their home district."""
 
     district: UnitCode = ROOT
     topic: VocabularyText | None = None
@@ -95,7 +95,7 @@ def _titles(session: Session, member_id: UUID) -> list[str]:
 def name_leaders(
     view: MemberView, vault: Vault, reaches: Reaches, leaders: Collection[Leader]
 ) -> list[NamedLeader]:
-    """Return the leaders' names. Reading a leader who has not yet accepted is logged."""
+    """Return activity leaders' names. Access is logged for those who have not agreed to lead."""
     session, named, asked = view.session, [], set()
     for leader in leaders:
         member, titles = session.get(Member, leader.member_id), _titles(session, leader.member_id)

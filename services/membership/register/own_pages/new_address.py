@@ -47,7 +47,7 @@ class AddressConfirmation:
 
 
 def request_address(session: Session, vault: Vault, member: Member, email: str) -> None:
-    """Have a code mailed to a new or a bounced e-mail address. The member must be locked."""
+    """Mail a code that verifies a member's new or bounced e-mail address. Lock the member first."""
     if not _is_present(vault, member, email):
         check_may_change(session, member)
     elif not is_flagged(session, member):
@@ -85,7 +85,7 @@ def _is_present(vault: Vault, member: Member, email: str) -> bool:
 
 
 def get_address_code(session: Session, vault: Vault, request_id: UUID) -> AddressCode:
-    """Return the requested e-mail address and its code. Raises NotFound once the code is spent."""
+    """Return a requested e-mail address and the code to mail to it. Raises NotFound after use."""
     query = select(AddressRequest).where(AddressRequest.id == request_id, AddressRequest.is_open())
     request = session.scalar(query)
     if request is None or request.wanted is None:

@@ -37,7 +37,7 @@ class OwnWillingness:
 
 @dataclass(frozen=True, kw_only=True)
 class OfferedTask:
-    """An unassigned task. `is_match` says that it shares an interest with the member."""
+    """An unassigned task. `is_match` is true if it suits one of the member's interests."""
 
     id: UUID
     title: str

@@ -1,4 +1,4 @@
-"""The daily run that counts the members of each segment."""
+"""The daily job that counts the members in each segment, such as young members or union members."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
@@ -31,10 +31,10 @@ SEGMENT_PARTS = {
     "women": 2,
     **dict.fromkeys(("", "age_known", "age_unknown", "gender_known", "gender_unknown"), 1),
 }
-"""The number of categories per segment. Category 0 holds the members in the segment.
+"""How many categories each segment, such as `young`, divides the members into.
 
-`young` and `women` cover only members whose age or gender is known. Nobody states that they are in
-no union, so the last category of the union segments means "unknown".
+Category 0 holds the members in the segment. Nobody states that they are in no union, so the last
+category of the union segments means "unknown".
 """
 
 
@@ -49,11 +49,11 @@ RUN_ID = 1
 
 
 RUN_TIMEOUT = timedelta(minutes=15)
-"""After this long, a run is assumed dead and another replica may start a new one."""
+"""After this long, a counting job is assumed dead, and another replica may start a new one."""
 
 
 class SegmentRun(Base):
-    """A single-row table with the state of the segment count job.
+    """A single-row table with the state of the daily job that counts young and union members.
 
     Job runs have sequence numbers. `run` identifies the most recently started run.
     """
@@ -67,7 +67,7 @@ class SegmentRun(Base):
 
 
 class Tally:
-    """Accumulates segment counts as of one day.
+    """Accumulates the number of members in each segment, such as young members, on one day.
 
     The `holders` argument contains the ids of members with an elected office. The `members`
     attribute is the number of members counted so far.
@@ -151,7 +151,7 @@ def holders_of_offices(session: Session) -> set[UUID]:
 
 
 def begin_run(session: Session, today: date, now: datetime) -> int | None:
-    """Start a run and return its number.
+    """Start today's run of the counting job, and return the run's sequence number.
 
     Returns None if today's run is finished or in progress, or if there are no members.
     """
@@ -204,7 +204,7 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
 
 
 def abandon_run(session: Session, run: int) -> None:
-    """Release the run, so that another replica can start one immediately."""
+    """Give up a run of the counting job, so that another replica can start one immediately."""
     state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
     if state.run == run:
         state.begun_at = None

@@ -26,7 +26,7 @@ PAGE_MEMBERS = 200
 
 
 PAUSE_SECONDS = 0.1
-"""The pause between pages. It lets requests run, since decrypting a page blocks the process."""
+"""The pause between pages of members. Decrypting blocks the process, so requests run in pauses."""
 
 
 class StoppingProvider(DependencyProvider):
@@ -60,7 +60,7 @@ class SegmentEntrypoints(EntrypointsBase):
 
     @job(600, at_start=False)
     def count_segments(self) -> bool:
-        """Count the segments, unless they have already been counted today."""
+        """Count the young members and union members, unless that has been done today."""
         with self.database.transaction() as session:
             run = begin_run(session, clock.today(), clock.now())
         if run is not None:
@@ -75,7 +75,7 @@ class SegmentEntrypoints(EntrypointsBase):
 
     @job(20, at_start=False)
     def count_segments_soon(self) -> bool:
-        """Count the segments without waiting for the regular job, for example after an import.
+        """Count the young members and union members ahead of schedule, such as after an import.
 
         Counting starts only when the number of members has stopped changing.
         """

@@ -32,10 +32,10 @@ CATEGORIES = {
 SEGMENTS = (*CATEGORIES, *(f"{name}_recruited" for name in CATEGORIES))
 
 BASES = {"young": "age_known", "women": "gender_known", "union_active": "", "union_official": ""}
-"""Maps each sensitive segment to its base: the group of members that it is a share of."""
+"""Maps each sensitive segment to the group that it is a share of. An empty name means everybody."""
 
 UNKNOWNS = ("age_unknown", "gender_unknown")
-"""Counts of missing values. They reveal nothing sensitive, so they are updated without delay."""
+"""The counts of members whose age or gender is unknown. They are not sensitive, so not delayed."""
 
 Segment = Annotated[str, Word(*SEGMENTS)]
 
@@ -49,7 +49,7 @@ MIN_MOVES = 10
 
 @dataclass(frozen=True, kw_only=True)
 class SegmentCounted(MembershipFact, subject="unit/{unit}"):
-    """The number of members in a segment on a given day, for a district or the party.
+    """The number of members in a segment, such as young members, in a district or the party.
 
     Segments ending in `_recruited` count only members who joined that year. The event is published
     daily. To protect individuals, the count is updated only after enough members have joined or
@@ -74,7 +74,7 @@ class Cell(NamedTuple):
 
     @property
     def base(self) -> "Cell | None":
-        """The cell of the group that this sensitive segment is a share of, or else None."""
+        """The group that this count is a share of, such as `age_known` for `young`, or None."""
         return Cell(self.population, BASES[self.segment]) if self.segment in BASES else None
 
 
@@ -178,7 +178,7 @@ class Publication:
                     self._update_splits(group, cell, current)
 
     def _update_splits(self, group: str, everybody: Cell, current: NumbersByCell) -> None:
-        """Update the published size of the cell `everybody`, and of the segments within it."""
+        """Update the published size of the group `everybody`, and of its parts such as `young`."""
         before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
         now = sum(total(self._of_group(group, current[everybody]).values()))
         # Callers can already see how many members joined, left or lack a value, so the timing of
@@ -194,7 +194,7 @@ class Publication:
                 self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
 
     def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
-        """Return the counts of the districts in one publication group.
+        """Return the counts of the districts whose numbers are published as one sum.
 
         The `group` argument is the code of a separately published district. ROOT selects all
         districts that are not published separately.

@@ -64,7 +64,7 @@ def note_payments(session: Session) -> None:
 
 
 def erase_random_assignments(session: Session, member_id: UUID) -> None:
-    """Anonymise an erased member's random assignment, but keep them in their trial arm's counts.
+    """Anonymise an erased member's place in a trial, but keep them in their trial arm's counts.
 
     Dropping them would favour an arm that makes people leave. Call this before their calls, courses
     and tasks are erased.
@@ -134,9 +134,9 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
 
 
 def _in_time(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
-    """SQL condition: the member has a row whose `day` is in their observation period.
+    """SQL condition: the member has a row whose `day` falls while the trial observes them.
 
-    The period starts at enrolment, so correcting the joining date cannot move it.
+    Observation starts at enrolment, so correcting the joining date cannot move it.
     """
     return exists().where(
         member_id == Member.id,

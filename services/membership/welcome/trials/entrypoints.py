@@ -25,7 +25,7 @@ from services.membership.welcome.trials.use_cases import describe_trial
 class TrialEntrypoints(EntrypointsBase):
     @route("POST", "/trials", "membership:appoint")
     def start_trial(self, session: Session, body: TrialRequest) -> Created[TrialResponse]:
-        """Start a trial of two ways to welcome, which enrols the party's next new members.
+        """Start a randomised trial that compares two ways of welcoming the next new members.
 
         Imported and returning members are not enrolled. Only one trial enrols at a time.
         """

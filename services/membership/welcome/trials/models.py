@@ -36,8 +36,8 @@ class Trial(Replayable):
 class RandomAssignment(Base):
     """Records which trial arm a member was randomly assigned to. It is deleted when the trial ends.
 
-    The boolean columns preserve an erased member's results. `has_outcome` is also stored when a
-    member pays, because payments have no date. A merge leaves the row with the duplicate.
+    The boolean columns keep the results of a member who is erased. `has_outcome` is also set when a
+    member pays, since payments have no date to look up later. A merge does not move the row.
     """
 
     __tablename__ = "random_assignment"

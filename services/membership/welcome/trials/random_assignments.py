@@ -16,7 +16,7 @@ from services.membership.welcome.trials.models import RandomAssignment, Trial
 from services.membership.welcome.trials.schemas import JoiningRate, OwnTrial, TrialArm
 
 WELCOME_PERIOD = timedelta(days=30)
-"""A member who is registered later than this after joining gets no welcome, and is not enrolled."""
+"""The longest delay between joining and being registered that still lets a member enter a trial."""
 
 MIN_RATE_DAYS, MAX_RATE_DAYS = 14, 90
 
@@ -110,7 +110,7 @@ def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
 def _counted_assignments(
     session: Session, member_ids: Collection[UUID]
 ) -> list[tuple[UUID, RandomAssignment, Trial]]:
-    """Return one random assignment per member and trial: an opted-out one, or else the first."""
+    """Return one assignment per member and trial. Of several, an opt-out or the first is used."""
     counted: dict[tuple[UUID, UUID], tuple[UUID, RandomAssignment, Trial]] = {}
     query = select_assignments(Member.id, RandomAssignment, Trial).where(Member.id.in_(member_ids))
     for member_id, assignment, trial in session.execute(query):
@@ -121,7 +121,7 @@ def _counted_assignments(
 
 
 def opt_out(session: Session, member_id: UUID) -> None:
-    """Opt the member out for good: they get the ordinary welcome, and no outcome is counted."""
+    """Opt the member out of trials for good. They then get only the ordinary welcome."""
     ids = session.scalars(
         select_assignments(RandomAssignment.id).where(Member.id == member_id)
     ).all()

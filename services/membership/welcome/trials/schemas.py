@@ -16,9 +16,9 @@ Outcome = Literal["did_introduction", "attended", "took_task", "paid", "stayed"]
 
 @dataclass(frozen=True, kw_only=True)
 class TrialArm:
-    """A trial arm: what its members get in addition to the ordinary welcome.
+    """One of a trial's two groups, and what its members get in addition to the ordinary welcome.
 
-    The calling officer sees `instruction`. The welcome mail has `mail_text` after its greeting.
+    The officer who calls them sees `instruction`, and `mail_text` is added to their welcome mail.
     """
 
     name: Annotated[str, Text(high=60)]
@@ -49,9 +49,9 @@ class TrialRequest:
 class Group:
     """The number of members in one trial arm, and what happened to them.
 
-    `counted` is the enrolled members who have not opted out. `called`, `reached` and `with_address`
-    are subsets of `counted`. Erased members still count, but `erased` is null while the trial runs,
-    since it reveals who left. `with_outcome` is null unless the trial has a result.
+    `counted` is the number who have not opted out, including erased members. `called`, `reached`
+    and `with_address` are subsets of them. `erased` is null while the trial runs, since it would
+    reveal who left. `with_outcome` is null unless the trial has a result.
     """
 
     enrolled: int

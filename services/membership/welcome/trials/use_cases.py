@@ -1,4 +1,4 @@
-"""Starts, ends and describes trials. `lock_identities` serialises changes with enrolments."""
+"""Starts, ends and describes trials. Changes take `lock_identities`, as enrolling a member does."""
 
 from dataclasses import asdict, replace
 from uuid import UUID

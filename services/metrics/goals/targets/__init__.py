@@ -1,1 +1,1 @@
-"""Targets and baselines. The parent sets a unit's target, and the unit may add a local one."""
+"""Targets and baselines. A unit gets a target from its parent, and may also set one for itself."""

@@ -73,7 +73,7 @@ def withdraw_target(
 
 
 def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDownResponse:
-    """Return a unit's target and the parts that its child units have now."""
+    """Return a unit's target, and how it is currently divided among its child units."""
     if not goal.is_divisible:
         raise Conflict(
             "target_not_divisible",

@@ -76,8 +76,8 @@ class EffectiveTargets:
     """The targets and baselines of a set of units in one year.
 
     `year_before` holds last year's values, for goals that must grow each year. `first_shares` holds
-    the results of the first survey wave, which are the default baselines of survey goals.
-    `started` holds the open units that have members. Only they add to a target that counts units.
+    the first survey's results, which are the default baselines of survey goals. `started` holds the
+    open units that have members; a goal that counts units expects nothing of the others.
     """
 
     def __init__(

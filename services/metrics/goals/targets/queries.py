@@ -69,15 +69,15 @@ def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse
 
 
 def is_set_up(reader: GoalReader) -> bool:
-    """Whether the party has more members than its first chair, and has ever set a target."""
+    """Return whether the party has more than one member, and has set a target."""
     has_targets = reader.session.scalar(select(exists().select_from(Target)))
     return bool(has_targets) and count_members(reader, [ROOT])[ROOT] > 1
 
 
 def list_changes(reader: GoalReader, query: schemas.ChangesQuery) -> schemas.HistoryResponse:
-    """Return a page of the changes of baselines and of the year's targets, newest first.
+    """Return a page of the changes to baselines and to the year's targets, newest first.
 
-    The changes of a goal that has left the programme are kept, but not listed.
+    Changes to a goal that was removed from the programme are kept, but not listed.
     """
     tree = reader.tree
     units = [query.unit, *(tree.children(query.unit) if query.children else ())]

@@ -59,7 +59,7 @@ class PartRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownRequest:
-    """A request to divide a target among child units. Those not in `fixed` share what is left."""
+    """A request to divide a target among child units. Units not in `fixed` share the remainder."""
 
     by: Annotated[str, Word(*BREAKDOWN_KEYS)]
     fixed: Annotated[list[PartRequest], Length(max=MAX_PARTS)] = field(default_factory=list)
@@ -129,7 +129,7 @@ class TargetResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PartResponse(UnitResponse):
-    """A child unit's share of its parent's target. A closed unit is listed only if it has one."""
+    """A child unit's part of its parent's target. Closed units without a part are not listed."""
 
     open: bool
     members: int
@@ -177,7 +177,7 @@ class ListedTarget:
 
     key: str
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
-    """`flow` and `ceiling` are yearly sums, and `stock` is a running total. Others are ratios."""
+    """The kind of goal: a yearly sum (`flow`, `ceiling`), a running total (`stock`) or a ratio."""
     target: Number
     """The target that applies, if any."""
     target_from: Annotated[str | None, Word(*ORIGINS)]
@@ -198,7 +198,7 @@ class ListedTarget:
 
 @dataclass(frozen=True, kw_only=True)
 class RegisterResponse:
-    """How complete the register is today, in the unit and below. Closed units do not count."""
+    """How complete the member register of a unit and its open sub-units is today."""
 
     members: int
     """The number of members."""

@@ -4147,7 +4147,7 @@ components:
     access.address_confirmed.v1:
       name: access.address_confirmed.v1
       title: address_confirmed
-      summary: Somebody signed in with a code sent to a member's e-mail address that had bounced before.
+      summary: 'A member''s e-mail address that used to bounce works again: a code sent to it was entered.'
       contentType: application/json
       payload:
         allOf:
@@ -4337,7 +4337,7 @@ components:
     campaign.activity_attended.v1:
       name: campaign.activity_attended.v1
       title: activity_attended
-      summary: A member attended an activity of the unit, perhaps as a guest before joining.
+      summary: A member attended a unit's activity, possibly as a guest before they joined the party.
       contentType: application/json
       payload:
         allOf:
@@ -4421,7 +4421,7 @@ components:
     campaign.activity_held.v1:
       name: campaign.activity_held.v1
       title: activity_held
-      summary: An activity was held, or its attendance was changed afterwards.
+      summary: An activity was held, or its attendance was corrected afterwards.
       contentType: application/json
       payload:
         allOf:
@@ -4465,7 +4465,7 @@ components:
     campaign.activity_moved.v1:
       name: campaign.activity_moved.v1
       title: activity_moved
-      summary: An activity got another time, place, link or mode, or was restored after a cancellation.
+      summary: An activity's time, place, link or `mode` changed, or its cancellation was undone.
       contentType: application/json
       payload:
         allOf:
@@ -4670,7 +4670,7 @@ components:
     campaign.attendance_voided.v1:
       name: campaign.attendance_voided.v1
       title: attendance_voided
-      summary: A member's attendance at an activity was voided, as a mistake or a duplicate.
+      summary: A member's attendance at an activity was voided, because it was a mistake or a duplicate.
       contentType: application/json
       payload:
         allOf:
@@ -5097,7 +5097,7 @@ components:
     campaign.seat_released.v1:
       name: campaign.seat_released.v1
       title: seat_released
-      summary: A member or a prospect lost their seat in an upcoming activity. Not published on erasure.
+      summary: A member or prospect lost their seat in an upcoming activity, unless they were erased.
       contentType: application/json
       payload:
         allOf:
@@ -5139,7 +5139,7 @@ components:
     campaign.signup_recorded.v1:
       name: campaign.signup_recorded.v1
       title: signup_recorded
-      summary: A member or a prospect signed up for an activity, or is on its waiting list (`waiting`).
+      summary: A member or a prospect signed up for an activity, or joined its waiting list (`waiting`).
       contentType: application/json
       payload:
         allOf:
@@ -5216,7 +5216,7 @@ components:
     campaign.visits_logged.v1:
       name: campaign.visits_logged.v1
       title: visits_logged
-      summary: Visits or a tally were logged for one day in one area.
+      summary: Door-knocking was logged for one day in one area, either door by door or as totals.
       contentType: application/json
       payload:
         allOf:
@@ -5257,7 +5257,7 @@ components:
     campaign.visits_voided.v1:
       name: campaign.visits_voided.v1
       title: visits_voided
-      summary: Visits or a tally were voided for one day in one area.
+      summary: Door-knocking that had been logged for one day in one area was voided.
       contentType: application/json
       payload:
         allOf:
@@ -5374,7 +5374,7 @@ components:
     mail.call_choice_changed.v1:
       name: mail.call_choice_changed.v1
       title: call_choice_changed
-      summary: A member or prospect asked not to be called, or took that back.
+      summary: A member or prospect asked not to be called, or agreed to be called again.
       contentType: application/json
       payload:
         allOf:
@@ -5447,7 +5447,7 @@ components:
     mail.course_offer_bounced.v1:
       name: mail.course_offer_bounced.v1
       title: course_offer_bounced
-      summary: The message of an earlier `course_offered` came back, so the member never got the offer.
+      summary: A mailed invitation to a course bounced, so the earlier `course_offered` does not count.
       contentType: application/json
       payload:
         allOf:
@@ -5632,7 +5632,7 @@ components:
     membership.application_submitted.v1:
       name: membership.application_submitted.v1
       title: application_submitted
-      summary: Somebody sent the joining form and awaits a code. It is unverified, so do not count it.
+      summary: Somebody sent the joining form, but has not yet confirmed it. Statistics must ignore it.
       contentType: application/json
       payload:
         allOf:
@@ -5741,7 +5741,7 @@ components:
     membership.list_exported.v1:
       name: membership.list_exported.v1
       title: list_exported
-      summary: Somebody exported a list of members in `unit`. `chair_ids` are the members to be told.
+      summary: Somebody exported a list of members in `unit`. `chair_ids` are the chairs to notify.
       contentType: application/json
       payload:
         allOf:
@@ -5780,7 +5780,7 @@ components:
     membership.member_confirmed.v1:
       name: membership.member_confirmed.v1
       title: member_confirmed
-      summary: A payment, a welcome call or an officer confirmed a member who joined by themselves.
+      summary: A member who joined online was verified by a payment, a welcome call or an officer.
       contentType: application/json
       payload:
         allOf:
@@ -6026,7 +6026,7 @@ components:
     membership.member_welcomed.v1:
       name: membership.member_welcomed.v1
       title: member_welcomed
-      summary: Somebody called a new member before the deadline, with or without a reply.
+      summary: A new member got their welcome call before the deadline, whether or not they answered.
       contentType: application/json
       payload:
         allOf:
@@ -6336,7 +6336,7 @@ components:
     membership.petition_outcome_written.v1:
       name: membership.petition_outcome_written.v1
       title: petition_outcome_written
-      summary: An officer wrote what came of a petition. Each event names up to 1,000 signatures to mail.
+      summary: An officer published a petition's outcome. Each event lists up to 1,000 signers to mail.
       contentType: application/json
       payload:
         allOf:
@@ -6374,7 +6374,7 @@ components:
     membership.prospect_ask_voided.v1:
       name: membership.prospect_ask_voided.v1
       title: prospect_ask_voided
-      summary: A `prospect_asked` of that day was recorded by mistake, and subscribers should undo it.
+      summary: A `prospect_asked` event was a mistake, and subscribers should undo its effects.
       contentType: application/json
       payload:
         allOf:
@@ -6710,7 +6710,7 @@ components:
     membership.report_recipient_alerted.v1:
       name: membership.report_recipient_alerted.v1
       title: report_recipient_alerted
-      summary: A member has new harassment reports to read. Published at 09:00, however many there are.
+      summary: A recipient has new harassment reports. Published at most once a day, at 09:00.
       contentType: application/json
       payload:
         allOf:
@@ -6745,7 +6745,7 @@ components:
     membership.report_recipient_changed.v1:
       name: membership.report_recipient_changed.v1
       title: report_recipient_changed
-      summary: A member was named to receive harassment reports, or can no longer read any.
+      summary: A member became a recipient of harassment reports, or lost access to all such reports.
       contentType: application/json
       payload:
         allOf:
@@ -6952,7 +6952,7 @@ components:
     membership.segment_counted.v1:
       name: membership.segment_counted.v1
       title: segment_counted
-      summary: The number of members in a segment on a given day, for a district or the party.
+      summary: The number of members in a segment, such as young members, in a district or the party.
       contentType: application/json
       payload:
         allOf:
@@ -6990,7 +6990,7 @@ components:
     membership.signature_submitted.v1:
       name: membership.signature_submitted.v1
       title: signature_submitted
-      summary: 'Somebody signed a petition and awaits a mailed code. It is unverified: do not count it.'
+      summary: Somebody signed a petition, but has not yet confirmed it. Do not count it in statistics.
       contentType: application/json
       payload:
         allOf:
@@ -7025,7 +7025,7 @@ components:
     membership.signatures_counted.v1:
       name: membership.signatures_counted.v1
       title: signatures_counted
-      summary: A unit's count of petition signatures on the day `counted_on` changed by `change`.
+      summary: The number of petition signatures that a unit collected on one day went up or down.
       contentType: application/json
       payload:
         allOf:
@@ -7507,7 +7507,7 @@ components:
     training.obligation_moved.v1:
       name: training.obligation_moved.v1
       title: obligation_moved
-      summary: The unit or opening date of a training obligation changed.
+      summary: An obligation to offer a member training got another unit or start date.
       contentType: application/json
       payload:
         allOf:
@@ -7642,7 +7642,7 @@ components:
     training.obligation_reopened.v1:
       name: training.obligation_reopened.v1
       title: obligation_reopened
-      summary: A training obligation was reopened.
+      summary: A member is again owed an offer of training.
       contentType: application/json
       payload:
         allOf:
@@ -7724,7 +7724,7 @@ components:
     training.seat_released.v1:
       name: training.seat_released.v1
       title: seat_released
-      summary: A member lost their seat in an upcoming course session, other than by erasure.
+      summary: A member lost their seat in an upcoming course session. Not published for erased members.
       contentType: application/json
       payload:
         allOf:
@@ -7902,8 +7902,8 @@ components:
       - epoch
     access.address_confirmed.v1:
       title: access.address_confirmed.v1
-      description: Somebody signed in with a code sent to a member's e-mail address that had bounced before.
-        `address_id` identifies the e-mail address, and is opaque except to the membership service.
+      description: 'A member''s e-mail address that used to bounce works again: a code sent to it was
+        entered. `address_id` identifies the e-mail address, and is opaque except to the membership service.'
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8016,8 +8016,8 @@ components:
     access.tokens_revoked.v1:
       title: access.tokens_revoked.v1
       description: A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
-        The links that they created as an officer were revoked too, except in `kept_units` and below.
-        If `includes_own` is true, their calendar URLs and the links in their mail were also revoked.
+        Links that the member created as an officer were revoked too, except in `kept_units` and below.
+        If `includes_own` is true, so were the member's calendar URLs and the links mailed to them.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8049,7 +8049,7 @@ components:
       - kept_units
     campaign.activity_attended.v1:
       title: campaign.activity_attended.v1
-      description: A member attended an activity of the unit, perhaps as a guest before joining.
+      description: A member attended a unit's activity, possibly as a guest before they joined the party.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8149,8 +8149,8 @@ components:
       - version
     campaign.activity_held.v1:
       title: campaign.activity_held.v1
-      description: An activity was held, or its attendance was changed afterwards. `corrected` is true
-        for a change, and is otherwise left out. Of several events about one activity, the event with
+      description: An activity was held, or its attendance was corrected afterwards. `corrected` is true
+        for a correction, and is otherwise left out. If an activity has several events, the event with
         the highest `version` is current.
       x-subject: activity/{activity_id}
       type: object
@@ -8217,7 +8217,7 @@ components:
       - version
     campaign.activity_moved.v1:
       title: campaign.activity_moved.v1
-      description: An activity got another time, place, link or mode, or was restored after a cancellation.
+      description: An activity's time, place, link or `mode` changed, or its cancellation was undone.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8458,8 +8458,8 @@ components:
       - reason
     campaign.attendance_voided.v1:
       title: campaign.attendance_voided.v1
-      description: A member's attendance at an activity was voided, as a mistake or a duplicate. This
-        reverses one `activity_attended` event of the member, or of a member merged into them.
+      description: A member's attendance at an activity was voided, because it was a mistake or a duplicate.
+        This reverses one `activity_attended` event, which may have the member's id from before a merge.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8518,8 +8518,8 @@ components:
     campaign.consultation_closed.v1:
       title: campaign.consultation_closed.v1
       description: A consultation has closed. `results` covers the whole party and each district. Units
-        with fewer than 5 answers are left out. If their results could be worked out from the party's
-        totals, the smallest remaining unit is left out too.
+        with fewer than 5 answers are left out. If subtracting from the party's totals would reveal their
+        results, the smallest of the other units is left out too.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -8854,8 +8854,8 @@ components:
       - signup_id
     campaign.seat_released.v1:
       title: campaign.seat_released.v1
-      description: A member or a prospect lost their seat in an upcoming activity. Not published on erasure.
-        `seat_changes` counts the events about the activity's sign-ups, including this one.
+      description: A member or prospect lost their seat in an upcoming activity, unless they were erased.
+        `seat_changes` is the number of sign-up events for the activity so far, including this event.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8886,8 +8886,8 @@ components:
       - seat_changes
     campaign.signup_recorded.v1:
       title: campaign.signup_recorded.v1
-      description: A member or a prospect signed up for an activity, or is on its waiting list (`waiting`).
-        Also published when a sign-up is restored because a member's departure was a mistake.
+      description: A member or a prospect signed up for an activity, or joined its waiting list (`waiting`).
+        Also published when a member who was wrongly recorded as having left gets a sign-up back.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8930,8 +8930,8 @@ components:
       - word
     campaign.visits_logged.v1:
       title: campaign.visits_logged.v1
-      description: Visits or a tally were logged for one day in one area. The event has a count for each
-        outcome.
+      description: Door-knocking was logged for one day in one area, either door by door or as totals.
+        The event has the number of doors with each outcome.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -8978,8 +8978,8 @@ components:
       - conversation
     campaign.visits_voided.v1:
       title: campaign.visits_voided.v1
-      description: Visits or a tally were voided for one day in one area. The event has a count for each
-        outcome.
+      description: Door-knocking that had been logged for one day in one area was voided. The event has
+        the number of doors with each outcome.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -9087,8 +9087,8 @@ components:
       - since
     mail.call_choice_changed.v1:
       title: mail.call_choice_changed.v1
-      description: A member or prospect asked not to be called, or took that back. The event with the
-        highest `version` is the current one.
+      description: A member or prospect asked not to be called, or agreed to be called again. The event
+        with the highest `version` is the current one.
       x-subject: person/{person_id}
       type: object
       properties:
@@ -9122,7 +9122,7 @@ components:
       - address_id
     mail.course_offer_bounced.v1:
       title: mail.course_offer_bounced.v1
-      description: The message of an earlier `course_offered` came back, so the member never got the offer.
+      description: A mailed invitation to a course bounced, so the earlier `course_offered` does not count.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -9226,7 +9226,7 @@ components:
       - application_id
     membership.application_submitted.v1:
       title: membership.application_submitted.v1
-      description: Somebody sent the joining form and awaits a code. It is unverified, so do not count
+      description: Somebody sent the joining form, but has not yet confirmed it. Statistics must ignore
         it.
       x-subject: application/{application_id}
       type: object
@@ -9299,7 +9299,7 @@ components:
       - reopened_on
     membership.list_exported.v1:
       title: membership.list_exported.v1
-      description: Somebody exported a list of members in `unit`. `chair_ids` are the members to be told.
+      description: Somebody exported a list of members in `unit`. `chair_ids` are the chairs to notify.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -9328,7 +9328,7 @@ components:
       - chair_ids
     membership.member_confirmed.v1:
       title: membership.member_confirmed.v1
-      description: A payment, a welcome call or an officer confirmed a member who joined by themselves.
+      description: A member who joined online was verified by a payment, a welcome call or an officer.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -9628,9 +9628,9 @@ components:
       - 'on'
     membership.member_welcomed.v1:
       title: membership.member_welcomed.v1
-      description: Somebody called a new member before the deadline, with or without a reply. `unit` and
-        `joined_on` are where and when the membership began. Each membership is welcomed at most once,
-        and memberships with the source `import` never are.
+      description: A new member got their welcome call before the deadline, whether or not they answered.
+        `unit` and `joined_on` are where and when the membership began. The event is published at most
+        once per membership, and never for a membership with the source `import`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -9950,7 +9950,7 @@ components:
       - draw_id
     membership.petition_outcome_written.v1:
       title: membership.petition_outcome_written.v1
-      description: An officer wrote what came of a petition. Each event names up to 1,000 signatures to
+      description: An officer published a petition's outcome. Each event lists up to 1,000 signers to
         mail.
       x-subject: petition/{petition_id}
       type: object
@@ -9968,8 +9968,7 @@ components:
       - signature_ids
     membership.prospect_ask_voided.v1:
       title: membership.prospect_ask_voided.v1
-      description: A `prospect_asked` of that day was recorded by mistake, and subscribers should undo
-        it.
+      description: A `prospect_asked` event was a mistake, and subscribers should undo its effects.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -10205,8 +10204,7 @@ components:
       - chair_ids
     membership.report_recipient_alerted.v1:
       title: membership.report_recipient_alerted.v1
-      description: A member has new harassment reports to read. Published at 09:00, however many there
-        are.
+      description: A recipient has new harassment reports. Published at most once a day, at 09:00.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10217,7 +10215,7 @@ components:
       - member_id
     membership.report_recipient_changed.v1:
       title: membership.report_recipient_changed.v1
-      description: A member was named to receive harassment reports, or can no longer read any.
+      description: A member became a recipient of harassment reports, or lost access to all such reports.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10232,7 +10230,7 @@ components:
     membership.report_recipient_reset.v1:
       title: membership.report_recipient_reset.v1
       description: A recipient of harassment reports had their passkeys reset, or their e-mail address
-        changed. `partner_ids` are the members who receive reports with them, and are to be told.
+        changed. `partner_ids` are the other recipients of the same reports, who should be notified.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10308,10 +10306,11 @@ components:
     membership.role_started.v1:
       title: membership.role_started.v1
       description: A member started a role or a task in a unit. `first` is true for the member's first
-        role. `days_since_joined` counts from the member's latest join date, and is omitted for an imported
-        member or an unknown day. `uninvited` is true if the holder gets no invitation now, because the
-        role was imported or their e-mail address is shared. `veteran` is true for an imported role that
-        is not known to have begun in the last six months, so that its holder's training is unknown.
+        role. `days_since_joined` counts from the member's latest join date, and is omitted if they were
+        imported or the date is unknown. `uninvited` is true if the member gets no invitation to sign
+        in, because the role was imported or their e-mail address is shared. `veteran` is true for an
+        imported role that may be over six months old, so nobody knows whether the member was trained
+        for it.
       x-subject: role/{role_id}
       type: object
       properties:
@@ -10437,9 +10436,9 @@ components:
       - revision
     membership.segment_counted.v1:
       title: membership.segment_counted.v1
-      description: The number of members in a segment on a given day, for a district or the party. Segments
-        ending in `_recruited` count only members who joined that year. The event is published daily.
-        To protect individuals, the count is updated only after enough members have joined or left.
+      description: The number of members in a segment, such as young members, in a district or the party.
+        Segments ending in `_recruited` count only members who joined that year. The event is published
+        daily. To protect individuals, the count is updated only after enough members have joined or left.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -10482,8 +10481,7 @@ components:
       - count
     membership.signature_submitted.v1:
       title: membership.signature_submitted.v1
-      description: 'Somebody signed a petition and awaits a mailed code. It is unverified: do not count
-        it.'
+      description: Somebody signed a petition, but has not yet confirmed it. Do not count it in statistics.
       x-subject: signature/{signature_id}
       type: object
       properties:
@@ -10494,7 +10492,7 @@ components:
       - signature_id
     membership.signatures_counted.v1:
       title: membership.signatures_counted.v1
-      description: A unit's count of petition signatures on the day `counted_on` changed by `change`.
+      description: The number of petition signatures that a unit collected on one day went up or down.
         The event names no petition, because that could reveal what a new prospect has signed.
       x-subject: unit/{unit}
       type: object
@@ -10918,8 +10916,8 @@ components:
     training.enrolment_recorded.v1:
       title: training.enrolment_recorded.v1
       description: A member enrolled in a course session that has a date and is not over. `waiting` is
-        true if they are on the waiting list. If the member enrols again after withdrawing, or a departure
-        is voided, the event is published again with the same `enrolment_id`.
+        true if they are on the waiting list. The event is published again, with the same `enrolment_id`,
+        if the member re-enrols or a withdrawn enrolment is restored.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -11071,8 +11069,8 @@ components:
       - version
     training.obligation_moved.v1:
       title: training.obligation_moved.v1
-      description: The unit or opening date of a training obligation changed. Either the member moved
-        to another unit, or an elected office with an earlier start date was recorded.
+      description: An obligation to offer a member training got another unit or start date. Either the
+        member moved to another unit, or an elected office with an earlier start date was recorded.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -11264,8 +11262,8 @@ components:
       - version
     training.obligation_reopened.v1:
       title: training.obligation_reopened.v1
-      description: A training obligation was reopened. Either the training offer was withdrawn, or the
-        member has a new elected office.
+      description: A member is again owed an offer of training. Either the earlier offer was withdrawn,
+        or the member has a new elected office.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -11348,8 +11346,8 @@ components:
       - member_id
     training.seat_released.v1:
       title: training.seat_released.v1
-      description: A member lost their seat in an upcoming course session, other than by erasure. `seat_changes`
-        increases with each of these events for the same course session.
+      description: A member lost their seat in an upcoming course session. Not published for erased members.
+        `seat_changes` increases with each of these events for the same course session.
       x-subject: session/{session_id}
       type: object
       properties:

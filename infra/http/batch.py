@@ -108,10 +108,10 @@ def store_items(
         part = load_items(cls, items[start : start + PART_ITEMS], MAX_ERRORS - named)
         results += part.results(_store_with_wait(part, store, wait), start)
         problems += part.problems.values()
-    _log_rejected(cls, problems)
     late = [result for result in results if result.type == Unavailable.code]
     if late and all(_id_of(items[each.index]) for each in results if each.status == "created"):
         raise Unavailable(late[0].errors["body"][0])
+    _log_rejected(cls, problems)
     statuses = Counter(result.status for result in results)
     return BatchResponse(
         results=results,

@@ -8,6 +8,7 @@ from unittest.mock import Mock
 from uuid import UUID, uuid4
 
 import pytest
+from structlog.testing import capture_logs
 
 from infra.api import admission
 from infra.api.admission import HEAVY_BODY, MAX_HEAVY, Admission, Pause
@@ -97,6 +98,12 @@ def test_batch_is_unavailable_while_the_service_is_behind() -> None:
         Service(is_current=False).store_all(
             [{"id": str(uuid4()), "member": KNOWN}, {"member": WRONG}]
         )
+
+
+def test_unavailable_batch_logs_no_rejected_items() -> None:
+    with capture_logs() as lines, pytest.raises(Unavailable):
+        Service(is_current=False).store_all([{"member": WRONG}, {}])
+    assert lines == []
 
 
 def test_batch_that_a_retry_would_duplicate_rejects_only_the_late_items() -> None:

@@ -17,7 +17,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from infra.security.caller import Caller
@@ -259,7 +259,8 @@ def pass_input(tree: Tree, caller: Caller, policy_input: PolicyInput, to_unit: s
 
 def _check_addressee(tree: Tree, unit: str, to_unit: str) -> None:
     if not tree.within(unit, to_unit):
-        raise invalid("to_unit", "Choose the unit that the input comes from, or one above it.")
+        text = "Choose the unit that the input comes from, or one above it."
+        raise based_on_copy(invalid("to_unit", text))
 
 
 def answer_input(

@@ -111,6 +111,12 @@ def test_invalid_topic_or_unit_is_rejected(session: Session, changes: Row, field
     assert published_events(session) == []
 
 
+def test_unknown_addressee_makes_the_request_wait_for_membership(session: Session) -> None:
+    with pytest.raises(Invalid) as refused:
+        receive(session, to_unit="new-district")
+    assert refused.value.owner == "membership"
+
+
 @pytest.mark.parametrize("days", [-1, 1])
 def test_answer_date_must_be_between_receipt_and_today(session: Session, days: int) -> None:
     policy_input = receive(session)

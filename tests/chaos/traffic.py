@@ -15,7 +15,6 @@ from tests.chaos.truth import Truth
 ARENAS = ("door", "workplace", "neighbourhood", "online", "phone")
 SOURCES = ("digital", "recruiter", "conversation")
 REASONS = ("own_request", "unpaid")
-NOT_KNOWN_YET = "A new member is known here after a few seconds."
 STEPS = {"one": 8, "batch": 5, "join": 4, "joins": 2, "leave": 2, "transfer": 2, "void": 3}
 PAUSE_SECONDS = 0.25
 """Leaves a slow machine some time. At full load, a run measures the processor, not the recovery."""
@@ -121,7 +120,7 @@ class Reporter(threading.Thread):
     def _ask(self, service: str, path: str, body: dict[str, Any]) -> Any:
         """Send a POST request, retry until it succeeds, and return the JSON response.
 
-        Raises AssertionError for any error status except 503, and a member who is not known yet.
+        Raises AssertionError for any error status except 503.
         """
         self.asked += 1
         while True:
@@ -132,7 +131,7 @@ class Reporter(threading.Thread):
             else:
                 if answer.status_code in (200, 201):
                     return answer.json()
-                if answer.status_code != 503 and NOT_KNOWN_YET not in answer.text:
+                if answer.status_code != 503:
                     refusal = f"{path}: {answer.status_code} {answer.text[:300]}"
                     raise AssertionError(f"{refusal} for {str(body)[:500]}")
             self.asked_again += 1

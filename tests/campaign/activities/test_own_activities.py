@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.errors import Conflict, Forbidden, NotFound
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.security.caller import NO_UNIT, Caller, Person
 from infra.validation.query_strings import Paging
 from services.campaign.activities import own_activities
@@ -130,11 +130,12 @@ def test_seat_is_not_passed_on_after_the_activity(session: Session) -> None:
         own_activities.cancel_signup(session, member(session, ANNA), signup.id)
 
 
-def test_unknown_member_sees_nothing_and_is_asked_to_wait(session: Session) -> None:
+def test_unknown_member_sees_nothing_and_cannot_sign_up(session: Session) -> None:
     activity = make_activity(session)
     assert activities(session, uuid4()) == []
-    with pytest.raises(Conflict, match="few seconds"):
+    with pytest.raises(Invalid) as refusal:
         sign_up(session, uuid4(), activity)
+    assert (refusal.value.code, refusal.value.owner) == ("unknown_member", "membership")
 
 
 def test_erased_member_is_refused(session: Session) -> None:

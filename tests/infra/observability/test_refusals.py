@@ -3,10 +3,12 @@
 import json
 from dataclasses import dataclass, field
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from structlog.testing import capture_logs
 
+from infra.api.event_wait import EventWait
 from infra.api.results import Raw
 from infra.errors import Invalid
 from infra.http.batch import store_items
@@ -46,8 +48,9 @@ def test_only_declared_field_names_are_logged(body: Any, names: list[str]) -> No
 
 
 def test_rejected_batch_items_are_logged_once_for_each_code() -> None:
+    items = [{}] * 300 + [{"number": 1, "Sigbritt": 1}]
     with capture_logs() as lines:
-        store_items(Part, [{}] * 300 + [{"number": 1, "Sigbritt": 1}], lambda _: [])
+        store_items(Part, items, lambda _: [], Mock(EventWait))
     logged = [(line["event"], line["code"], line["count"], line["fields"]) for line in lines]
     assert logged == [("items_rejected", "invalid", 301, ["(unknown)", "number"])]
 

@@ -23,6 +23,9 @@ HEAVY_BODY = 4000
 MAX_HEAVY = 2
 """How many large requests run at once. One computes while the other waits for the database."""
 
+MAX_PAUSED = 8
+"""How many large requests may be without their slot, each holding its parsed body in memory."""
+
 HEAVY_WAIT_SECONDS = 10.0
 """How long a large request waits for its turn. Clients usually time out after 30 seconds."""
 
@@ -59,6 +62,7 @@ class Admission(SharedExtension):
         self._requests = Budget(MAX_REQUESTS)
         self._probes = Budget(MAX_REQUESTS)
         self._memory = Budget(MAX_BODY_MEMORY)
+        self._paused = 0
         self._heavy = FairSemaphore(MAX_HEAVY, HEAVY_WAIT_SECONDS)
 
     def reserve_memory(self, size: int) -> AbstractContextManager[None]:
@@ -90,6 +94,14 @@ class Admission(SharedExtension):
 
     @contextmanager
     def _pause(self, slot: ExitStack) -> Iterator[None]:
-        slot.close()
-        yield
-        self._take_heavy_slot(slot)
+        if self._paused >= MAX_PAUSED:
+            # Keeping the slot stops further bodies from being parsed.
+            yield
+            return
+        self._paused += 1
+        try:
+            slot.close()
+            yield
+            self._take_heavy_slot(slot)
+        finally:
+            self._paused -= 1

@@ -11,7 +11,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from infra.api import admission
-from infra.api.admission import HEAVY_BODY, MAX_HEAVY, Admission, Pause
+from infra.api.admission import HEAVY_BODY, MAX_HEAVY, MAX_PAUSED, Admission, Pause
 from infra.api.declaration import MAX_BODY, Route
 from infra.api.event_wait import EventWait, with_event_wait
 from infra.database.idempotent_create import Outcome
@@ -135,3 +135,19 @@ def test_heavy_request_releases_its_slot_only_while_it_waits(
         assert service.wait.call_count == 1
         with pytest.raises(Unavailable):
             run_another()
+
+
+def test_waiting_requests_cannot_keep_unlimited_parsed_bodies_in_memory(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
+    gate, route = Admission(), Route("POST", "/batch", scope="any", max_body=MAX_BODY)
+
+    with ExitStack() as waiting:
+        for _ in range(MAX_PAUSED + MAX_HEAVY):
+            pause = waiting.enter_context(gate.admit(route, HEAVY_BODY + 1))
+            assert pause is not None
+            waiting.enter_context(pause())
+
+        with pytest.raises(Unavailable), gate.admit(route, HEAVY_BODY + 1):
+            pass

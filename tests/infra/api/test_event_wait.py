@@ -8,9 +8,10 @@ from unittest.mock import Mock
 from uuid import UUID, uuid4
 
 import pytest
+from structlog.testing import capture_logs
 
 from infra.api import admission
-from infra.api.admission import HEAVY_BODY, MAX_HEAVY, Admission, Pause
+from infra.api.admission import HEAVY_BODY, MAX_HEAVY, MAX_PAUSED, Admission, Pause
 from infra.api.declaration import MAX_BODY, Route
 from infra.api.event_wait import EventWait, with_event_wait
 from infra.database.idempotent_create import Outcome
@@ -99,6 +100,12 @@ def test_batch_is_unavailable_while_the_service_is_behind() -> None:
         )
 
 
+def test_unavailable_batch_logs_no_rejected_items() -> None:
+    with capture_logs() as lines, pytest.raises(Unavailable):
+        Service(is_current=False).store_all([{"member": WRONG}, {}])
+    assert lines == []
+
+
 def test_batch_that_a_retry_would_duplicate_rejects_only_the_late_items() -> None:
     response = Service(is_current=False).store_all([{"member": KNOWN}, {"member": WRONG}])
 
@@ -128,3 +135,19 @@ def test_heavy_request_releases_its_slot_only_while_it_waits(
         assert service.wait.call_count == 1
         with pytest.raises(Unavailable):
             run_another()
+
+
+def test_waiting_requests_cannot_keep_unlimited_parsed_bodies_in_memory(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
+    gate, route = Admission(), Route("POST", "/batch", scope="any", max_body=MAX_BODY)
+
+    with ExitStack() as waiting:
+        for _ in range(MAX_PAUSED + MAX_HEAVY):
+            pause = waiting.enter_context(gate.admit(route, HEAVY_BODY + 1))
+            assert pause is not None
+            waiting.enter_context(pause())
+
+        with pytest.raises(Unavailable), gate.admit(route, HEAVY_BODY + 1):
+            pass

@@ -15,7 +15,7 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest, digest_of
 from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, based_on_copy, invalid
 from infra.ids import new_id
 from infra.validation.schema import provided_fields
 from services.campaign.activities.models import Activity
@@ -175,9 +175,11 @@ def _check_new_entry(
     for index, unit in enumerate(entry.units):
         tree.check_active_on(unit, clock.today(), f"units.{index}")
         if not tree.within(unit, plan.unit):
-            raise invalid(
-                f"units.{index}",
-                "The annual plan does not include the unit. Use its own unit, or one below it.",
+            raise based_on_copy(
+                invalid(
+                    f"units.{index}",
+                    "The annual plan does not include the unit. Use its own unit, or one below it.",
+                )
             )
     count = session.scalar(select(func.count()).where(AnnualPlanEntry.plan_id == plan.id)) or 0
     if count >= MAX_ENTRIES:

@@ -18,7 +18,7 @@ from infra.database.queries import is_related, matches
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.programme.vocabulary import CAMPAIGN_METHODS
 from infra.domain.tree import Tree
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, based_on_copy, invalid
 from infra.ids import new_id
 from infra.validation.fields import Count, Day, NewId, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
@@ -200,8 +200,10 @@ def check_unit_in_campaign(tree: Tree, campaign: Campaign, unit: str) -> None:
     """Raise Invalid unless the unit or one of its descendants takes part in the campaign."""
     tree.check_known(unit)
     if not (campaign.includes(tree, unit) or tree.within(campaign.unit, unit)):
-        raise invalid(
-            "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+        raise based_on_copy(
+            invalid(
+                "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+            )
         )
 
 
@@ -243,8 +245,10 @@ def set_campaign_goal(
 ) -> CampaignGoalResponse:
     tree.check_active_on(unit, clock.today())
     if not campaign.includes(tree, unit):
-        raise invalid(
-            "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+        raise based_on_copy(
+            invalid(
+                "unit", "The campaign does not include the unit. Use a unit that takes part in it."
+            )
         )
     row = {"campaign_id": campaign.id, "unit": unit, "target": target, "set_at": clock.now()}
     if target is None:

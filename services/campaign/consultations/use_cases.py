@@ -78,7 +78,9 @@ def _prepare(tree: Tree, consultation: Consultation) -> None:
     for index, unit in enumerate(consultation.units):
         tree.check_active_on(unit, today, f"units.{index}")
         if not tree.within(unit, consultation.unit):
-            raise invalid(f"units.{index}", "Choose the consultation's `unit` or a unit below it.")
+            raise based_on_copy(
+                invalid(f"units.{index}", "Choose the consultation's `unit` or a unit below it.")
+            )
     consultation.opens_at = opens_at.astimezone(UTC)
     consultation.closes_at = closes_at.astimezone(UTC)
     consultation.opened_at = now if opens_at <= now else None

@@ -20,6 +20,7 @@ from infra.domain.date_checks import check_not_before, check_not_future
 from infra.errors import Conflict, Forbidden, Problem, based_on_copy, invalid, unknown_member
 from infra.events import outbox
 from infra.ids import new_id
+from infra.turns import give_way
 from infra.validation.fields import UnitCode
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseKind, CourseSession
@@ -157,6 +158,8 @@ def complete_courses(
     course_sessions = {each.id: each for each in locked}
 
     def complete(request: SessionCompletionRequest) -> Outcome[Completion]:
+        # Each completion runs several queries, and SQLite does not yield to other requests.
+        give_way()
         try:
             if request.session_id not in course_sessions:
                 raise invalid("session_id", "There is no such session.")

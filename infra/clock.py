@@ -37,7 +37,7 @@ def add_months(day: date, months: int) -> date:
 
 
 def start_of(day: date) -> datetime:
-    """Return midnight UTC on the given date. Used to hide the real time of day.
+    """Return midnight UTC on the given date, for timestamps that must not show the time of day.
 
     The result has the same date in local time.
     """

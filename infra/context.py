@@ -46,7 +46,7 @@ class Context:
 
     @property
     def sender(self) -> str | None:
-        """The caller's identity, as `subject@unit`.
+        """The caller's identity: the subject and the unit of their token, as `subject@unit`.
 
         A repeated create request counts as a replay only if this value is the same both times.
         """

@@ -122,7 +122,7 @@ def invalid(field: str, message: str) -> Invalid:
 def unknown_reference(
     code: InvalidCode, message: str, *fields: str, owner: str = "membership"
 ) -> Invalid:
-    """Build the error for fields that refer to an unknown record of the service `owner`."""
+    """Build the Invalid error for fields whose id matches no record from the service `owner`."""
     problem = Invalid(message, {field: [message] for field in fields})
     problem.code = code
     return based_on_copy(problem, owner)
@@ -145,7 +145,7 @@ class TooManyRequests(Problem):
 
 
 class Unavailable(Problem):
-    """The database is down, or the service is overloaded or behind. The caller should retry."""
+    """The database is down, or the service is overloaded or late with events. Retry later."""
 
     status, title, code = 503, "Try again in a moment", "unavailable"
 

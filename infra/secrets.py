@@ -78,7 +78,7 @@ class Secrets:
 
 
 def new_private_key() -> str:
-    """Generate a signing key or a service key, in PEM."""
+    """Generate an Ed25519 private key for signing tokens, in PEM format."""
     key = Ed25519PrivateKey.generate()
     return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
@@ -121,7 +121,7 @@ def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) 
 
 
 def new_data_key(home: Path) -> str:
-    """Generate a data key. Raises ConfigError if `home` has member data that needs the old key."""
+    """Generate an encryption key. Raises ConfigError if `home` has data under an earlier key."""
     if (home / "membership.db").exists():
         raise ConfigError(
             f"{home} has a register, but not the data key that decrypts it. Set "

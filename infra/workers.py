@@ -21,8 +21,8 @@ SETTINGS_KEY = "SAMTAL_SETTINGS"
 MAX_WORKERS = 2000
 """The maximum number of nameko workers in one service.
 
-It allows for 500 requests, 500 health checks or pages, and 500 dead letters that requests retry.
-That leaves 500 workers for batches of events and for jobs.
+It allows for 500 API requests, 500 health checks or web pages, and 500 failed events that are being
+retried through the API. That leaves 500 workers for event batches and background jobs.
 """
 
 

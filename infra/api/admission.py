@@ -21,7 +21,7 @@ HEAVY_BODY = 4000
 """The body size in bytes above which a batch request counts as heavy, and is queued."""
 
 MAX_HEAVY = 2
-"""The number of heavy requests that run at once. One computes while another awaits the database."""
+"""How many large batch requests run at once. One computes while another awaits the database."""
 
 HEAVY_WAIT_SECONDS = 10.0
 """How long a heavy request may be queued. Clients usually time out after 30 seconds."""
@@ -29,7 +29,7 @@ HEAVY_WAIT_SECONDS = 10.0
 AT_CAPACITY = "The service is at capacity. Try again in a few seconds."
 
 Pause = Callable[[], AbstractContextManager[None]]
-"""A context manager in which a heavy request lets another run. It then rejoins the queue."""
+"""A context manager in which a large batch request gives up its slot, and then queues again."""
 
 
 class Budget:
@@ -53,7 +53,7 @@ class Admission(SharedExtension):
     """Decides whether an HTTP or RPC request runs now, is queued, or is refused as overload."""
 
     is_stopping = False
-    """If true, queued heavy requests are refused, because the process is about to exit."""
+    """If true, queued batch requests are refused, because the process is about to exit."""
 
     def __init__(self) -> None:
         self._requests = Budget(MAX_REQUESTS)
@@ -67,9 +67,10 @@ class Admission(SharedExtension):
 
     @contextmanager
     def admit(self, route: Route, size: int) -> Iterator[Pause | None]:
-        """Run the block as a request with a body of `size` bytes, or raise Unavailable.
+        """Handle a request of `size` bytes in the `with` block, or raise Unavailable if overloaded.
 
-        Yields None, or for a large batch a Pause, which lets other requests run while it waits.
+        For a large batch, yields a Pause with which the request can give up its slot while it
+        waits. Otherwise yields None.
         """
         is_heavy = route.max_body > SMALL_BODY and size > HEAVY_BODY
         with ExitStack() as slot:

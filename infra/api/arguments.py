@@ -1,6 +1,6 @@
-"""Authorises a request, and passes the database rows that its URL names to the route's method.
+"""Authorises a request, and passes the database rows that its URL names to the route's handler.
 
-docs/contributing/add-a-route.md shows how a method declares these arguments.
+docs/contributing/add-a-route.md shows how a handler (a service method) declares these arguments.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -31,7 +31,7 @@ def check_related(caller: Caller, tree: Tree, row: Any) -> None:
 
 
 UNLOCKED = object()
-"""Marks a route method's row parameter, so that the row is loaded without a database lock."""
+"""Annotates a route handler's parameter, so that its database row is loaded without a lock."""
 
 
 @dataclass(frozen=True)

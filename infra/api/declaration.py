@@ -49,7 +49,7 @@ class Route:
     query: type[Any] | None = None
     headers: type[Any] | None = None
     response: type[Any] | None = None
-    """The response class, unless the method returns a Raw."""
+    """The class that the response is serialised with. Not used for a ready-made body (`Raw`)."""
     many: bool = False
     """Whether the method returns a Page. If so, `response` describes one item."""
     creates: bool = False
@@ -61,7 +61,7 @@ class Route:
     polled: bool = False
     """If true, a successful request is logged only at debug level, and is not traced."""
     takes_link_token: bool = False
-    """If true, a link token in the query can replace the access token. The method verifies it."""
+    """If true, a token in the URL's query can replace the access token. The handler verifies it."""
     has_parameters: bool = False
     """Whether the method gets the query or form values unvalidated, in a `parameters` argument.
 
@@ -72,7 +72,7 @@ class Route:
     writes: bool = False
     """Whether the route commits its transaction, and locks the rows that its URL names."""
     checks_itself: tuple[str, ...] = ()
-    """The URL parameters (or `unit`) that the method authorises itself, not automatically."""
+    """The URL parameters (or the request's `unit`) to which the handler checks access itself."""
 
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""

@@ -1,4 +1,4 @@
-"""What a route's method can return or raise, and what the caller then receives."""
+"""What a route's handler can return or raise, and the response that the caller then receives."""
 
 import gzip
 import hashlib

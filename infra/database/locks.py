@@ -29,7 +29,7 @@ class AdvisoryLock(Enum):
     ACTIVITY_COUNTS = 20191109
     APPLICATION_FORMS = 20261249
     COMMITMENT_FULFILMENTS = 20191231
-    """Keeps a commitment's fulfilment from being voided while another request records it."""
+    """Serialises recording and voiding that a unit has done one of its required tasks."""
     COMMITMENT_PUBLICATION = 20191110
     IDENTITIES = 20261226
     PARTY_CHAIRS = 20261227

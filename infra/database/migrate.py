@@ -106,7 +106,7 @@ def newest_revisions(service: str) -> dict[str, str | None]:
 
 
 def is_known(revision: str | None, part: str, service: str) -> bool:
-    """Whether this release has the migration with this revision id."""
+    """Whether this release has the migration `revision` for `part`: `infra` or `service`."""
     return revision in _revisions(part, service)
 
 

@@ -102,7 +102,7 @@ class Tree:
         return node
 
     def check_active_on(self, code: str, day: date, field: str = "unit") -> None:
-        """Raise Invalid if the unit is unknown, closed on `day`, or a side organisation."""
+        """Raise Invalid if the unit is unknown, closed on `day`, or an affiliated organisation."""
         node = self.check_known(code, field)
         if node.kind == "side_organisation":
             reason = "A side organisation has no activity of its own. Name one of its units."

@@ -28,8 +28,8 @@ class Feed(Protocol):
     ) -> Page:
         """Return the events after position `after`. Raises OSError if the service is unreachable.
 
-        Pass the `epoch` of the last event read, so that no event is missed after a database
-        restore.
+        Pass the `epoch` of the last event read. A restored database reuses positions under a new
+        epoch, so events could otherwise be missed.
         """
 
 

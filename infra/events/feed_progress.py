@@ -14,7 +14,7 @@ from infra.events.lag_report import LagReport
 POLL_INTERVAL_SECONDS = 0.05
 
 MAX_WAITING = 100
-"""The maximum number of requests that wait for events, so an outage cannot block all requests."""
+"""At most this many requests wait for events at once, so that an outage cannot block them all."""
 
 
 class FeedProgress:

@@ -21,7 +21,7 @@ Feed = tuple[str, str]
 """Identifies an event feed by its source service and its epoch (generation)."""
 
 Key = tuple[str, str, int]
-"""Identifies one row of the deduplication bitmap as (source, epoch, block number)."""
+"""The key of a row that marks a block of events as processed: (source, epoch, block number)."""
 
 
 class ProcessedEvents(Base):

@@ -27,9 +27,9 @@ MAX_GAP = 2 * subscription.BATCH_SIZE
 
 BATCH_SIZE = 1000
 MAX_MISSING = 10_000
-"""The limit for counting unhandled events one by one.
+"""The most unhandled events that a lag report counts exactly.
 
-Once the limit is reached, the rest of the feed is assumed to be unhandled.
+Once it has found this many, it assumes that the rest of the feed is unhandled too.
 """
 
 
@@ -48,9 +48,9 @@ class SourceLag:
 class Lag:
     """How far a service is behind in handling the events of all other services.
 
-    `kept` is the number of dead letters. `set_aside` is the number of dead letters with no retries
-    left. The `returned` field lists events that this service published but the broker could not
-    route.
+    `kept` is the number of dead letters (events whose handler failed), and `set_aside` is how many
+    of them have no retries left. `returned` lists events that this service published but the broker
+    could not route.
     """
 
     current: bool
@@ -177,7 +177,8 @@ class LagReport:
 def _last_handled(positions: Mapping[inbox.Feed, int], head: Page) -> int:
     """Return the feed position of the last event that has been handled.
 
-    Positions from before a database restore are used only if no later event has been handled.
+    If the source's database was restored, and nothing has been handled since, the last position
+    from before the restore is used.
     """
     earlier = 0
     for (_, epoch), last in positions.items():

@@ -8,7 +8,7 @@ from sqlalchemy import Connection, text
 from sqlalchemy.orm import Session
 
 PARTITION_POSITIONS = 1_000_000
-"""Positions in each new partition. Existing partitions keep their size if this changes."""
+"""How many events a new partition of the feed table holds. Existing ones keep their size."""
 
 
 def last_of(position: int) -> int:

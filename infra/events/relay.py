@@ -34,7 +34,7 @@ MAX_PAUSE_SECONDS = 0.12
 """The longest time that the relay pauses after moving a batch of events."""
 
 DEMO_PAUSE_SECONDS = 0.5
-"""The relay's pause between batches in the demo. It is long, so that the demo loads faster."""
+"""The relay's pause between batches in the demo. Fewer, larger batches fill the demo faster."""
 
 SEQUENCE_LIMIT_SECONDS = 0.5
 """The longest time that the relay spends numbering new events before it publishes them."""

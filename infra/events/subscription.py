@@ -85,7 +85,7 @@ class Subscription:
         return {routing_key(h.type) for h in self.handlers.values() if h.source == source}
 
     def process_feed(self, source: str, entries: Sequence[Entry]) -> None:
-        """Decode and handle entries from the feed of `source`."""
+        """Decode and handle events read from the event log (feed) of the service named `source`."""
         self.handle([self.read(each.body, type_of(source, each.name)) for each in entries])
 
     def read(self, body: bytes, sent_as: str | None = None) -> Message:

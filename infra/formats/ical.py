@@ -71,7 +71,7 @@ def render_for_mail(occasion: Occasion, organiser: str, attendee: str) -> tuple[
 
 
 def local(instant: datetime) -> datetime:
-    """Convert a UTC timestamp to the programme's time zone.
+    """Convert a UTC timestamp to the party's time zone.
 
     One local hour occurs twice when summer time ends. Timestamps in that hour stay in UTC.
     """

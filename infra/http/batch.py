@@ -72,7 +72,7 @@ class LoadedItems(Generic[Item]):
                 self.problems[index] = problem.with_traceback(None)
 
     def results(self, stored: Mapping[int, Outcome[Any]], start: int) -> Iterator[Result]:
-        """Yield a Result for each item, numbered from `start`."""
+        """Yield each item's Result, numbered from `start`, given the outcomes of storing them."""
         for index, item in enumerate(self.items):
             if problem := self.problems.get(index):
                 yield Result(
@@ -124,7 +124,7 @@ def store_items(
 def _store_with_wait(
     part: LoadedItems[Item], store: Store[Item], wait: EventWait
 ) -> dict[int, Outcome[Any]]:
-    """Store a chunk of items, and retry those that may have failed because an event was late."""
+    """Store a chunk, and retry items that lacked data from another service's late event."""
     loaded, problems = dict(part.valid), part.problems
     stored = _store(part, store)
     late = {key: item for key, item in loaded.items() if key in problems and problems[key].owner}

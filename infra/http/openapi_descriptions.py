@@ -38,7 +38,7 @@ def field_docstring(cls: type[Any], name: str) -> str:
 
 @cache
 def _read_docstrings(module: str) -> dict[tuple[str, str], str]:
-    """Parse a module's source for the docstrings of its fields, which Python discards."""
+    """Read the docstrings of a module's class fields from its source, as Python discards them."""
     docstrings = {}
     statements = ast.parse(getsource(sys.modules[module])).body
     for cls in (each for each in statements if isinstance(each, ast.ClassDef)):

@@ -13,7 +13,7 @@ MAX_FORM_BYTES = 4000
 
 
 def expected_size(request: Request, limit: int) -> int:
-    """Return the number of bytes to reserve for the request body.
+    """Return the body's size in bytes, or `limit` if it is chunked and the size is unknown.
 
     Raises TooLarge if the size exceeds the limit. Raises Unsupported if the body is compressed or
     is not JSON.

@@ -70,7 +70,7 @@ class Dependency:
                 log.warning("outage_started", **self._fields, error=self._error)
 
     def succeeded(self, reporter: Hashable = None) -> None:
-        """Record a successful use of the dependency, and end its outage if nothing else fails."""
+        """Record a success. The outage ends once no retry loop fails and failures have ceased."""
         with self._lock:
             self._reporters.discard(reporter)
             if self._reporters or not self.is_down:

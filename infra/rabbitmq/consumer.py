@@ -36,7 +36,7 @@ DECLARE_TIMEOUT_SECONDS = 15.0
 
 
 class Consumer:
-    """Consumes one subscription's queue, and reads missed events from the feeds."""
+    """Consumes a subscription's queue, and fetches missed events from the producers' event logs."""
 
     def __init__(self, uri: str, subscription: Subscription, reader: FeedReader) -> None:
         self._nodes = Nodes(uri)
@@ -71,7 +71,7 @@ class Consumer:
                 eventlet.sleep(BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1])
 
     def catch_up(self) -> None:
-        """Read missed events from any feed that falls behind. Runs until stopped."""
+        """Fetch events that the queue missed from the producers' event logs, until stopped."""
         self._fell_behind.wait()
         while not self._stopping:
             self._fell_behind.clear()
@@ -110,7 +110,7 @@ class Consumer:
             deliveries.close()
 
     def _declare_queue(self, connection: amqp.Connection) -> None:
-        """Declare and bind the queue. If it is new, schedule a catch-up from the feeds."""
+        """Declare and bind the queue. If it is new, schedule a fetch of the events it missed."""
         with time_limit(self._nodes.answer_timeout):
             is_new = not queue_exists(connection, self._queue)
         # Skip the bindings if possible, because a busy cluster takes seconds to repeat them. If

@@ -1,4 +1,4 @@
-"""Publishes a producer's feed to its exchange, in order and with publisher confirms."""
+"""Publishes a service's stored events to RabbitMQ, in order and with publisher confirms."""
 
 import time
 from collections import Counter

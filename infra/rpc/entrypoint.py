@@ -1,4 +1,4 @@
-"""The entrypoint that makes a route's method an RPC method."""
+"""The nameko entrypoint that lets a service method marked `@route` be called over RPC too."""
 
 import re
 import time

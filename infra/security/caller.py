@@ -53,7 +53,7 @@ class Person:
     verified_at: datetime | None = None
 
     def require_confirmation(self) -> None:
-        """Raise Forbidden unless the person has just used a passkey or single sign-on."""
+        """Raise Forbidden unless the person used a passkey or single sign-on within 5 minutes."""
         if self.verified_at is None or self.verified_at + CONFIRMATION_PERIOD < clock.now():
             text = "Confirm who you are with your passkey, and try again."
             raise Forbidden(text, code="confirmation_needed")
@@ -103,7 +103,7 @@ class Caller:
 
     @property
     def name(self) -> str:
-        """The caller's name: the resource that the token is limited to, or else its subject."""
+        """The id of the record that the token is limited to, or else the token's subject."""
         return self.resource or self.subject
 
     @property
@@ -115,7 +115,7 @@ class Caller:
         return str(self.person.session_id) if self.person else self.name
 
     def require(self, scope: str) -> None:
-        """Raise Forbidden unless the token has the scope. `ops` needs a party-wide token."""
+        """Raise Forbidden unless the token has `scope`, and for `ops` covers the whole party."""
         if scope not in self.scopes:
             text = f"The token lacks the scope {scope}. Use a token that has it."
             raise Forbidden(text, missing_scope=scope)
@@ -134,7 +134,7 @@ class Caller:
             self.person.require_confirmation()
 
     def check_resource(self, path_values: Iterable[object]) -> None:
-        """Raise Forbidden if the token is limited to a resource that is not in the URL path."""
+        """Raise Forbidden if the token is for a single record whose id is not in the URL path."""
         if self.resource is not None and self.resource not in map(str, path_values):
             raise Forbidden("The token is for something else. Use another token.")
 

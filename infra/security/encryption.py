@@ -17,7 +17,7 @@ Kind = TypeVar("Kind", bound=Record)
 
 
 class KeyData(TypedDict):
-    """A cryptographic key, in the form in which it is encrypted for storage."""
+    """Wraps a cryptographic key in a dict, so that `Cipher` can encrypt it for storage."""
 
     key: str
 

@@ -20,4 +20,4 @@ RESERVED_NAMES = {
     "anonymous",
     STANDALONE,
 }
-"""Names that external systems cannot use, because they would grant access to others' queues."""
+"""Names that external systems cannot use, because they would get access to internal queues."""

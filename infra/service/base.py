@@ -56,7 +56,7 @@ class FeedQuery:
     after: Annotated[int, QueryCount(0)] = 0
     """The feed position of the last event that you have read."""
     epoch: UUID | None = None
-    """The `epoch` of the last event you read, so that none is missed after a database restore."""
+    """The `epoch` field of the last event you read, so that a database restore skips no events."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -75,7 +75,7 @@ class Service(DeadLetters, UnitAccess):
     """The number of events handled per transaction. Requests wait while handlers run."""
 
     hosts_others: ClassVar[bool] = False
-    """Whether this service's HTTP server also hosts the other services in embedded mode.
+    """Whether this service's HTTP server hosts the other services when all run in one process.
 
     Each hosted service is mounted at `/<service>/`.
     """
@@ -97,7 +97,7 @@ class Service(DeadLetters, UnitAccess):
 
     @classmethod
     def prepare(cls, database: Database) -> None:
-        """Update the database from the organisation's programme. Runs at every startup."""
+        """Startup hook: check or update the stored data against the party's configuration."""
 
     @classmethod
     def check_settings(cls, settings: Config, session: Session) -> None:
@@ -128,7 +128,8 @@ class Service(DeadLetters, UnitAccess):
     def check_ready(self) -> Readiness:
         """Check that the service is ready to take requests.
 
-        The database must be migrated. In embedded mode, the organisation must also be loaded.
+        The database must be migrated. If all services run in one process (embedded mode), the tree
+        of units must also be loaded.
         """
         with self.database.read_only() as session:
             if not migrate.is_ready(session.connection(), self.name):
@@ -170,7 +171,7 @@ class Service(DeadLetters, UnitAccess):
 
     @route("GET", "/freshness", "events:read", polled=True)
     def get_lag(self) -> Lag:
-        """Get this service's lag behind each of its event sources."""
+        """Get how far this service is behind in handling each other service's events."""
         lag: Lag = self.subscription.lag_report().report()
         # Once this response reports an event as handled, no cached response from before that event
         # can be served.

@@ -67,7 +67,7 @@ class TokenRevocations(Service):
         self.revoke_link_tokens(session, revocations)
 
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
-        """Revoke the link tokens that this service has issued. Services override this."""
+        """A hook for a service to revoke the secret URLs that it issued, such as calendar links."""
 
 
 def check_may_create_link_token(session: Session, caller: Caller) -> None:

@@ -1,4 +1,4 @@
-"""Detects a text file's encoding by looking for the letters of the programme's language."""
+"""Detects a text file's encoding by looking for the letters of the party's language, such as å."""
 
 import codecs
 
@@ -16,7 +16,7 @@ OLD_ENCODINGS = {
 """Legacy encodings in which Excel saves CSV, mapped to their names in Excel's menu."""
 
 USUAL_LETTERS = frozenset(TEXTS["letters"] + "\xa0–")
-"""Non-ASCII characters expected in the programme's first language.
+"""Non-ASCII characters expected in the party's main language, such as å, ä and ö.
 
 The non-breaking space and the en dash are included because pasted text often contains them.
 """
@@ -55,7 +55,7 @@ def _is_utf8(path: File) -> bool:
 
 
 def _choose_old_encoding(path: File) -> str:
-    """Return the legacy encoding that decodes the file to the letters of the programme's language.
+    """Return the legacy encoding that decodes the file to the letters of the party's language.
 
     Raises TableError unless exactly one encoding fits. The error shows sample words in each
     encoding.

@@ -46,7 +46,7 @@ class BodyFields:
 
 
 def types_of(schema: Schema, prefix: str = "") -> dict[str, str]:
-    """Return the type of each of the schema's fields, for `BodyFields`."""
+    """Map each of the schema's fields to a type name. Nested fields get dotted names."""
     types: dict[str, str] = {}
     for name, field in schema.fields.items():
         if isinstance(field, fields.Nested):

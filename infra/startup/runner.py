@@ -69,7 +69,7 @@ class Runner:
         self._failed = False
         self._programme_error: ProgrammeError | None = None
         self.refusals: list[str] = []
-        """The error messages of services that stopped because of a queue or exchange conflict."""
+        """Why services stopped, if their queue or exchange already exists with other settings."""
 
     def run(self) -> int:
         """Run until SIGTERM or SIGINT, finish the work in progress, and return the exit status."""
@@ -122,7 +122,7 @@ class Runner:
             self._request_stop()
 
     def _remove(self, container: ServiceContainer, reason: str) -> None:
-        """Remove a service that has a queue or exchange conflict.
+        """Remove a service whose queue or exchange exists on the broker with other settings.
 
         The other services keep running, because restarting the process would not fix the conflict.
         """

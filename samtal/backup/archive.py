@@ -1,4 +1,4 @@
-"""The backup file: an encrypted ZIP archive of the databases and other systems' broker setup."""
+"""The backup file: an encrypted ZIP archive of the databases and of integrations' broker setup."""
 
 import json
 import os
@@ -60,7 +60,10 @@ class Manifest:
 
 @contextmanager
 def create(path: Path, cipher: Cipher, key_location: str) -> Iterator[ZipFile]:
-    """Write an archive that only its owner can read. It appears at `path` when it is complete."""
+    """Yield an encrypted ZIP archive to fill, which appears at `path` only once it is complete.
+
+    Only its owner can read the file. `key_location` tells a restore where the data key was kept.
+    """
     with draft_in(path.parent) as draft:
         with draft.open("wb") as file:
             with (

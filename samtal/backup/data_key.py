@@ -1,4 +1,4 @@
-"""Lets a restore check the data key, although a backup never contains it."""
+"""Checks that a restore has the key that decrypts the backup. Backups never contain that key."""
 
 import os
 from pathlib import Path
@@ -44,7 +44,10 @@ def check(settings: Config, header: Header, samples: list[str]) -> None:
 
 
 def check_exists(header: Header) -> None:
-    """Raise ClickException if there is no data key. Call this before `config.load` creates one."""
+    """Raise ClickException if there is no data encryption key to restore the backup with.
+
+    Call this before `config.load`, which would generate a new key.
+    """
     home = Path(os.environ.get("SAMTAL_HOME", DEFAULT_HOME))
     if not is_configured() and not os.path.exists(home / secrets.FILE):  # noqa: PTH110
         raise click.ClickException(f"A restore needs the data key: {_remedy(header)}.")

@@ -1,7 +1,7 @@
-"""Encrypts and decrypts backups. Each backup has its own key, which the data key encrypts.
+"""Encrypts and decrypts backups. Each has its own key, encrypted with the installation's data key.
 
-The file has a line of JSON, a line with its checksum, and a Cobblestone-128 message
-(https://c2sp.org/chunked-encryption). The checksum tells a damaged header from a wrong key.
+The file has a JSON header line, a line with its checksum, and a Cobblestone-128 message
+(https://c2sp.org/chunked-encryption). The checksum distinguishes a damaged header from a wrong key.
 """
 
 import json
@@ -33,7 +33,7 @@ class Damaged(click.ClickException):
 
 @dataclass(frozen=True, kw_only=True)
 class Header:
-    """The unencrypted first line of a backup. It says where the data key was kept at the time."""
+    """A backup's unencrypted first line. It says where the key needed to decrypt it was kept."""
 
     taken_on: str
     key_location: str

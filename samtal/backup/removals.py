@@ -120,7 +120,7 @@ def _read(settings: Config) -> Removals:
 
 
 def repeat(settings: Config, taken_at: datetime) -> str:
-    """Apply the saved removals to the restored data, and return a report for the operator."""
+    """Redo the erasures and revocations made since the backup. Return a report for the operator."""
     since = f"Erasures and resets from {clock.day_of(taken_at)} on"
     removals = _load(settings)
     with open_database(settings, "membership") as database:
@@ -208,7 +208,11 @@ def _erase_prospects(session: Session, removals: Removals) -> int:
 
 
 def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
-    """Revoke the passkeys and canvass links created by `known_until`, except those in `valid`."""
+    """Revoke again the passkeys and door-knocking links that were revoked after the backup.
+
+    `valid` has the ids that still worked in the replaced data. That data knows nothing after
+    `known_until`, so later passkeys and links are kept. Returns the number revoked.
+    """
     passkeys = select(Passkey.id).where(Passkey.created_at <= known_until)
     removed = set(session.scalars(passkeys)) - valid
     owners = set(session.scalars(select(Passkey.member_id)))

@@ -14,7 +14,7 @@ from infra.database import Database, migrate
 TIMEOUT_SECONDS = 60.0
 
 SQLITE_LOCK_TIMEOUT_MS = 100
-"""How long a backup waits for a lock. It is short, as its locks on other databases block writes."""
+"""How long a backup waits to lock one database. Meanwhile it blocks writes to those it locked."""
 
 
 @contextmanager

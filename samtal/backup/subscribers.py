@@ -71,7 +71,7 @@ def restore(
 
 
 def delete_service_queues(management: ManagementApi) -> None:
-    """Delete the services' queues, whose messages may be events that the backup does not have."""
+    """Delete Samtal's own queues in a restore, as they may hold events newer than the backup."""
     for queue in SERVICE_QUEUES:
         management.delete("queues", management.vhost, queue)
 

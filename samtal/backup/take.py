@@ -29,13 +29,13 @@ FILE_NAME = "samtal-%Y%m%dT%H%M%SZ.backup"
 @click.command("backup")
 @click.argument("path", type=click.Path(path_type=Path, readable=False))
 def command(path: Path) -> None:
-    """Save the databases and subscribers in one file, while the services run.
+    """Back up the databases and RabbitMQ's subscribers in one file, while the services run.
 
-    PATH is a new file, or a folder in which the file is named by the time. The backup is
-    encrypted with the data key, and does not contain it.
+    PATH is a new file, or a folder in which the file is named by the time. The backup is encrypted
+    with the data key, and does not contain that key.
 
-    If RabbitMQ does not answer, the databases are still saved, and a warning says that the
-    subscribers are missing.
+    The subscribers are other systems' users and queues. If RabbitMQ does not answer, the databases
+    are still saved, and a warning says that the subscribers are missing.
     """
     settings = config.load(decrypts=True)
     # Remove the unfinished file also when a supervisor stops the command.
@@ -112,7 +112,7 @@ def _write(settings: Config, path: Path) -> Manifest:
 
 
 def _add_subscribers(settings: Config, file: ZipFile) -> str | None:
-    """Add the broker's definitions to the archive. If that fails, return the reason."""
+    """Add other systems' RabbitMQ users and queues to the archive, or return why that failed."""
     try:
         definitions = subscribers.export(ManagementApi(settings))
     except click.ClickException as error:

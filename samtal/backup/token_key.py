@@ -9,7 +9,7 @@ from infra.security.encryption import Cipher, KeyData
 
 
 def export(settings: Config) -> str | None:
-    """Return the token key of the data folder, encrypted with the data key, if there is one."""
+    """Return the token signing key, encrypted for a backup, if embedded mode has stored one."""
     key = secrets.stored_token_key(settings.home) if settings.embedded else None
     if key is None:
         return None

@@ -122,7 +122,7 @@ def read_grants(definitions: Mapping[str, list[dict[str, Any]]]) -> dict[str, Gr
 def needs_clearing(management: ManagementApi, name: str, grant: Grant) -> bool:
     """Return whether the subscriber's present queues must be deleted before it gets `grant`.
 
-    That is the case if the subscriber loses an event type, or gains or loses trusted status.
+    They must if it loses an event type, or gains or loses the right to declare its own queues.
     """
     current = load_grants(management).get(name)
     if current is None:
@@ -170,8 +170,8 @@ def save(
 def import_definitions(management: ManagementApi, definitions: Mapping[str, Any]) -> None:
     """Create subscribers from RabbitMQ definitions, granting their permissions last.
 
-    RabbitMQ itself imports permissions early. A trusted user could then bind to every event before
-    its topic permissions exist, and a default user could start before its queue is bound.
+    A single import would grant permissions too early. A subscriber could then bind its own queue to
+    every event before the topic restrictions exist, or connect before its prepared queue is bound.
     """
     management.load({**definitions, "permissions": []})
     management.load({"permissions": definitions["permissions"]})

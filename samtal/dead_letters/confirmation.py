@@ -8,7 +8,7 @@ YES = click.option("--yes", is_flag=True, help="Do not ask. Needed without a ter
 
 
 def confirm_discard(what: str) -> None:
-    """Raise unless the operator agrees on a terminal."""
+    """Ask the operator whether to discard `what`. Raises if they decline or have no terminal."""
     if not sys.stdin.isatty():
         raise click.ClickException(
             f"Nothing was discarded: there is no terminal to ask on. To discard {what}, add --yes."

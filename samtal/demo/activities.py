@@ -59,7 +59,7 @@ WISHES = ("come", "come", "join", "come")
 
 
 def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
-    """Return how many activities each branch reports. Most begin reporting in the second year."""
+    """Return each branch's number of activities. Most have none in the demo's first year."""
     reporting = [each for each in plan.branches if year > plan.years[0] or each.code in FEATURED]
     return {branch: usual_count(plan, branch, year) for branch in reporting}
 
@@ -158,7 +158,7 @@ def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def next_open(plan: Plan, activities: list[Activity]) -> list[Activity]:
-    """Return the demo branch's activities for guests in the weeks after the demo's first run."""
+    """Return the demo branch's coming activities that draw guests, as of the demo's first run."""
     last_day = plan.started_on + PLANNED_AHEAD
     coming = [m for m in activities if m.branch.is_demo and plan.started_on < m.day <= last_day]
     return [activity for activity in coming if activity.subject.guests > DOORS.guests]

@@ -22,7 +22,7 @@ TEMPLATES = {each.kind: each for each in PROGRAMME.templates if each.kind in SEA
 
 
 def links(plan: Plan, kind: str, day: date) -> dict[str, str | None]:
-    """Return the ids of the template and the annual plan's entry that an activity follows."""
+    """Return the ids of the template and annual plan entry for a `kind` of activity on `day`."""
     seasons = SEASONS.get(kind, ()) if day.year >= plan.started_on.year else ()
     starts = [first for first, last in seasons if first <= (day.month, day.day) <= last]
     return {

@@ -1,4 +1,4 @@
-"""Compares the goal board with the data that the demo has sent."""
+"""Checks that the totals which the metrics service reports match the data that the demo sent."""
 
 import time
 from collections import Counter, defaultdict
@@ -44,7 +44,7 @@ LEVELS = ("party", "district", "branch", "association")
 """The kinds of unit, indexed by their depth in the organisation's tree."""
 
 SETTLED_SECONDS = 4.0
-"""How long a wrong total must stay unchanged before it is reported, as events may be in transit."""
+"""How long to wait for a wrong total to change before reporting it, as events may be in transit."""
 
 POLL_SECONDS = 0.2
 
@@ -61,7 +61,7 @@ class Difference(NamedTuple):
 
 
 class Expected:
-    """The totals that the goal board should show, by counter, unit and year."""
+    """The totals that the metrics service should report for the demo, by counter, unit and year."""
 
     def __init__(self, counts: Iterable[Count]) -> None:
         self._totals: dict[tuple[str, str], Counter[int]] = defaultdict(Counter)
@@ -99,7 +99,7 @@ class Expected:
 
 
 def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Difference]:
-    """Wait for the party's goal board to show the expected totals, and return any differences."""
+    """Wait for the party-wide totals to reach the expected values, and return any that differ."""
     last_wrong, changed_at = None, time.monotonic()
     while True:
         for service in ("training", "membership", "metrics"):

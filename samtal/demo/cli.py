@@ -40,16 +40,16 @@ NOT_FOUND = 404
 )
 @click.option("--exit", "exits", is_flag=True, help="Stop when the demo is complete.")
 def command(scale: float | None, seed: int | None, exits: bool) -> None:
-    """Play last year and this year of an invented party, through the HTTP APIs.
+    """Fill Samtal with an invented party's data for last year and this year, through the APIs.
 
     If no services are running, the demo starts them and keeps them running. Running the demo again
     adds only the new days.
 
-    After playing, the demo checks the party's goal board against the data. With --exit, the check
-    covers every unit and runs even if no data was added. The exit status is 1 if a number differs,
-    or if a request was refused.
+    Afterwards, the demo checks the numbers on the party's goal board against the data that it sent.
+    With --exit, the check covers every unit and runs even if no data was added. The exit status is
+    1 if a number differs, or if a request was refused.
 
-    The demo plays only the Swedish programme, and only in embedded mode. It refuses a folder that
+    The demo supports only the Swedish programme, and only embedded mode. It refuses a folder that
     contains real data.
     """
     separation.check_programme()
@@ -74,7 +74,7 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
 
 def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool) -> bool:
-    """Play the demo. Returns whether every request succeeded and the goal board matches."""
+    """Send the demo's data. Return whether all requests succeeded and the statistics match it."""
     settings, today, is_right = client.settings, clock.today(), True
     empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
     begun = state.begin(settings.home, scale, seed, today, empty=empty)

@@ -57,7 +57,7 @@ AREAS = (
 FLOORS, DOORS_PER_FLOOR = 5, 4
 OUTCOMES = {"no_answer": 11, "declined": 5, "return_later": 3, "conversation": 9}
 TOWN_CENTRES = {"1293": (13.752, 56.152), "1280": (12.995, 55.59), "0180": (18.045, 59.335)}
-"""The longitude and latitude where a branch's areas begin."""
+"""Maps a branch's code to the longitude and latitude where its door-knocking areas start."""
 
 WIDTH_DEGREES, HEIGHT_DEGREES = 0.007, 0.004
 DISTRICTS = (
@@ -159,7 +159,7 @@ def areas(plan: Plan) -> Iterator[Fact]:
 
 
 def _districts(plan: Plan) -> Fact:
-    """Create election districts just south of the demo branch's areas, in SWEREF 99 TM."""
+    """Create election districts south of the demo's areas, in Swedish grid coordinates."""
     unit, districts, results = plan.demo.code, [], []
     for number, (name, eligible, voted, party) in enumerate(DISTRICTS):
         district = {"code": f"{unit}010{number}", "name": name}

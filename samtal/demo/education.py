@@ -26,7 +26,7 @@ OWN_SESSIONS = (
     (SPEAKING, 20, 12, 5),
     (SPEAKING, -1, 12, 5),
 )
-"""The demo branch's course sessions, as (kind, days after the first run, seats, enrolments)."""
+"""The demo branch's course sessions: (kind, days after the demo was set up, seats, enrolments)."""
 
 
 def catalogue(plan: Plan) -> Iterator[Fact]:
@@ -42,7 +42,7 @@ def catalogue(plan: Plan) -> Iterator[Fact]:
 
 
 def _course_id(plan: Plan, kind: str) -> str:
-    """Return the id of a course, which either the demo or the programme has created."""
+    """Return the id of the course of this kind, which is either demo data or preinstalled."""
     return plan.id("course", kind) if kind in COURSES else str(first_course_id(kind))
 
 
@@ -123,7 +123,7 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     """Yield the demo branch's course sessions, including a full one and a past one.
 
-    Only long-standing members enrol, because enrolling new members would change a training goal.
+    Only long-standing members enrol, so the statistics on training for new members are unchanged.
     """
     offered = [each.id for each in members if not each.is_recruit and not each.left_on]
     for kind, offset, capacity, enrolled in OWN_SESSIONS:

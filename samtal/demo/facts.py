@@ -36,7 +36,7 @@ class BatchItem(Request):
 
 
 class Count(NamedTuple):
-    """An expected change of a goal board counter, for the unit `path[0]` and the units above."""
+    """A change that a demo event should make to a counter. `path` is its unit and those above."""
 
     name: str
     on: date
@@ -53,7 +53,7 @@ class Fact(NamedTuple):
 
 
 class Stage(NamedTuple):
-    """Demo facts that can be sent in any order, once the services in `after` have caught up."""
+    """A group of demo events to send in any order, once the services in `after` have caught up."""
 
     title: str
     facts: Sequence[Fact]

@@ -1,4 +1,4 @@
-"""The party's units, its targets, its units' commitments, and its annual reports."""
+"""Demo data about the organisation: units, targets, duties fulfilled by units, annual reports."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -25,7 +25,7 @@ BASELINES = {
     "members_total": MEMBERS,
     "members_left": 3_900,
 }
-"""Each goal's value before the programme began. The figure for `members_left` is invented."""
+"""The starting value that each goal's progress is measured from. `members_left` is invented."""
 
 WELCOMED_TARGET = 0.75
 AGREEMENTS = (
@@ -34,7 +34,7 @@ AGREEMENTS = (
     ("1283", "Ombudsmannen hjälper till att hitta en medlemsansvarig.", -40, 20),
     ("1287", "Distriktet kallar till ett årsmöte, så att en ordförande kan väljas.", -60, -5),
 )
-"""A district's support agreements, as (branch, text, start, end), in days from the first run."""
+"""Help that a district has promised: (branch, text, start, end), in days from the first run."""
 
 ENDED_AFTER_DAYS = 30
 
@@ -82,7 +82,7 @@ def party_targets(plan: Plan, year: int) -> dict[str, int]:
 
 
 def targets(plan: Plan) -> Iterator[Fact]:
-    """Yield the baselines and the party's targets, which are set a year ahead."""
+    """Yield the demo events that set each goal's starting value (baseline) and yearly targets."""
     for (key, figure), unit in product(BASELINES.items(), plan.demo.path):
         members = sum(branch.size for branch in plan.branches if unit in branch.path)
         value = max(1, round(figure * members / MEMBERS))
@@ -132,7 +132,7 @@ def _parts(key: str, year: int, unit: str, parts: Mapping[str, int]) -> Request:
 
 
 def commitments(plan: Plan) -> Iterator[Fact]:
-    """Yield the commitments that units mark as fulfilled by hand."""
+    """Yield the demo events in which units tick off commitments (duties set by the party)."""
     reporting: list[tuple[str, Path, float]] = [
         ("party", (ROOT,), 0.85),
         *(("district", (district, ROOT), 0.25) for district in plan.districts),
@@ -152,7 +152,7 @@ def commitments(plan: Plan) -> Iterator[Fact]:
 
 
 def agreements(plan: Plan) -> Iterator[Fact]:
-    """Yield what the demo branch's district has agreed with its branches."""
+    """Yield the demo events in which a district promises help to branches that need support."""
     for unit, text, first, last in AGREEMENTS:
         agreement_id, agreed_on, until = plan.id("follow-up", text), plan.day(first), plan.day(last)
         body = {"id": agreement_id, "unit": unit, "agreed_on": agreed_on, "until": until}
@@ -165,7 +165,7 @@ def agreements(plan: Plan) -> Iterator[Fact]:
 
 
 def reports(plan: Plan) -> Iterator[Fact]:
-    """Freeze the annual reports of past years, for the demo branch and the units above it."""
+    """Yield the demo events that finalise past annual reports, for the demo branch and above."""
     for year in plan.years:
         for unit in plan.demo.path:
             body = {"id": plan.id("report", unit, year), "unit": unit, "year": year}

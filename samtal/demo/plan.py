@@ -24,7 +24,7 @@ MEMBERS_PER_BRANCH = 54
 MIN_BRANCHES = 4
 MIN_BRANCH_SIZE = 30
 DEMO_BRANCH_SIZE, DEMO_BRANCH_SHARE = 220, 0.12
-"""The demo branch's number of members, and the largest share of the party that it may have."""
+"""The size of the branch that demo visitors sign in to, and its largest share of all members."""
 
 Path = tuple[str, ...]
 """The codes of a unit and of the units above it."""
@@ -46,7 +46,7 @@ class Branch:
 
     @property
     def is_demo(self) -> bool:
-        """Whether this is the branch that visitors enter."""
+        """Whether this is the branch that visitors to the demo sign in to."""
         return self.code == DEMO_BRANCH
 
 
@@ -91,7 +91,7 @@ class Plan:
 
     @cached_property
     def branches(self) -> list[Branch]:
-        """The party's branches, with the demo branch first."""
+        """The demo's branches, starting with the one that visitors sign in to."""
         members = self.scaled(MEMBERS)
         count = max(MIN_BRANCHES, round(members / MEMBERS_PER_BRANCH))
         units = _in_order_of_founding(self.units)[:count]
@@ -134,7 +134,7 @@ class Plan:
         return districts
 
     def divide(self, total: int, weight: Callable[[Profile], int]) -> dict[Branch, int]:
-        """Divide a total among the branches, by their size times their profile's weight."""
+        """Divide a total among the branches, in proportion to size * `weight(branch.profile)`."""
         parts = apportion(total, {b.code: b.size * weight(b.profile) for b in self.branches})
         return {branch: parts[branch.code] for branch in self.branches}
 

@@ -42,10 +42,10 @@ class Task(NamedTuple):
 
 
 class Player:
-    """Sends the requests of the demo's facts that are dated after `played_until`.
+    """Sends the HTTP requests for the events in the demo's story that follow `played_until`.
 
-    A visitor can change what the demo builds on, for example by cancelling an activity. So a
-    refused request is skipped, and its reason is added to `refusals`.
+    A visitor can change data that later requests depend on, for example by cancelling an activity.
+    A refused request is therefore skipped, and its reason is added to `refusals`.
     """
 
     def __init__(self, client: Client, progress: Progress, played_until: date | None) -> None:

@@ -30,7 +30,7 @@ class Profile:
 
     @property
     def welcomes(self) -> bool:
-        """Whether somebody calls new members and offers them education."""
+        """Whether the branch has a welcome officer, who calls new members and offers courses."""
         return "welcome_officer" in self.roles
 
 

@@ -54,7 +54,7 @@ class Mailbox:
         self._read: set[Path] = set()
 
     def read_new(self, client: Client) -> Iterator[str]:
-        """Yield the matches in the messages that have arrived since the last call, oldest first."""
+        """Yield the pattern's match in each e-mail received since the last call, oldest first."""
         new = set((client.settings.home / "mailbox" / "new").glob("*")) - self._read
         self._read |= new
         for path in sorted(new, key=lambda each: (each.stat().st_mtime_ns, each.name)):

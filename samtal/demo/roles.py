@@ -1,4 +1,4 @@
-"""Who holds which role or task, and who mentors whom."""
+"""Generates the demo's officers, its small volunteer tasks and its mentorships."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -37,7 +37,7 @@ WILLING, UNION_CONTACTS = 3, 6
 
 
 class HeldRole(NamedTuple):
-    """A role that a demo member holds in the unit `path[0]`. The member never leaves the party."""
+    """A demo member's role in the unit `path[0]`. Role holders never leave the demo's party."""
 
     member: Member
     role: str
@@ -129,7 +129,7 @@ def mentorships(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Ite
 
 
 def tasks(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
-    """Yield open tasks, and members who agree to take one or to be contacted about union work."""
+    """Yield vacant volunteer tasks, and members' consent to be asked about tasks or union work."""
     requests = []
     for branch in plan.featured:
         for (title, description), interest in zip(

@@ -17,7 +17,7 @@ MAX_PRINTED = 20
 
 
 def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool:
-    """Send the demo's new data. Returns whether all requests succeeded and the totals are right."""
+    """Send the demo's new data. Returns whether all was accepted and then counted correctly."""
     home, plan = client.settings.home, Plan(state.scale, state.seed, state.started_on, today)
 
     def save(share: float) -> None:

@@ -1,4 +1,4 @@
-"""One finished trial with an invented effect, and one that enrols the demo's new members."""
+"""The demo's two A/B tests of how to welcome members: one finished and one still enrolling."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -51,7 +51,7 @@ INVENTED = {
 
 @dataclass(frozen=True, slots=True)
 class FinishedTrial(Request):
-    """Writes a finished trial straight to the database, because no route can backdate a trial."""
+    """Writes a finished A/B test straight to the database, because the API cannot backdate one."""
 
     ends_on: date = date.min
 

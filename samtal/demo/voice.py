@@ -29,7 +29,7 @@ CONSULTATIONS = (
     (DISTRICT, "Ska bussen bli gratis för unga?", ("Ja", "Nej"), 300),
     (BRANCH, "Ska skoldagen börja senare?", ("Ja", "Nej", "Vet inte"), 700),
 )
-"""The demo's consultations, as (asking unit, question, options, answers at full scale)."""
+"""The demo's polls of members, as (asking unit, question, options, answers in a full-size demo)."""
 
 POLICY_INPUTS = (
     (DISTRICT, "skola", "conversation", "Mindre klasser är det vi hör oftast vid dörren."),
@@ -39,7 +39,7 @@ POLICY_INPUTS = (
     (DISTRICT, "kollektivtrafik", "consultation", "De flesta vill ha senare bussar på helgen."),
     (PARTY, "äldre", "meeting", "Öppna en mötesplats för äldre även på kvällarna."),
 )
-"""Each proposal's receiving unit, topic, origin and text. The first proposal is answered."""
+"""The demo's policy proposals, as (receiving unit, topic, origin, text). The first is answered."""
 
 PUBLISHED_INPUTS = {0: 12, 2: 7}
 """The indexes of the proposals that the demo branch publishes, with their numbers of supporters."""
@@ -78,7 +78,7 @@ Styrelsen"""
 
 
 def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield the consultations with their answers. The first option is the most popular."""
+    """Yield the requests that create and answer the demo's polls, favouring the first option."""
     staying = [member for member in members if not member.is_recruit and not member.left_on]
     for number, (level, question, options, answers) in enumerate(CONSULTATIONS):
         unit, consultation_id = plan.demo.path[level], plan.id("consultation", number)
@@ -107,7 +107,7 @@ def _answer(member_id: str, consultation_id: str, option: int, client: Client) -
 
 
 def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield the proposals. `members` are the members of the demo branch."""
+    """Yield the requests that create the demo's proposals, which some of `members` support."""
     staying = [member for member in members if not member.is_recruit and not member.left_on]
     for number, (level, topic, origin, text) in enumerate(POLICY_INPUTS):
         branch = plan.branches[number // 4]
@@ -128,7 +128,7 @@ def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Let some of the demo branch's active members nominate each other."""
+    """Yield requests in which some of the demo branch's members nominate others for election."""
     active = [member for member in members if member.is_active][::-1]
     for number, (role, reason) in enumerate(NOMINATIONS):
         nominator, nominee = active[2 * number : 2 * number + 2]
@@ -139,7 +139,7 @@ def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
 
 def harassment(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
-    """Name two chairs as recipients of harassment reports, and send them one report."""
+    """Yield requests that appoint two chairs to handle harassment reports, and file one report."""
     chairs = {
         held_role.path[0]: held_role.member.id for held_role in roles if held_role.role == CHAIR
     }
@@ -165,7 +165,7 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
 
 
 def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) -> Iterator[Fact]:
-    """Let the councillor offer to lead activities, and give two open activities a leader."""
+    """Yield requests in which a councillor volunteers to lead, and two activities get a leader."""
     begun = [each for each in roles if each.path == plan.demo.path and not each.member.is_recruit]
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
@@ -192,7 +192,7 @@ def _own_token(member_id: str, tokens: Tokens) -> str:
 
 
 def mailings(plan: Plan, open_activities: list[Activity]) -> Iterator[Fact]:
-    """Yield the demo branch's mailings and invitation, oldest first."""
+    """Yield the requests that send the demo branch's mailings and an invitation to an activity."""
     news = {"id": plan.id("news"), "subject": NEWS_SUBJECT, "text": NEWS_TEXT}
     everybody = {"unit": plan.demo.code, "member_list": "all"}
     yield Fact(plan.started_on, [Request("mail", "/mailings", news | everybody)])

@@ -44,7 +44,7 @@ class Finding(NamedTuple):
 
     @property
     def kind(self) -> str:
-        """The finding's name without the leading service name."""
+        """The kind of check: the finding's name without any service name in front."""
         first, _, rest = self.name.partition(" ")
         return rest if first in SERVICES else self.name
 

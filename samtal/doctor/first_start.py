@@ -14,9 +14,10 @@ from samtal.installation.migrate import open_database
 
 
 def finding(settings: Config) -> Finding | None:
-    """Return a failed finding that says how to start Samtal, if it has never run here.
+    """Return a failed check that says how to start Samtal, if it has never run here.
 
-    Returns None if a database or the broker is unreachable, so that the other checks report it.
+    Returns None otherwise, and also if a database or the broker is unreachable, which the other
+    checks of `samtal doctor` report.
     """
     try:
         states = {_state(settings, service) for service in SERVICES}
@@ -36,7 +37,7 @@ def finding(settings: Config) -> Finding | None:
 
 
 def _state(settings: Config, service: str) -> str:
-    """Return "used" if the service has stored an event, and otherwise the state of its schema."""
+    """Return "used" if the service has stored an event, else its schema's state, like "older"."""
     if settings.embedded and not (settings.home / f"{service}.db").exists():
         return "older"
     with open_database(settings, service) as database, database.read_only() as session:

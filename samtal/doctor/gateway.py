@@ -1,4 +1,4 @@
-"""Checks the certificate, and that paths such as `/campaign/…` reach the services."""
+"""Checks the site's TLS certificate, and that the gateway routes each path to its service."""
 
 import socket
 import ssl

@@ -1,4 +1,4 @@
-"""Checks that the data key of a real register is not stored in the data folder."""
+"""Warns if the key that encrypts people's data is stored in the same folder as that data."""
 
 import sqlite3
 from collections.abc import Iterator

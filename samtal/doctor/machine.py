@@ -41,7 +41,7 @@ def check_clock(read: Callable[[], datetime | None]) -> str:
 def check_disk(folder: Path) -> str:
     """Describe the free space on the disk of `folder`. Raises ClickException if it is nearly full.
 
-    In Compose, every volume is on Docker's disk, so `folder` stands for the whole machine.
+    In Docker Compose, all volumes share one disk, so checking any `folder` covers them all.
     """
     usage = shutil.disk_usage(folder)
     text = f"{usage.free / GB:.1f} of {usage.total / GB:.1f} GB free"

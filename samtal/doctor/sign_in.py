@@ -1,4 +1,4 @@
-"""Checks that people can sign in: the site's URL, the first chair and single sign-on."""
+"""Checks that people can sign in: the site's URL, that the party has a chair, single sign-on."""
 
 import re
 

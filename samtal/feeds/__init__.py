@@ -1,1 +1,1 @@
-"""Commands that show events, mark a restore in an event feed, and recount the events."""
+"""Commands that show events, record a database restore in a feed, and rebuild the statistics."""

@@ -137,7 +137,7 @@ def conversations(unit: str | None, **values: Any) -> None:
 def completions(session: UUID | None, on: str | None, **values: Any) -> None:
     """Import course completions. Each row needs a member_number or a member_id.
 
-    For a course that is always open, use the course id as the session id.
+    For a self-paced course, which has no scheduled sessions, use the course id as the session id.
     """
     options = TableOptions(**values)
     defaults = {"session_id": str(session or ""), "completed_on": on or ""}
@@ -171,7 +171,10 @@ def _choose_fields(upload: Upload, unit: str, options: TableOptions) -> list[str
 def _withhold(
     client: Client, upload: Upload, preview: Json, answers: dict[str, str], ended: int | None
 ) -> dict[str, str]:
-    """Return the risky changes that an unattended import skips, with a hint on confirming each."""
+    """Return the changes that are skipped when there is no terminal on which to confirm them.
+
+    The keys are `departures` and `roles`. Each value names the option that confirms the change.
+    """
     findings = upload.findings()
     check_answers(findings, answers)
     if _is_terminal():
@@ -191,7 +194,7 @@ def _withhold(
 
 
 def _check_coverage(preview: Json, *, complete: bool | None, any_year: bool) -> bool:
-    """Return whether the file lists all members. Asks first if it seems to be for another year."""
+    """Return whether the file lists all members. Prompts if it looks like the wrong year's."""
     if preview["is_wrong_year"] and not any_year:
         text = "The file seems to be for another year."
         if not _is_terminal():

@@ -1,4 +1,4 @@
-"""Sends a table of conversations or completions in batches, and reports the rejected rows."""
+"""Imports a table of voter conversations or completed courses, and reports the rejected rows."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from http import HTTPStatus

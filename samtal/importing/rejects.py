@@ -8,7 +8,7 @@ import click
 
 
 def open_rejects(path: Path | None, imported: Path) -> BinaryIO:
-    """Open `path`, or the null device for None. A new file is readable only by its owner."""
+    """Open an owner-only file (None: discard) for the rows rejected from the file `imported`."""
     if path is not None and path.exists() and path.samefile(imported):
         raise click.ClickException("--rejects would overwrite the imported file.")
     try:

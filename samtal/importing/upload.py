@@ -54,7 +54,7 @@ class Upload:
         return list(self._client.get("membership", path, language=LANGUAGE)["findings"])
 
     def apply(self, ended: int, *, is_complete: bool) -> Json:
-        """Apply the import and return its result. The caller must check that the year is right."""
+        """Apply the import and return its result. Skips the check for a file of the wrong year."""
         body = {"ended": ended, "is_complete": is_complete, "is_year_checked": True}
         self._client.post("membership", f"/imports/{self._id}/apply", body)
         return self._wait_while("applying")

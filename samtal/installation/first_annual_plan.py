@@ -13,9 +13,9 @@ NAMESPACE = UUID("6f1d3c0a-2f43-4d0e-9a57-6b1f5f3f0f3e")
 
 
 def material_of(template: Template) -> str:
-    """Return a template's material in all languages, each translation after a line such as `[en]`.
+    """Join the translations of an activity template's instructions into one text.
 
-    The pages show only the reader's language.
+    Each translation follows a line such as `[en]`, so that pages can show the reader's language.
     """
     first, *others = PROGRAMME.languages
     translations = [f"[{language}]\n{template.material[language]}" for language in others]

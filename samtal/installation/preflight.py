@@ -1,4 +1,4 @@
-"""Checks before the services start: free disk space, write access, schemas, programme, ports."""
+"""Checks disk space, write access, schemas, the party's configuration and ports before startup."""
 
 import os
 import shutil

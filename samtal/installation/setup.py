@@ -110,7 +110,10 @@ def _choose_member(client: Client, name: str, email: str, branch: str | None, *,
 
 
 def _find_owner(client: Client, name: str, email: str) -> Json | None:
-    """Return the current member with this e-mail address. Raises if it may be somebody else's."""
+    """Return the current member with this e-mail address, or None.
+
+    Raises ClickException if members share the address, its owner has another name, or has left.
+    """
     matches = _search(client, email=email)
     owners = [each for each in matches if each["status"] == "member"]
     if len(owners) > 1:
@@ -163,7 +166,7 @@ def _choose_branch(client: Client, text: str | None) -> str:
 
 
 def _named(text: str) -> str:
-    """Fill in the programme's names for levels and roles, in English if the programme has it."""
+    """Fill the text's placeholders with the party's unit and role names, in English if possible."""
     return fill_names(text, PROGRAMME, "en" if "en" in PROGRAMME.languages else PROGRAMME.language)
 
 

@@ -50,7 +50,7 @@ def add(name: str, url: str, events: list[str], from_start: bool) -> None:
 @click.argument("url")
 @EVENTS
 def change(name: str, url: str, events: list[str]) -> None:
-    """Replace the URL and the events. The secret and the waiting events are kept."""
+    """Replace a webhook's URL and event types. Its secret and undelivered events are kept."""
     _call("PUT", name, "", {"url": url, "events": events})
 
 

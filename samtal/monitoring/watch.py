@@ -77,7 +77,7 @@ class Chore:
         self._thread: Thread | None = None
         self._due_at = self._retry_seconds = 0.0
         self.failures: list[Finding] = []
-        """Holds one finding if the last attempt failed, and is otherwise empty."""
+        """The error of the job's last attempt as a one-item list, or empty if it did not fail."""
 
     def start_if_due(self) -> None:
         if time.monotonic() >= self._due_at and not (self._thread and self._thread.is_alive()):

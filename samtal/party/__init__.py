@@ -1,1 +1,1 @@
-"""Checks the party's programme, prints its goals, and opens its training obligations."""
+"""Commands that validate the party's configuration, print its goals and mark training as owed."""

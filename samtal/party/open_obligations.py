@@ -21,9 +21,9 @@ def command() -> None:
 @click.option("--joined-before", type=click.DateTime(["%Y-%m-%d"]), required=True)
 @click.option("--unit", default=ROOT, help="This unit and all below it.")
 def open_obligations(kind: str, joined_before: datetime, unit: str) -> None:
-    """Give existing members the training obligation that new members get.
+    """Require that existing members are offered the introductory course, as new members are.
 
-    The programme's deadline counts from today. Members who already have the obligation are skipped.
+    The deadline for the offer counts from today. Members already owed the offer are skipped.
     """
     client = Client(config.load(), ["training:write"])
     body = {"unit": unit, "kind": kind, "joined_before": joined_before.date(), "most": BATCH_SIZE}

@@ -45,7 +45,7 @@ class AccessBase(Service):
         return self._call("membership", "find_single_sign_on_member", request, SingleSignOnMember)
 
     def get_identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
-        """Return the identities of current members. Other ids are left out."""
+        """Fetch each current member's unit and sign-in details, with their name if `named`."""
         request = IdentitiesRequest(member_ids=[*member_ids], with_names=named)
         return self._call("membership", "get_identities", request, Identities).members
 

@@ -35,7 +35,7 @@ def _check_impersonal(text: str) -> None:
 
 
 class TopicWord(Text):
-    """A conversation topic. Topics are published, so only words made of letters are allowed."""
+    """A conversation topic. Only words are allowed, to keep personal data out of statistics."""
 
     def __init__(
         self, pattern: str = WORDS, error: str = "Write a word or a few, in letters."

@@ -50,7 +50,7 @@ class MemberUnit(Base):
 
 
 class MemberConfirmation(Base):
-    """When a member was confirmed. A member who rejoins gets a new row, and the latest applies."""
+    """When the party verified a member, as by a payment. After a rejoin, the latest row applies."""
 
     __tablename__ = "member_confirmation"
 
@@ -181,7 +181,8 @@ def with_merged_ids(
 def own_ids(session: Session, member_id: UUID) -> set[UUID]:
     """Return the member's id, and the ids of the duplicates that were merged into the member.
 
-    Merges that can still be undone are ignored, since a false merge could expose someone's data.
+    Merges that can still be undone are ignored, because a mistaken merge would show the member
+    another person's data.
     """
     is_final = FormerMember.merged_on < clock.today() - UNDO_PERIOD
     return with_merged_ids(session, [member_id], is_final)
@@ -197,7 +198,7 @@ def _current_id(end: ChainEnd) -> UUID | None:
 def store_units(
     session: Session, events: Sequence[Event[Data]], place_of: Callable[[Data], tuple[date, str]]
 ) -> None:
-    """Store the member's unit from each event. `place_of` extracts the start date and the unit."""
+    """Store which unit each event puts a member in. `place_of` returns (start date, unit)."""
     rows = []
     for event in events:
         data = event.data
@@ -278,7 +279,7 @@ class SignedInMember(NamedTuple):
         return unit
 
     def confirmed_path(self, tree: Tree) -> tuple[str, ...]:
-        """Return the member's unit and its ancestors, or nothing for an unconfirmed member."""
+        """Return the member's unit and its ancestors, or () if the party has not verified them."""
         return tree.path(self.unit) if self.unit and self.confirmed_at else ()
 
 

@@ -76,7 +76,7 @@ class Lookups:
         return members
 
     def audience_counts(self, request: AudienceRequest) -> AudienceCounts:
-        """Count an audience. Raises Invalid for an unknown interest or competence."""
+        """Count a mailing's recipients. Raises Invalid for an unknown interest or competence."""
         return self._call("membership", "count_audience", request, AudienceCounts, Invalid)
 
     def senders(self, member_id: UUID) -> list[str]:
@@ -131,7 +131,7 @@ class Lookups:
         return self._call(source, "get_question", request, Question)
 
     def answer_paths(self, source: str, question_id: UUID, ids: Sequence[UUID]) -> dict[UUID, str]:
-        """Create each member's personal link for answering a consultation or a survey."""
+        """Map member ids to new personal URL paths for answering a consultation or a survey."""
         request = AnswerLinksRequest(question_id=question_id, member_ids=[*ids])
         service = "access" if source == "campaign" else source
         response = self._call(service, "create_answer_links", request, AnswerLinks)
@@ -166,7 +166,7 @@ class Lookups:
         return self._call("training", "list_own_occasions", request, occasions.OwnOccasions).items
 
     def week(self, source: str, request: weeks.WeekRequest, result: type[Result]) -> Result:
-        """Return one service's facts about a unit's week."""
+        """Fetch the data that the service `source` contributes to a unit's weekly mail."""
         return self._call(source, "get_week", request, result)
 
     def officers(self, unit: str) -> list[weeks.Officer]:

@@ -1,4 +1,4 @@
-"""Queues the units in which a commitment may have changed, so that a job can publish the change."""
+"""Queues the units whose commitments (duties) may have changed state, for a job to publish."""
 
 from collections.abc import Collection
 from datetime import date
@@ -9,11 +9,11 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, upsert_all
 
 EVER = date.max.year
-"""The year that is queued for one-time commitments, which belong to no particular year."""
+"""The year queued for a unit's commitments (duties) that are fulfilled once, not every year."""
 
 
 class FactChange(Base):
-    """A queue entry for a unit and year whose commitments need to be checked again."""
+    """A queue entry: recheck which commitments (duties) a unit has fulfilled in a year."""
 
     __tablename__ = "fact_change"
 
@@ -22,12 +22,10 @@ class FactChange(Base):
 
 
 def note_changes(session: Session, changes: Collection[tuple[str, int]]) -> None:
-    """Queue (unit, year) pairs for the job that publishes commitment changes.
+    """Queue (unit, year) pairs for the job that rechecks which duties (commitments) are fulfilled.
 
-    Use EVER as the year for one-time commitments.
-
-    The queue rows stay locked until the commit. The job therefore cannot process them before this
-    transaction's writes are visible.
+    Use EVER as the year for one-time commitments. The queue rows stay locked until the commit, so
+    the job cannot process them before this transaction's writes are visible.
     """
     rows = [{"unit": unit, "year": year} for unit, year in changes]
     upsert_all(session, FactChange, rows, "year")

@@ -97,7 +97,7 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def open_session(self, route: Route, request: Mapping[str, Any]) -> Iterator[Session]:
-        """Open a route's transaction. Even a GET commits if it may write to the access log."""
+        """Open a route's transaction. A GET with `X-Purpose` commits, to save its access log."""
         purpose = getattr(request.get("headers"), "purpose", None)
         if purpose is not None:
             # `member_view` needs the vault, whose first opening may start its own transaction.
@@ -110,7 +110,7 @@ class EntrypointsBase(Service):
     def member_view(
         self, session: Session, purpose: str | None, scope: str = PERSONAL_SCOPE
     ) -> MemberView:
-        """Return a builder of member responses. They include personal data if given a purpose."""
+        """Return a builder of member responses, with personal data only if a reason is given."""
         who = self.caller.subject
         if purpose is None:
             return MemberView(session, who, None, None, whole=False)
@@ -120,7 +120,7 @@ class EntrypointsBase(Service):
 
     @contextmanager
     def log_refusal(self, purpose: str | None) -> Iterator[None]:
-        """Write to the access log if the `with` block raises an error that reveals a member."""
+        """Log an access if the block raises a duplicate error, since that reveals a member."""
         try:
             yield
         except Duplicate as duplicate:
@@ -133,7 +133,7 @@ class EntrypointsBase(Service):
     def log_duplicates(
         self, duplicates: Iterable[Duplicate | UndecidedMatch], purpose: str
     ) -> None:
-        """Write an access log entry for each member that these errors revealed."""
+        """Write to the access log of each member whose existence a duplicate error has revealed."""
         ids = {member_id for duplicate in duplicates for member_id in duplicate.member_ids}
         if ids:
             who = self.caller.subject

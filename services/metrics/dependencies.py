@@ -19,7 +19,7 @@ REFRESH_SECONDS = 5.0
 
 
 class LagProvider(DependencyProvider):
-    """Provides `self.lag_watch`, which checks every few seconds how far behind the counters are."""
+    """Provides `self.lag_watch`, which regularly checks how far the counters lag the events."""
 
     runner = SubscriptionRunner()
 

@@ -84,9 +84,9 @@ def revisions_of(session: Session, members: Collection[UUID]) -> dict[UUID, int]
 
 
 def is_void(model: Any) -> ColumnElement[bool]:
-    """Return an SQL condition that matches outdated rows.
+    """SQL condition: a row of `model` was copied from member data that has since been corrected.
 
-    A row is outdated if its `revision` is lower than the member's latest revision.
+    That is the case if the row's `revision` is lower than the member's latest revision.
     """
     return exists().where(
         KnownMember.member_id == model.member_id, KnownMember.revision > model.revision

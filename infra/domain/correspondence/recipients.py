@@ -43,7 +43,7 @@ class Selection:
 
     @property
     def is_by_role(self) -> bool:
-        """Whether recipients are selected by the unit of their role, not of their membership."""
+        """Whether the mailing goes to those who hold a role in the units, not to their members."""
         return self.member_list == "board" or self.role is not None
 
 
@@ -51,8 +51,8 @@ class Selection:
 class AudienceRequest(Selection):
     """Asks for a page of a mailing's recipients among the members of `units` and their subunits.
 
-    `draw_id` selects only a survey's random sample. `confirmed_by` selects only members whom the
-    party had verified by that time. `after` is the previous page's `next`.
+    `draw_id` selects only a survey's random sample. `confirmed_by` is a time: members whom the
+    party had not verified by then are left out. `after` is the previous page's `next`.
     """
 
     units: list[UnitCode]

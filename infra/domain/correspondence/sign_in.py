@@ -55,7 +55,7 @@ class SingleSignOnMember:
 
 @dataclass(frozen=True, kw_only=True)
 class IdentitiesRequest:
-    """Asks for members' details. Set `with_names` only if the user has authenticated as them.
+    """Asks for members' details. Set `with_names` only if the user has proved to be those members.
 
     If `shared_in` names a unit, the response also says whether each member shares an e-mail address
     with a member of that unit.
@@ -87,7 +87,7 @@ class Identities:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinerRequest:
-    """Asks which new member an application's token belongs to, so that they can be signed in."""
+    """Asks which member was created from the joining form with this token, to sign them in."""
 
     token: Annotated[str, Text(22, 100)]
 
@@ -99,11 +99,11 @@ class Joiner:
 
 @dataclass(frozen=True, kw_only=True)
 class SecretMessage:
-    """A request to mail a sign-in code to `email`, or a role invitation to the member `owner`.
+    """A request to mail a sign-in code to `email`, or a new officer's invitation to `owner`.
 
     Nothing is sent after `expires_at`, and an invitation is not sent if the member's e-mail address
-    has changed. If `email` is None, the code is queued but never sent, so that the call's duration
-    does not reveal who is a member.
+    has changed since this request. If `email` is None, the code is queued but never sent. The call
+    then takes as long as for a real member, so its duration does not reveal who is a member.
     """
 
     id: UUID

@@ -12,7 +12,7 @@ from infra.validation.fields import Text, UnitCode
 
 @dataclass(frozen=True, kw_only=True)
 class WeekRequest:
-    """Asks for the weekly mail's data on `unit`, and with `children` on its open child units."""
+    """A request for the data for `unit`'s weekly mail. `children` adds its open child units."""
 
     unit: UnitCode
     children: bool = False
@@ -24,7 +24,7 @@ class WeekRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Group:
-    """The number of people who await something, such as a call, and their earliest date."""
+    """How many people are waiting, for example for a call, and since when the first has waited."""
 
     count: int
     first_on: date
@@ -34,8 +34,9 @@ class Group:
 class PeopleFacts:
     """The people and vacant roles in a unit that need attention, for its weekly mail.
 
-    `newcomers` and `prospects` are waiting for a call, `owed` must be offered member education, and
-    `willing` have offered to take a task. Each includes subunits, and is None if it is empty.
+    `newcomers` and `prospects` are waiting for a call, `owed` must be offered the course for new
+    members, and `willing` have volunteered for a small task. Each of these groups includes
+    subunits, and is None if it is empty.
 
     `without_members` lists the units in this subtree that have no members. `just_started` lists the
     units that got their first members in the last week.
@@ -75,9 +76,9 @@ class Calendars:
 
 @dataclass(frozen=True, kw_only=True)
 class Seats:
-    """A member education course session that has free seats. `free` is None if there is no limit.
+    """A session of the course for new members that has free seats.
 
-    `place` is None for an online session.
+    `free` is None if the seats are unlimited. `place` is None for an online session.
     """
 
     place: Annotated[str | None, Text(high=500)]
@@ -102,12 +103,12 @@ WEEKLY_COUNTERS: Mapping[str, Remedy] = {
     "guests": "plan",
     "courses": "teach",
 }
-"""Maps a counter to the action that the weekly mail suggests when a unit is behind on it."""
+"""Maps what a goal counts to the action that the weekly mail suggests if a unit is behind."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPace:
-    """A main goal's progress. `expected` is the value that it should have reached by today."""
+    """A unit's progress towards a yearly target. `expected` is where it should be by today."""
 
     key: str
     counts: str
@@ -118,7 +119,7 @@ class GoalPace:
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPaces:
-    """A unit's progress on those of this year's main goals that the weekly mail gives advice on."""
+    """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS."""
 
     items: list[GoalPace]
 

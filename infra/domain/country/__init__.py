@@ -1,1 +1,1 @@
-"""Telephone numbers, postcodes and personal numbers, as the programme's country writes them."""
+"""The formats of phone numbers, postcodes and national identity numbers in the party's country."""

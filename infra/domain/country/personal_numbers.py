@@ -1,4 +1,4 @@
-"""Validates personal numbers with the python-stdnum module that the programme names."""
+"""Validates national identity numbers with the python-stdnum module configured for the party."""
 
 import re
 from collections.abc import Callable

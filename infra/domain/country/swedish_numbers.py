@@ -24,7 +24,7 @@ DASHES = re.compile("[\u2010-\u2015\u2212]")
 
 
 COORDINATION_DAY_OFFSET = 60
-"""A Swedish coordination number adds 60 to the day of birth."""
+"""Added to the day of birth in a coordination number, the Swedish id number for non-residents."""
 
 
 MAX_DAY = 31
@@ -63,7 +63,7 @@ def restore_zeros(cell: str) -> str:
 
 
 def birth_date(personal_number: str) -> date | None:
-    """Return the birth date, or None for a coordination number with an unknown birthday."""
+    """Return the birth date, or None if the number has none, as in some non-residents' numbers."""
     year, month, day = (int(personal_number[a:b]) for a, b in ((0, 4), (4, 6), (6, 8)))
     if day < COORDINATION_DAY_OFFSET:
         return date(year, month, day)

@@ -7,7 +7,7 @@ from infra.domain.programme.texts import Texts
 from infra.errors import NotFound
 
 LEVELS = ("party", "district", "branch")
-"""The kinds of units that can have commitments."""
+"""The kinds of units that can have commitments (tasks that the party's programme requires)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,11 +49,11 @@ REFORMS = tuple(dict.fromkeys(kind.reform for kind in CATALOGUE.values()))
 COMMITMENTS_OF_KIND = {
     level: sum(level in kind.levels for kind in CATALOGUE.values()) for level in LEVELS
 }
-"""The number of commitments that a unit of each kind has."""
+"""Maps each kind of unit to its number of commitments (tasks that the programme requires)."""
 
 
 def applies_to(key: str, unit_kind: str) -> bool:
-    """Whether the programme has this commitment for a kind of unit."""
+    """Whether the party's programme requires the task `key` (a commitment) of this kind of unit."""
     return key in CATALOGUE and unit_kind in CATALOGUE[key].levels
 
 

@@ -25,7 +25,10 @@ class MemberData:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinedData(MemberData):
-    """The data of a new membership. `joined_on` may be rounded down, so never display it."""
+    """The event data of a new membership.
+
+    Never display `joined_on`: if only the year or month is known, it holds their first day.
+    """
 
     unit: UnitCode
     joined_on: Annotated[date, PartialDay(post_load=first_day)] = LONG_AGO
@@ -79,10 +82,7 @@ class Changes(NamedTuple):
 
 
 def affects_departures(event: Event[JoinedData | LeftData]) -> bool:
-    """Whether the event can change the departures table.
-
-    Returns False for a member's first registration, for example.
-    """
+    """Whether the event can change the record of who has left. A first-time joining cannot."""
     return _state_of(event) != _State()
 
 

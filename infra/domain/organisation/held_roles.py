@@ -38,7 +38,7 @@ class EndedData(RoleData):
 
 
 def may_owe_training(data: RoleData) -> bool:
-    """Whether a role event can affect who must be offered leader education.
+    """Whether a role event can affect who must be offered the course for elected officials.
 
     Only elected offices count. A start event marked `veteran` (the holder's earlier training is
     unknown) is ignored.

@@ -35,7 +35,7 @@ class Merge:
 
 
 def store_merges(session: Session, model: Any, merges: Sequence[Event[MergeData]]) -> None:
-    """Store member merges and their reversals. The event with the highest revision wins."""
+    """Store merges of duplicate members and their reversals. The highest revision wins."""
     stored = rows_by_id(session, model, {merge.data.member_id for merge in merges})
     for merge in merges:
         member_id, revision = merge.data.member_id, merge.data.revision
@@ -54,11 +54,11 @@ class ChainEnd(NamedTuple):
     """The result of following a member's merges (A into B, B into C) to the end."""
 
     last_id: UUID
-    """The last member id before the chain ends or loops."""
+    """The last member id reached by following merges, before the chain ends or loops."""
     cycle: Sequence[UUID] = ()
     """The member ids in the cycle, if the merges form one. A voided merge is a cycle of one id."""
     has_null_target: bool = False
-    """Whether the chain ends at a merge record that names no member to merge into."""
+    """Whether the last merge record has no `into_id`, which is how an erasure is stored."""
 
 
 def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> dict[UUID, ChainEnd]:

@@ -1,4 +1,4 @@
-"""The programme's roles that grant permissions, which apply in a unit and the units below it."""
+"""The officer roles, such as chair, that grant permissions in a unit and the units below it."""
 
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import LEADERSHIP

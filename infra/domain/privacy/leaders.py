@@ -9,9 +9,10 @@ from infra.validation.fields import Text
 
 @dataclass(frozen=True, kw_only=True)
 class LeadersRequest:
-    """Asks which of these activities' leaders the member `reader_id` (null: the public) may see.
+    """Asks for which of these activities a reader may see the name of the activity's leader.
 
-    `officer_unit` is the reader's unit if they have the scope `campaign:calendar`.
+    `reader_id` is a member's id, or null for the public. `officer_unit` is the reader's unit if
+    they have the scope `campaign:calendar`.
     """
 
     activity_ids: list[UUID]
@@ -34,7 +35,7 @@ class Leader:
 
 @dataclass(frozen=True, kw_only=True)
 class Leaders:
-    """The leaders whose names the reader may see."""
+    """The leaders of the requested activities whose names the requesting user may see."""
 
     items: list[Leader]
 
@@ -85,9 +86,9 @@ class SheetEntry:
 
 @dataclass(frozen=True, kw_only=True)
 class Sheet:
-    """The attendance sheet for an activity's leader. `unit` is null if access is denied.
+    """The list on which an activity's leader records who came. `unit` is null if access is denied.
 
-    `guests` counts the guests who are not among the `entries`.
+    `guests` counts the non-members who came but are not named in `entries`.
     """
 
     unit: str | None

@@ -1,4 +1,4 @@
-"""The requests and responses of the calls that membership makes to the other services."""
+"""RPC schemas with which the membership service asks other services for data about a person."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -49,7 +49,7 @@ def read_sections(
 
 
 def by_day(sections: Mapping[str, Rows]) -> dict[str, Rows]:
-    """Replace times with days, so that an officer cannot tell when the person was signed in."""
+    """Reduce an export's times to dates, so an officer cannot see when the person was online."""
     return {
         name: [{key: _without_time(value) for key, value in row.items()} for row in rows]
         for name, rows in sections.items()

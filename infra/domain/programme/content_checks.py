@@ -1,4 +1,4 @@
-"""Validates a programme's activity kinds, topics, commitments, templates, guides and courses."""
+"""Validates the content in a party's configuration: activity kinds, topics, courses and so on."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -16,7 +16,7 @@ from infra.domain.programme.vocabulary import (
 MAX_TITLE_LENGTH = 200
 MAX_TEXT_LENGTH = 10_000
 MAX_MATERIAL_LENGTH = 19_000
-"""The maximum length of an activity template's material, in all languages together."""
+"""The maximum length of the text material in a template for activities, over all languages."""
 
 
 def find_content_faults(programme: Programme) -> Iterator[Fault]:

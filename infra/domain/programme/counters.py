@@ -32,12 +32,12 @@ class Counter:
 
     kind: Kind
     measures: tuple[str, ...]
-    """The names under which the counts are stored. `guests.` matches any name with that prefix."""
+    """The names under which counts are stored. One that ends in a dot is a prefix: `guests.`."""
     chapter: Chapter
     """The chapter of the annual report that shows the goals based on this counter."""
     _: KW_ONLY
     parts: Callable[[Programme], Iterable[str]] = lambda _: [TOTAL]
-    """Returns the categories that a goal can count, such as `door` for conversations."""
+    """Returns the categories that a goal can be limited to, such as `door` among conversations."""
     chapter_of_part: Mapping[str, Chapter] = field(default_factory=dict)
     counts_units: bool = False
     """Whether the target is computed from the number of units, such as one chair per branch."""
@@ -108,7 +108,7 @@ FIGURE_MEASURES = (
     *("prospects_asked", "prospects_joined", "first_task."),
     *("policy_inputs.", "policy_inputs_answered."),
 )
-"""The names of counts that are stored and shown as statistics, but cannot be made goals."""
+"""The names of counts that are only shown as statistics. No goal can be based on them."""
 
 
 def available_counts(programme: Programme) -> list[str]:

@@ -1,4 +1,4 @@
-"""Error messages for an invalid programme, which say where the fault is and how to fix it."""
+"""Error messages for invalid programme files (the party's configuration), with how to fix them."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
@@ -53,9 +53,9 @@ def unknown(noun: str, word: str, known: Collection[str]) -> str:
 
 
 def explain(messages: Any, source: Any, key: str = "") -> Iterator[tuple[str, str]]:
-    """Yield `(key, message)` for each of marshmallow's nested errors, with keys such as `a.b`.
+    """Flatten marshmallow's nested errors into `(key, message)` pairs, with keys such as `a.b`.
 
-    `source` is the schema or field that gave the messages.
+    `source` is the schema or field that raised the errors, and `key` is the path to it.
     """
     if isinstance(source, fields.Nested):
         source = source.schema

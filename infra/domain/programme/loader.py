@@ -70,7 +70,7 @@ def load_programme(folder: Path) -> Programme:
 
 
 def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
-    """Validate and return a programme's languages, which are needed to validate its texts."""
+    """Validate and return `languages` in the party's configuration. Its texts depend on them."""
     languages, available = contents.get("languages"), available_languages()
     if not isinstance(languages, list) or not languages:
         message = 'Is missing. Begin the file with a list, such as languages = ["en"].'

@@ -135,7 +135,7 @@ class Role:
     board: bool = True
     """Whether the role's holders sit on their unit's board."""
     expected_in: list[LevelKey] = field(default_factory=list)
-    """The levels at which a unit is listed as needing support while the role is vacant."""
+    """The kinds of units that are listed as needing support while nobody holds this role."""
     single: bool = False
     """Whether the role has at most one holder per unit. Head office may still have several."""
     spellings: list[str] = field(default_factory=list)
@@ -147,7 +147,7 @@ class Obligation:
     within_days: Annotated[int, Count(1, 365)] | None = None
     """The number of days within which a new member must get a welcome call."""
     within_months: Annotated[int, Count(1, 120)] | None = None
-    """The number of months within which a new member must be offered the course."""
+    """The months within which a new member must be offered the training of this obligation."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -184,11 +184,11 @@ class Commitment:
     levels: list[Annotated[str, one_of(*LEVELS[:3])]]
     yearly: bool = False
     fact: str | None = None
-    """What fulfils the commitment automatically, such as `course.academy`."""
+    """The event that automatically marks this required task as done, such as `course.academy`."""
     fulfilled_by: Translated | None = None
-    """A text for users that explains what fulfils the commitment automatically."""
+    """A text that tells users what automatically marks this required task as done."""
     about_targets: bool = False
-    """Whether the commitment is about setting targets, and so links to the page of targets."""
+    """Whether this required task is to set goal targets. If so, it links to the targets page."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -197,7 +197,7 @@ class ActivityKind:
     about: Translated | None = None
     """The default description that members and guests see for an activity of this kind."""
     decides: bool = False
-    """Whether this kind is a formal meeting, which the goal for local activities ignores."""
+    """Whether such activities are formal meetings, which do not count as local activities."""
     board_only: bool = False
     """Whether only the unit's board can see activities of this kind."""
     members_only: bool = False
@@ -205,7 +205,7 @@ class ActivityKind:
     at_doors: bool = False
     """Whether activities of this kind can have areas for door-knocking."""
     at_workplace: bool = False
-    """Whether this kind is used when an activity is planned from a workplace's page."""
+    """Whether an activity gets this kind when it is planned from a workplace's page."""
     signatures: bool = False
     """Whether activities of this kind record a number of collected signatures."""
     conference: bool = False
@@ -274,7 +274,7 @@ class Templates:
     """The contents of `templates.toml`."""
 
     annual_plan: Translated | None = None
-    """The title of the annual plan that is built from the templates. It may contain `{year}`."""
+    """The title of the annual activity plan built from `templates`. It may contain `{year}`."""
     templates: list[Template] = field(default_factory=list)
 
 

@@ -8,9 +8,10 @@ PLACEHOLDER = re.compile(r"\{(\w+)\.(\w+)\}")
 
 
 def fill_names(text: str, programme: Programme, language: str) -> str:
-    """Replace placeholders such as `{branch.the}` and `{role.fees}` with level and role names.
+    """Replace placeholders with the party's own names for its unit levels and roles.
 
-    `{Branch.the}` begins with a capital.
+    For example, `{branch.the}` may become "the branch", `{Branch.the}` "The branch", and
+    `{role.fees}` "treasurer", which is the role that is responsible for fees.
     """
 
     def replace(match: re.Match[str]) -> str:

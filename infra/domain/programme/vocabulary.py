@@ -63,7 +63,7 @@ FIGURES = (
     *("young_recruited", "union_active_recruited", "union_officials_recruited"),
     *("age_unknown_recruited", "union_unknown_recruited"),
 )
-"""The statistics that are shown beside the goals, but have no target."""
+"""The statistics that have no target, but are shown on the same screen as the party's goals."""
 
 PANEL_MEASURES = (
     "local_participation",
@@ -88,7 +88,7 @@ FACTS = (
     "district_target",
     "role_outside_board",
 )
-"""The kinds of events that can automatically fulfil a unit's commitment, such as an activity."""
+"""The kinds of events that can automatically fulfil a commitment (a task required of a unit)."""
 
 COMMITMENT_KEY = "^[a-z_]+([.][a-z_]+)?$"
-"""The pattern of a commitment's key. The part before a dot names a group of commitments."""
+"""The pattern for the key of a commitment (a task required of a unit): `name` or `group.name`."""

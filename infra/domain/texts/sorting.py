@@ -1,4 +1,4 @@
-"""Sorts names by the alphabet of the programme's first language."""
+"""Sorts names by the alphabet of the party's main language."""
 
 import unicodedata
 
@@ -20,6 +20,6 @@ ALPHABET = str.maketrans(
 
 
 def name_key(name: str) -> str:
-    """Return a sort key that ignores case and accents, except in the alphabet's own letters."""
+    """Return a sort key that ignores case and accents, but keeps letters such as Swedish å."""
     letters = unicodedata.normalize("NFC", name.casefold()).translate(ALPHABET)
     return unicodedata.normalize("NFD", letters).translate(WITHOUT_ACCENTS)

@@ -58,7 +58,7 @@ class ConnectionEntrypoints(Service):
     def issue_connection_token(
         self, session: Session, headers: schemas.ClientHeaders, parameters: dict[str, str]
     ) -> Raw:
-        """Sign a token for a connection's client id and secret."""
+        """Issue an OAuth 2 access token to another system, given its client id and secret."""
         check_can_sign(self.settings.secrets)
         reply = oauth.grant_token(session, self.tokens, headers.authorization, parameters)
         return Raw(json.dumps(reply.body), "application/json", reply.status, headers=reply.headers)

@@ -21,7 +21,7 @@ class Connection(Base):
     name: Mapped[str] = mapped_column(String(64), primary_key=True)
     scopes: Mapped[str] = mapped_column(Text)
     events: Mapped[str] = mapped_column(Text, default="")
-    """The event types that the system may read from the feeds, separated by spaces."""
+    """The event types that the connected system may read, separated by spaces."""
     unit: Mapped[str] = mapped_column(String(64))
     secret_digest: Mapped[bytes] = mapped_column(LargeBinary)
     created_at: Mapped[datetime] = mapped_column(Instant)

@@ -17,7 +17,7 @@ from services.access.sessions.use_cases import check_caller
 
 
 def check_manager(session: Session, caller: Caller) -> None:
-    """Raise Forbidden unless the caller acts for the whole party, and still holds their role."""
+    """Raise Forbidden unless the token is party-wide, and an officer's role has not since ended."""
     if caller.unit != ROOT:
         raise Forbidden("Connections need a token whose unit is the whole organisation.")
     check_caller(session, caller)
@@ -30,7 +30,7 @@ def is_operator(caller: Caller) -> bool:
 def create_connection(
     session: Session, caller: Caller, request: ConnectionRequest
 ) -> tuple[Connection, bool]:
-    """Create a connection idempotently. Return the connection, and whether it is new."""
+    """Register another system as an API client, idempotently. Returns (connection, is new)."""
     check_may_change(session, caller, request.scopes)
     values = {
         "scopes": _join(request.scopes),
@@ -83,7 +83,7 @@ def get_connection(session: Session, name: str) -> Connection:
 
 
 def record_change(session: Session, caller: Caller, name: str, change: Change) -> None:
-    """Publish ConnectionChanged, which the membership service records in the audit log."""
+    """Publish that another system's access changed, for the membership service's audit log."""
     actor_id = caller.person.member_id if caller.person else None
     event = ConnectionChanged(change_id=uuid4(), name=name, change=change, actor_id=actor_id)
     outbox.append(session, event)

@@ -40,10 +40,11 @@ class InvitationEntrypoints(AccessBase):
 
     @route("POST", "/invitations", "membership:appoint")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
-        """Mail a new invitation, and revoke the member's passkeys, sessions and canvass links.
+        """Reset an officer's access, and mail them a new invitation to register a passkey.
 
-        The caller must be allowed to appoint all the member's roles, and needs recent
-        authentication. A member who shares their e-mail address gets no invitation.
+        The officer's passkeys, sessions and door-knocking links are revoked. The caller must be
+        allowed to appoint to all the officer's roles, and needs recent authentication. The request
+        is refused if another member has the same e-mail address, and so could use the invitation.
         """
         is_shared = self.shares_address(body.member_id)
         with self.database.transaction() as session:
@@ -133,7 +134,10 @@ class InvitationEntrypoints(AccessBase):
         return False
 
     def _check_invitation(self, token: str, *, named: bool) -> tuple[Invitation, str]:
-        """Return the invitation and the invitee's name, unless their e-mail address changed."""
+        """Return the token's invitation, and the invitee's name if `named` is true.
+
+        Raises NotFound if the invitee's e-mail address has changed since the invitation was mailed.
+        """
         with self.database.read_only() as session:
             invitation = find_invitation(session, token)
         for member in self.get_identities([invitation.member_id], named=named):

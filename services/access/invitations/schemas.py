@@ -21,7 +21,10 @@ class InvitationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationResponse:
-    """An invitation for the member's roles in `unit` and below. Its token is only sent by mail."""
+    """An invitation to create a passkey, for signing in to the member's roles in `unit` and below.
+
+    The invitation's secret token is not included, because it is only sent by mail.
+    """
 
     member_id: UUID
     unit: UnitCode
@@ -30,7 +33,7 @@ class InvitationResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class SetupInvitation(InvitationResponse):
-    """An invitation with its token. The invitation's link is `<site URL>/start#i=<token>`."""
+    """An invitation to create a passkey, with the token for `<site URL>/start#i=<token>`."""
 
     token: str
 
@@ -42,7 +45,7 @@ class InvitationToken:
 
 @dataclass(frozen=True, kw_only=True)
 class InvitationPreview(PasskeyOptions):
-    """The invited member, their role, and the options for `navigator.credentials.create`."""
+    """Who is invited to create a passkey, for which role, and the browser's WebAuthn options."""
 
     name: str
     role: Annotated[str, Word(*OFFICER_ROLES, RECIPIENT)]
@@ -70,11 +73,11 @@ class HoldersQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class Holder:
-    """A role that a member holds, and whether the member can sign in to use it.
+    """A role that a member holds, and whether the member has a passkey to sign in to it.
 
-    The `state` is `passkey` (the member has one), `invited` (the invitation expires at
-    `invited_until`), `waiting` (the invitation is not yet mailed), `no_address` or `uninvited`.
-    Single sign-on gives access to the role in every state.
+    The `state` is `passkey` (has one), `invited` (may create one until `invited_until`), `waiting`
+    (the invitation is not yet mailed), `no_address` (no e-mail address) or `uninvited`. Single
+    sign-on gives access to the role in every state.
     """
 
     role_id: UUID

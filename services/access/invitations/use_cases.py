@@ -32,7 +32,7 @@ INVITATION_NOT_FOUND = (
 
 
 def is_open() -> ColumnElement[bool]:
-    """Return the SQL condition that an invitation is unexpired and its member still has a role."""
+    """SQL condition: a passkey invitation is unexpired, and is for a held role or for setup."""
     has_role = exists().where(
         KnownRole.member_id == Invitation.member_id,
         KnownRole.unit == Invitation.unit,
@@ -53,7 +53,7 @@ def find_invitation(session: Session, token: str) -> Invitation:
 def list_holders(
     session: Session, tree: Tree, query: HoldersQuery, *, is_demo: bool = False
 ) -> Page[Holder]:
-    """Return a page of roles and their holders' sign-in state. Demo holders need no invitation."""
+    """Return a page of held roles, each saying whether its holder has a passkey or is invited."""
     statement = select(KnownRole).where(
         KnownRole.is_held(),
         KnownRole.role != RECIPIENT,
@@ -99,7 +99,7 @@ LEASE = timedelta(seconds=30)
 def invite(
     session: Session, held_role: KnownRole, cause: str, sender_id: UUID | None = None
 ) -> Invitation:
-    """Create an invitation for the role's holder, replacing any other. Needs `lock_member`."""
+    """Replace or create the role holder's passkey invitation. Call `lock_member` first."""
     session.execute(delete(Invitation).filter_by(member_id=held_role.member_id))
     now = clock.now()
     invitation = Invitation(
@@ -122,7 +122,7 @@ def invite(
 def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleData]]) -> None:
     """Invite each newly appointed officer to register a passkey, if they need one.
 
-    Imported officers and members who share an e-mail address are not invited.
+    Officers who were imported from a file, or whose e-mail address is shared, are not invited.
     """
     earliest = event_cutoff(session)
     for event in events:
@@ -142,7 +142,7 @@ def invite_appointed(session: Session, tree: Tree, events: Sequence[Event[RoleDa
 
 
 def event_cutoff(session: Session) -> datetime:
-    """Return when this database was created or restored. Earlier events cause no invitation."""
+    """Return when this database was created or restored. Earlier appointments invite nobody."""
     query = select(func.coalesce(FeedHead.restored_at, FeedHead.created_at))
     return session.scalars(query).one()
 
@@ -161,7 +161,7 @@ def reset_access(session: Session, tree: Tree, member_id: UUID) -> None:
 
 
 def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None:
-    """Delete an accepted invitation, and the older passkeys that the new passkey replaces."""
+    """Delete an accepted invitation, and the member's passkeys for its unit and units below."""
     session.delete(invitation)
     is_lower = is_within(Passkey.reach, tree, invitation.unit)
     remove_passkeys(session, Passkey.member_id == invitation.member_id, is_lower)

@@ -1,1 +1,1 @@
-"""Links that grant access to a canvass or a consultation without signing in."""
+"""Links that let people report door-knocking or answer a member poll without signing in."""

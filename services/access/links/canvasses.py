@@ -118,7 +118,7 @@ class CanvassLinksQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceRequest:
-    """A link's token and the random `id` that identifies the device."""
+    """The token of a volunteers' sign-in link, and the random `id` of the device that opens it."""
 
     token: Annotated[str, Text(high=100)]
     id: UUID
@@ -224,7 +224,7 @@ def find_link(session: Session, token: str, *, lock: bool = False) -> CanvassLin
 
 
 def select_canvasses(tree: Tree, unit: str) -> Select[CanvassLink]:
-    """Select the valid links in the unit's branch that allow more than one phone."""
+    """Select the valid door-knocking links in the unit's branch that several phones can share."""
     is_in_branch = CanvassLink.unit.in_(tree.branch_units(unit))
     return select(CanvassLink).where(is_in_branch, gives_access(), CanvassLink.devices > 1)
 

@@ -55,7 +55,7 @@ class LinkEntrypoints(AccessBase):
     def list_canvass_links(
         self, session: Session, tree: Tree, query: canvasses.CanvassLinksQuery
     ) -> Page[canvasses.CanvassLinkResponse]:
-        """List the links of a unit and its descendants, newest first."""
+        """List the volunteers' sign-in links of a unit and its descendants, newest first."""
         check_caller(session, self.caller)
         links = canvasses.list_links(session, tree, query)
         items = [
@@ -67,14 +67,14 @@ class LinkEntrypoints(AccessBase):
     def revoke_canvass_link(
         self, session: Session, link: CanvassLink, body: canvasses.RevokeRequest
     ) -> canvasses.CanvassLinkResponse:
-        """Revoke a link and sign out the devices that used it."""
+        """Revoke a volunteers' sign-in link, and sign out the devices that used it."""
         check_caller(session, self.caller)
         link.revoked_at = link.revoked_at or clock.now()
         return from_attributes(canvasses.CanvassLinkResponse, link, token=None)
 
     @route("GET", "/me/canvasses", "me")
     def list_own_canvasses(self) -> Page[OwnCanvass]:
-        """List the ongoing canvasses in the caller's branch, newest first."""
+        """List the door-knocking sessions now running in the caller's branch, newest first."""
         member = self._identify_caller()
         if not member.is_confirmed:
             return Page([], None)
@@ -90,9 +90,10 @@ class LinkEntrypoints(AccessBase):
 
     @route("POST", "/me/canvasses/join", "me", response=SessionResponse)
     def join_canvass(self, body: JoinCanvassRequest) -> Raw:
-        """Join a canvass on this phone without its link, and set the session cookie.
+        """Let a signed-in member's phone join a canvass without scanning the volunteers' link.
 
-        The session does not identify the member. A member can add three phones in twelve hours.
+        Sets a volunteer's session cookie, which does not identify the member. A member can add
+        three phones in twelve hours.
         """
         member = self._identify_caller()
         if not member.is_confirmed:
@@ -118,9 +119,10 @@ class LinkEntrypoints(AccessBase):
 
     @route("POST", "/sessions", None, response=phones.SessionResponse)
     def open_phone_session(self, headers: BrowserHeaders, body: phones.SessionRequest) -> Raw:
-        """Sign a volunteer's device in with a canvass link or a pairing code, and set its cookie.
+        """Sign a volunteer's device in, and set its cookie.
 
-        A client can try 30 codes in ten minutes. Further requests get status 429.
+        `token` is from a canvass link, or is a pairing code from a device that is already signed
+        in. An IP address can try 30 pairing codes in ten minutes (then status 429).
         """
         headers.check_site()
         if len(body.token) == phones.CODE_LENGTH:
@@ -146,7 +148,7 @@ class LinkEntrypoints(AccessBase):
     def issue_token(
         self, session: Session, tree: Tree, headers: BrowserHeaders, body: EmptyRequest
     ) -> phones.TokenResponse:
-        """Sign a token for the session of this device."""
+        """Exchange the session cookie of a volunteer's device for a short-lived access token."""
         check_can_sign(self.settings.secrets)
         now = clock.now()
         device, link = phones.get_session(session, self._phone_secret(headers))
@@ -166,7 +168,7 @@ class LinkEntrypoints(AccessBase):
     def create_device_code(
         self, session: Session, headers: BrowserHeaders, body: EmptyRequest
     ) -> phones.CodeResponse:
-        """Create a ten-minute code that lets another device continue this session."""
+        """Create a code, valid for ten minutes, that signs in a volunteer's second device."""
         device, link = phones.get_session(session, self._phone_secret(headers))
         link.check_valid()
         return phones.CodeResponse(code=phones.create_code(session, device))
@@ -210,9 +212,9 @@ class LinkEntrypoints(AccessBase):
     def issue_answer_token(
         self, session: Session, body: consultations.LinkTokenRequest
     ) -> consultations.AnswerTokenResponse:
-        """Exchange a consultation link's token for an access token that lets the member answer.
+        """Exchange the token in a member's link to a consultation (a poll) for an access token.
 
-        The link stays valid, and no cookie is set.
+        The access token only lets the member answer. The link stays valid, and no cookie is set.
         """
         check_can_sign(self.settings.secrets)
         link, member_id = consultations.find_link(session, body.token)
@@ -228,7 +230,7 @@ class LinkEntrypoints(AccessBase):
 
     @internal("access:mail")
     def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
-        """Create a link for each member, with which anyone can answer on that member's behalf."""
+        """Create each member's link to a consultation. Whoever has the link can answer for them."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return consultations.create_links(session, body)

@@ -80,10 +80,10 @@ class SessionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class TokenResponse(SessionResponse):
-    """A ten-minute token and the server's current time.
+    """An access token that is valid for ten minutes, and the server's current time.
 
-    If `ended` is true, the session has expired. The token then only allows sending reports that
-    were made before the session expired.
+    If `ended` is true, the phone's session has expired. The token then only allows sending
+    door-knocking reports that were made before the session expired.
     """
 
     token: Annotated[str, Text(high=8000)]
@@ -125,10 +125,10 @@ LATE_REPORT_PERIOD = timedelta(days=7)
 """How long a device may still send queued reports after its session ends."""
 
 MAX_BROWSERS = 3
-"""The maximum number of browsers that can share one session by using codes."""
+"""The maximum number of browsers that can share one volunteer's session through pairing codes."""
 
 PHONE_LIMIT = Limit("phones of a member", 3, timedelta(hours=12))
-"""Limits how many phones a member can add to canvasses, as each has its own report quota."""
+"""Limits how many phones a member can sign in for door-knocking, as each has its own quota."""
 
 SESSIONS = select(DeviceSession, CanvassLink).join(
     CanvassLink, CanvassLink.id == DeviceSession.link_id
@@ -197,7 +197,7 @@ def _check_browsers(session: Session, link: CanvassLink, subject: str) -> None:
 
 
 def _subject_of(session: Session, device_id: UUID) -> str:
-    """Return a device's token subject: a random id that is the same for all links it opens."""
+    """Return the random id that names a device in access tokens, whichever link it opened."""
     query = select(DeviceSession.subject).filter_by(device_id=device_id)
     return session.scalar(query.limit(1)) or str(uuid4())
 
@@ -306,7 +306,7 @@ def create_code(session: Session, device: DeviceSession) -> str:
 
 
 def use_code(session: Session, text: str, device_id: UUID) -> Code:
-    """Mark the code as used by this device, and return it.
+    """Mark the pairing code `text` as used by this device, and return the code's row.
 
     Raises NotFound if the code is wrong, expired or used by another device.
     """

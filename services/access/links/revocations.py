@@ -1,4 +1,4 @@
-"""Revokes a member's tokens in all services when an e-mail address, passkey or role is lost."""
+"""Revokes a member's tokens when their e-mail address, passkeys or role stops being valid."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -24,10 +24,11 @@ from services.access.sessions.use_cases import lock_member
 
 @dataclass(frozen=True, kw_only=True)
 class TokensRevoked(AccessFact, subject="member/{member_id}"):
-    """A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
+    """A member's tokens were revoked, as their e-mail address, role or passkeys became invalid.
 
-    Links that the member created as an officer were revoked too, except in `kept_units` and below.
-    If `includes_own` is true, so were the member's calendar URLs and the links mailed to them.
+    Secret links that they created as an officer, such as for door-knocking, were revoked too,
+    except in `kept_units` and below. If `includes_own` is true, so were the member's calendar URLs
+    and the links mailed to them.
     """
 
     member_id: UUID
@@ -39,7 +40,7 @@ class TokensRevoked(AccessFact, subject="member/{member_id}"):
 def revoke_tokens(
     session: Session, tree: Tree, member_id: UUID, ended: Literal["address", "role", "account"]
 ) -> None:
-    """Revoke a member's links, and publish the event that revokes their tokens in all services.
+    """Revoke a member's secret links, and publish an event that revokes their tokens everywhere.
 
     The caller must first end the member's sessions or role, or a new token could still be issued.
     """

@@ -1,1 +1,1 @@
-"""Applies changes in the member register, and exports a person's data."""
+"""Updates sign-in data when the member register changes, and exports a person's sign-in data."""

@@ -89,7 +89,7 @@ def end_single_sign_on_sessions(session: Session, tree: Tree, events: Events) ->
 
 
 def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID, datetime]]:
-    """Lock the events' members who have a way to sign in, and return (member id, event time)."""
+    """Lock the events' members who have a session, passkey or invitation. Returns (id, time)."""
     ids = {event.data.member_id for event in events}
     columns = (PersonSession.member_id, Passkey.member_id, Invitation.member_id)
     known = set(session.scalars(union(*(select(each).where(each.in_(ids)) for each in columns))))
@@ -103,9 +103,9 @@ def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID,
 
 
 def sync_recipients(session: Session, tree: Tree, events: Sequence[Event[RecipientData]]) -> None:
-    """Give each recipient of harassment reports an internal role, so that they get a passkey.
+    """Give members who handle harassment reports an internal role, so that they get a passkey.
 
-    The role ends when the member stops being a recipient.
+    The role ends when the member is no longer appointed to receive such reports.
     """
     for event in events:
         member_id, at = event.data.member_id, datetime.fromisoformat(event.time)

@@ -53,7 +53,7 @@ class MemberEntrypoints(Service):
 
     @subscribe("membership.address_changed.v1")
     def sign_out_former_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
-        """Sign out members whose e-mail address or existing member number has changed."""
+        """End the sessions that relied on a member's former e-mail address or member number."""
         tree = self.units.tree(session)
         addresses = [event for event in events if not event.data.cause.startswith("number_")]
         numbers = [event for event in events if event.data.cause == "number_changed"]

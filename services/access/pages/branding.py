@@ -27,7 +27,7 @@ DEFAULT_NAME = name_in_programme(PROGRAMME)
 
 
 class Organisation(Base):
-    """The party's name, colour and logo, in a single row that a new installation lacks."""
+    """The party's name, colour and logo. The table has one row, or none until they are set."""
 
     __tablename__ = "organisation"
 

@@ -50,7 +50,7 @@ class PageEntrypoints(Service):
     def search_units(self, tree: Tree, query: UnitSearchQuery) -> Page[PlacedUnit]:
         """List up to 50 open units whose name contains a text, the highest level first.
 
-        Like the goals, the names of all units can be read with a token for any unit.
+        The whole organisation is searched, even if the caller's token is limited to one unit.
         """
         return Page(unit_search.search_units(tree, query), None)
 
@@ -89,7 +89,8 @@ class PageEntrypoints(Service):
     def check_health(self, session: Session) -> Health:
         """Check the whole installation, for an uptime monitor. No token is needed.
 
-        The status is 503 if the database is down, a check fails, or `samtal watch` is silent.
+        The status is 503 if the database is down, or if the background monitor `samtal watch`
+        reports a failed check or has stopped reporting.
         """
         if not status.read_status(session, is_demo=self.settings.plays_demo).is_well:
             raise Unavailable("Samtal needs its operator's attention. Run: samtal doctor")

@@ -93,7 +93,7 @@ def find_file(name: str, *, is_demo: bool = False) -> Raw:
 def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Raw:
     """Return the HTML page for a URL path whose first segment is a route in `web/routes.js`.
 
-    Any other path gets the application's frame with status 404, which links to the start page.
+    Any other path gets the same page with status 404, and the page then links to the start page.
     """
     if path in FRAMELESS_PAGES:
         return read_files(is_demo)[FRAMELESS_PAGES[path]]

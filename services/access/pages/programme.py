@@ -1,4 +1,4 @@
-"""Converts the programme to JSON for the web pages, in the shape of `web/texts/programme.js`."""
+"""Gives the web pages the party's configuration as JSON, shaped as in `web/texts/programme.js`."""
 
 from collections.abc import Mapping
 from dataclasses import asdict
@@ -21,11 +21,11 @@ DETAILS = (
     "partners",
     "competences",
 )
-"""The parts of the programme that the volunteer's page omits, because it must stay small."""
+"""The keys of the party's configuration that are left out of the volunteers' page, for size."""
 
 
 def programme_tag(*, with_details: bool) -> bytes:
-    """Return an HTML element that embeds the programme in a page, which saves a request."""
+    """Return a `<script>` that embeds the party's configuration in a page, to save a request."""
     decisions = asdict(PROGRAMME)
     contents = {key: decisions[key] for key in (*BASICS, *(DETAILS if with_details else ()))}
     contents["language_names"] = {key: texts["name"] for key, texts in CATALOGUES.items()}
@@ -54,7 +54,7 @@ def programme_tag(*, with_details: bool) -> bytes:
 
 
 def _list_built_in_texts() -> list[Mapping[str, str]]:
-    """Return all translations of the built-in texts that services store in only one language."""
+    """Return course titles and similar texts in all languages, as the services store only one."""
     courses = PROGRAMME.courses.values()
     texts = [
         PROGRAMME.annual_plan,

@@ -16,7 +16,10 @@ from infra.domain.tree import Tree
 from infra.events.event import Event
 
 RECIPIENT = "harassment_recipient"
-"""An internal role without scopes, so that recipients of harassment reports can get a passkey."""
+"""An internal role for the members who handle harassment reports.
+
+It grants no scopes. It exists because only the holder of a role can create a passkey.
+"""
 
 
 class KnownRole(RolePeriod, Base):
@@ -32,7 +35,7 @@ class KnownRole(RolePeriod, Base):
 
     @classmethod
     def is_held(cls) -> ColumnElement[bool]:
-        """Return the SQL condition for current roles that grant access in today's programme."""
+        """SQL condition: the role has started, has not ended, and is one that gives access."""
         is_current = cls.started_on.is_not(None) & cls.ended_on.is_(None)
         return is_current & cls.role.in_((*OFFICER_ROLES, RECIPIENT))
 
@@ -63,7 +66,7 @@ def holder_ids(session: Session, roles: Collection[str], unit: str) -> Sequence[
 def sync_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]:
     """Create or update held roles from events. Returns the members who lost a role.
 
-    Roles without responsibilities are stored too, because a later programme can give them some.
+    Roles that grant no permissions are stored too, as the party may later configure some for them.
     """
     events = [event for event in events if event.data.role not in BUILT_IN_ROLES]
     ids = {event.data.role_id for event in events}

@@ -1,4 +1,4 @@
-"""The scopes that each responsibility grants, and therefore the scopes of each role."""
+"""The scopes that each role gets from its responsibilities, such as `fees` or `mailings`."""
 
 from collections.abc import Iterable
 

@@ -31,8 +31,9 @@ class SignedIn:
 class PersonTokenRequest:
     """A request for an access token with the permissions of the member's roles in `unit`.
 
-    If the member has no role there, the nearest role above is used, or else their highest role.
-    `is_active` says that the person has used the page since the last token.
+    If the member has no role there, the nearest role above is used, or else their highest role. Set
+    `is_active` if the person has used the page since the previous request. That postpones the
+    session's idle timeout.
     """
 
     unit: UnitCode | None = None

@@ -4,7 +4,7 @@ from infra.errors import Unavailable
 from infra.secrets import Secrets
 
 TOKEN_SECONDS = 600
-"""The lifetime of an access token that is obtained through a link."""
+"""The lifetime of an access token obtained with a door-knocking link or a consultation link."""
 
 PERSON_TOKEN_SECONDS = 45
 """The lifetime of a person's token. It is short, so that permissions end soon after a role does."""

@@ -41,7 +41,10 @@ def lock_member(session: Session, member_id: UUID) -> None:
 
 
 def after_restore(created_at: InstrumentedAttribute[datetime]) -> ColumnElement[bool]:
-    """Match rows created after the last restore, because restored rows may have been revoked."""
+    """SQL condition: the row was created after the last restore from backup, if there was one.
+
+    Older credentials are not trusted, because they may have been revoked after the backup was made.
+    """
     return ~exists().where(FeedHead.restored_at >= created_at)
 
 
@@ -83,7 +86,11 @@ def find_session(session: Session, settings: Config, headers: BrowserHeaders) ->
 def choose_unit(
     tree: Tree, reach: str | None, roles: Sequence[KnownRole], requested: str | None
 ) -> str | None:
-    """Choose a token's unit: the nearest usable role at or above `requested`, else the highest."""
+    """Choose the unit for a member's access token, among the units where they hold a role.
+
+    This is the nearest one at or above `requested`, or else the highest. Only units within `reach`
+    are considered.
+    """
     units = [held_role.unit for held_role in roles if opens(tree, reach, held_role.unit)]
     above = [unit for unit in tree.path(requested) if unit in units] if requested else []
     return next(iter(above or units), None)

@@ -1,1 +1,1 @@
-"""The sign-in methods: mailed codes, passkeys, single sign-on and the demo's roles."""
+"""The sign-in methods: mailed codes, passkeys, single sign-on, and picking a role in the demo."""

@@ -87,7 +87,7 @@ CLIENT_LIMITS_PER_ADDRESS = (
 )
 
 ADDRESS_LIMIT = Limit("codes of an address", 10, timedelta(hours=1))
-"""How many sign-in codes one e-mail address may get. It is more than one client may request."""
+"""The hourly limit on sign-in codes to one e-mail address, from all IP addresses together."""
 
 
 def count_request(session: Session, settings: Config, address: AddressOwners) -> None:

@@ -17,7 +17,7 @@ from services.access.roles.holders import holder_ids
 from services.access.sessions.browsers import BrowserHeaders
 
 DEMO_BRANCH = "1293"
-"""The unit code of Hässleholm, the branch whose roles the demo offers."""
+"""The unit code of Hässleholm, the branch in which demo visitors can sign in as an officer."""
 
 LINK_DURATION = timedelta(hours=12)
 
@@ -66,7 +66,7 @@ class DemoSignInRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoSignInResponse:
-    """The result of a demo sign-in. For a volunteer, it has the `token` of a canvass link."""
+    """The result of a demo sign-in. A volunteer gets the `token` of a link for door-knocking."""
 
     token: str | None
 

@@ -177,7 +177,7 @@ class SignInEntrypoints(AccessBase):
     def add_own_passkey(
         self, session: Session, headers: BrowserHeaders, body: passkeys.CredentialRequest
     ) -> Passkey:
-        """Add a passkey for the roles that this session grants. Needs recent authentication."""
+        """Add a passkey with the same access as this session. Needs recent authentication."""
         member_id = self.caller.require_person().member_id
         reach = self._reach_of_new_passkey(session)
         verified = passkeys.verify_registration(session, self.settings.site, body.credential)
@@ -261,9 +261,9 @@ class SignInEntrypoints(AccessBase):
     def sign_in_as_demo_role(
         self, headers: demo_roles.DemoHeaders, body: demo_roles.DemoSignInRequest
     ) -> Raw:
-        """Sign in as an invented member of the demo. A volunteer gets a link's token instead.
+        """Sign out, then sign in as the invented member who holds the chosen role in the demo.
 
-        The browser is first signed out, both as a person and as a volunteer.
+        For the role `volunteer`, the response instead has the token of a door-knocking link.
         """
         headers.check_site()
         if not is_local_demo(self.settings, headers):

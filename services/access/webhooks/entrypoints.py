@@ -24,7 +24,7 @@ from services.access.webhooks.url_policy import HostNotFound, UrlRefused, parse,
 
 
 class DelivererProvider(Provider):
-    """Runs the deliverer for as long as the service runs."""
+    """Runs the thread that posts events to webhooks, for as long as the service runs."""
 
     runner = SubscriptionRunner()
 
@@ -44,7 +44,7 @@ class DelivererProvider(Provider):
         return self._deliverer
 
     def stop(self) -> None:
-        """Stop the deliverer, after waiting for the events that it is sending."""
+        """Stop the webhook thread, and wait for the events that it is sending."""
         self._deliverer.stopping.set()
         self._thread.wait()
 
@@ -61,7 +61,7 @@ class WebhookEntrypoints(Service):
 
     @route("POST", "/connections/<name>/webhook", "access:settings")
     def create_webhook(self, name: str, body: schemas.WebhookRequest) -> schemas.WebhookSecret:
-        """Create a webhook that sends new events to a connection. Needs recent authentication."""
+        """Create a webhook that posts events to the system `name`. Needs recent authentication."""
         starts = self._check_webhook(body)
         if body.from_start:
             starts = {source: replace(page, head=0) for source, page in starts.items()}

@@ -13,9 +13,9 @@ OPERATOR_EVENTS = (
     "membership.member_merged.",
     "membership.membership_voided.",
 )
-"""Prefixes of the event types that reveal who has harassment reports, or why a member left.
+"""Prefixes of the event types that reveal who handles harassment reports, or why a member left.
 
-Only the operator can subscribe to these event types, and only by their full names.
+Only the server's operator can subscribe a webhook to them, and must name each type in full.
 """
 
 NO_FAILURE = {"failures": 0, "retry_at": None, "error": None}

@@ -39,7 +39,7 @@ class RotationRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class ReplayRequest:
-    """A request to resume a webhook. Set `after` to a feed position to resend or skip events."""
+    """A request to resume a webhook's deliveries, optionally from the feed position `after`."""
 
     source: Annotated[str | None, Word(*SERVICES)] = None
     after: Annotated[int | None, Count(0, END_OF_FEED)] = None

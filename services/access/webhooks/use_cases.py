@@ -57,10 +57,10 @@ def configure(
     request: schemas.WebhookChange,
     starts: Mapping[str, Page],
 ) -> None:
-    """Set a webhook's URL and events, and retry its failed deliveries now.
+    """Set a webhook's URL and event types, and retry its failed deliveries now.
 
-    `starts` has each service's last feed page, from which delivery begins for a newly added
-    service.
+    `starts` maps each service whose events are wanted to the last page of its event feed. For a
+    newly added service, only events after that page are delivered.
     """
     events = sorted(set(request.events))
     if (webhook.url, webhook.events) != (request.url, events):
@@ -79,7 +79,7 @@ def configure(
 
 
 def lock(session: Session, caller: Caller, name: str) -> Webhook:
-    """Lock and return a webhook, after checking that the caller may change connections."""
+    """Lock and return a webhook, after checking that the caller may manage integrations."""
     check_may_change(session, caller, ())
     webhook = session.get(Webhook, name, with_for_update=True)
     if webhook is None:

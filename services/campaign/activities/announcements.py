@@ -26,7 +26,7 @@ def announce(session: Session, activity: Activity, *facts: AnnouncedFact) -> Non
 
 @contextmanager
 def one_change(session: Session) -> Iterator[None]:
-    """Group the events announced in the `with` block, so that a series causes only one mail.
+    """Group the `with` block's events, so that a change to a repeating activity sends one mail.
 
     Events are grouped by type, series and person. `activity_ids` lists the group's activities.
     """

@@ -102,7 +102,7 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
 
 
 def link_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> None:
-    """Publish a former prospect's attendance under their new member id. Idempotent."""
+    """Link a prospect to the member they became, and publish events for their past attendance."""
     link = {"prospect_id": prospect_id, "member_id": member_id}
     if insert_ignore(session, JoinedProspect, [link], "prospect_id"):
         query = select(Activity).join(ProspectAttendance).filter_by(prospect_id=prospect_id)
@@ -128,7 +128,7 @@ def _remove_attendees(
 ) -> Sequence[UUID]:
     """Delete these people's attendance, and return the ids of the members who were removed.
 
-    The members in `present` are never removed, even if `ids` refers to them.
+    Members in `present` are kept, even if `ids` has one of their ids, such as a merged duplicate's.
     """
     if not ids:
         return []

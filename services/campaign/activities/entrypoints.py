@@ -152,7 +152,7 @@ class ActivityEntrypoints(Service):
     def list_open_activities(
         self, session: Session, tree: Tree, query: schemas.OpenActivitiesQuery
     ) -> Page[schemas.OpenActivity]:
-        """List upcoming public activities of a unit and the units above, below and beside it."""
+        """List upcoming public activities of a unit, its ancestors, descendants and siblings."""
         tree.check_known(query.unit)
         page = queries.list_open_activities(session, tree, query)
         items = []
@@ -529,9 +529,10 @@ class ActivityEntrypoints(Service):
     def _reaches_signup(
         self, session: Session, tree: Tree, activity: Activity, member_id: UUID | None
     ) -> bool:
-        """Return whether the caller has access to the activity's unit or to the member's unit.
+        """Return whether the caller may manage this member's sign-up for the activity.
 
-        If `member_id` is None, a lack of access raises Forbidden instead of returning False.
+        That needs access to the activity's unit or to the member's unit. If `member_id` is None, a
+        lack of access raises Forbidden instead of returning False.
         """
         if member_id is None or self.caller.reaches(tree, activity.unit):
             self.caller.must_reach(tree, activity.unit)

@@ -121,7 +121,7 @@ class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(SignupFact, subject="activity/{activity_id}"):
-    """A member or prospect lost their seat in an upcoming activity, unless they were erased.
+    """A member or prospect lost their seat in an upcoming activity. Not published on erasure.
 
     `seat_changes` is the number of sign-up events for the activity so far, including this event.
     """

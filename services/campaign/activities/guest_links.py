@@ -82,7 +82,7 @@ def get_guest_signup(session: Session, cipher: Cipher, token: str) -> GuestSignu
 def withdraw_guest_signup(
     session: Session, cipher: Cipher, token: str, *, series: bool = False
 ) -> GuestSignup:
-    """Cancel the sign-up that the link's token identifies. Idempotent."""
+    """Cancel the sign-up in a guest's link, and with `series` its later dates. Idempotent."""
     signup = _find_signup(session, cipher, token)
     activity = get_activity(session, signup.activity_id)
     lock_later_dates(session, activity)

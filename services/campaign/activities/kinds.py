@@ -60,9 +60,10 @@ def check_kind(session: Session, word: str) -> None:
 
 
 def find_faults(session: Session, programme: Programme) -> list[Fault]:
-    """Report each kind of activity that `programme` lacks, if only non-public activities use it.
+    """Report the activity kinds that `programme` omits but that only non-public activities use.
 
-    They may be decision meetings, which would wrongly count towards goals if the kind was removed.
+    Such activities may be formal meetings, which goals ignore. Without their kind's definition,
+    they would wrongly count towards the goals.
     """
     removed = (
         select(Activity.kind, func.count())

@@ -79,7 +79,7 @@ def set_offer(session: Session, member_id: UUID, request: OwnOfferRequest) -> No
 
 
 def list_offers(session: Session, topic: str | None) -> list[Offer]:
-    """Return the offers to lead activities on a topic, even from former office holders."""
+    """Return members' offers to lead activities on a topic, without checking who is eligible."""
     return [
         from_attributes(Offer, offer)
         for offer in session.scalars(select(LeaderOffer))
@@ -150,7 +150,8 @@ def release_leaders(
 def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
     """Move a merged member's offer to lead, and the activities they lead, to member `into_id`.
 
-    That member is asked again to lead, so that a mistaken merge cannot publish their name.
+    Member `into_id` must accept each upcoming activity again, so that a mistaken merge cannot
+    publish their name as its leader.
     """
     led = update(Activity).filter_by(leader_id=member_id)
     coming = led.filter_by(leader_answer="accepted").where(Activity.status != "held")

@@ -101,14 +101,14 @@ class ActivityRequest:
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = None
-    """The entry of an annual plan that the activity carries out."""
+    """The item in an annual plan (a list of activities to hold) that this activity fulfils."""
     template_id: UUID | None = None
     leader_id: UUID | None = None
-    """The member who is asked to lead, who must belong to the unit or have offered to lead."""
+    """The member to ask to lead: one from the unit, or a public office holder who offers to."""
     partners: Partners = field(default_factory=list)
     """The partner organisations that take part, chosen from the list in the party's programme."""
     other_partners: OtherPartners = field(default_factory=list)
-    """The names of other organisations that take part."""
+    """The names of participating organisations that are not in the party's list of partners."""
     areas: Areas = field(default_factory=list)
     """The ids of the areas to assign to volunteers, if this is a door-knocking activity."""
     campaign_id: UUID | None = None
@@ -125,14 +125,14 @@ class ActivityResponse(ActivityRequest):
     all_day: bool
     """Whether the activity starts and ends at local midnight."""
     held_on: date
-    """The local date on which the activity starts, unless its attendance gives another date."""
+    """The local start date, unless another day was given when attendance was recorded."""
     open: bool
     board_only: bool
     """Whether the activity is a board meeting, which only the unit's board can see."""
     status: Annotated[str, Word(*STATUSES)]
     """An activity is `held` once its attendance is recorded."""
     leader_answer: Annotated[str | None, Word(*LEADER_ANSWERS)]
-    """Whether the member who was asked to lead has accepted. Hidden from callers in other units."""
+    """The answer of the member asked to lead. Null for callers without access to the unit."""
     cancel_reason: str | None
     """Why it was cancelled."""
     members: int
@@ -140,7 +140,7 @@ class ActivityResponse(ActivityRequest):
     guests: int
     """The number of guests who attended, including prospects."""
     signatures: int | None
-    """The number of people who signed a petition."""
+    """The number of signatures that were collected for a petition during the activity."""
     grade: Annotated[int | None, Count(1, 5)]
     """The organising unit's rating of how the activity went, from 1 to 5."""
     worked: Annotated[str | None, Text(high=1000)]
@@ -249,13 +249,13 @@ class ActivityChange:
     limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = UNSET
-    """The entry of an annual plan that the activity carries out."""
+    """The item in an annual plan (a list of activities to hold) that this activity fulfils."""
     leader_id: UUID | None = UNSET
-    """The member who is asked to lead, who must belong to the unit or have offered to lead."""
+    """The member to ask to lead: one from the unit, or a public office holder who offers to."""
     partners: Partners = UNSET
     """The partner organisations that take part, chosen from the list in the party's programme."""
     other_partners: OtherPartners = UNSET
-    """The names of other organisations that take part."""
+    """The names of participating organisations that are not in the party's list of partners."""
     areas: Areas = UNSET
     """The ids of the areas to assign to volunteers, if this is a door-knocking activity."""
     campaign_id: UUID | None = UNSET
@@ -265,7 +265,7 @@ class ActivityChange:
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelRequest:
     reason: Annotated[str, Word(*CANCEL_REASONS)]
-    """Why the activity is cancelled. If it was a `mistake`, lists filtered by `stage` omit it."""
+    """Why it is cancelled. With `mistake`, the activity is omitted from lists by `stage`."""
 
 
 @dataclass(frozen=True, kw_only=True)

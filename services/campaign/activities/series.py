@@ -155,7 +155,7 @@ def _values(group: tuple[str, ...], activity: Activity) -> str:
 def _followers(
     first: Activity, later: Sequence[Activity], values_of: Callable[[Activity], str]
 ) -> list[Activity]:
-    """Return the activities in `later` whose `values_of` matches the series' most common value."""
+    """Return the `later` activities that nobody edited: their `values_of` is the most common."""
     [(usual, _)] = Counter(map(values_of, (first, *later))).most_common(1)
     return [each for each in later if values_of(each) == usual]
 

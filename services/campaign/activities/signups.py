@@ -28,7 +28,7 @@ from services.campaign.known_members import has_left, is_erased, resolve_known_m
 SIGNUP_STATUSES = ("signed_up", "waiting", "cancelled")
 request_values = attrgetter("activity_id", "member_id", "prospect_id", "remote")
 public_id = func.coalesce(Signup.first_signup_id, Signup.id)
-"""SQL for the id that the membership service gave to a sign-up made on the public page."""
+"""SQL for the id of a public sign-up. A sign-up for a series has this id on every date."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,14 +122,14 @@ def announce_signup(session: Session, activity: Activity, signup: Signup) -> Non
 def announce_release(
     session: Session, activity: Activity, signup: Signup, member_id: UUID | None = None
 ) -> None:
-    """Publish that a member (by default the sign-up's) lost a seat, if the activity is upcoming."""
+    """Publish SeatReleased for `member_id` or the sign-up's holder, if the activity is upcoming."""
     if activity.status == "planned" and activity.ends_at > clock.now():
         ids = _count_change(activity, signup) | {"member_id": member_id or signup.member_id}
         announce(session, activity, SeatReleased(**ids, seat_changes=activity.seat_changes))
 
 
 def _count_change(activity: Activity, signup: Signup) -> dict[str, Any]:
-    """Increment the activity's `seat_changes`, and return the id fields for a sign-up event."""
+    """Count one more sign-up event for the activity, and return the ids to put in that event."""
     activity.seat_changes += 1
     person = {"member_id": signup.member_id, "prospect_id": signup.prospect_id}
     return {"activity_id": activity.id, "signup_id": signup.id, **person}
@@ -145,7 +145,7 @@ def release_seat(session: Session, activity: Activity, signup: Signup) -> None:
 def is_participant(session: Session, activity: Activity, signup: Signup) -> bool:
     """Return whether the sign-up belongs to somebody who is allowed to see the activity.
 
-    Former board members keep their sign-ups for board meetings, in case they are re-elected.
+    It may not, because a member who leaves a unit's board keeps their sign-ups for board meetings.
     """
     person_id = signup.member_id or signup.prospect_id
     return person_id is not None and not is_hidden_from_member(session, activity, person_id)
@@ -161,7 +161,7 @@ def store_participants(session: Session, activity: Activity) -> None:
 def sign_up_prospect(
     session: Session, activity_id: UUID, prospect_id: UUID, signup_id: UUID, *, series: bool = False
 ) -> None:
-    """Sign up a prospect from the public page. `series` includes the later dates of a series.
+    """Sign up a prospect from the public page. With `series`, also for the activity's later dates.
 
     Invalid sign-ups are silently ignored, because anyone can submit any ids on that page.
     """

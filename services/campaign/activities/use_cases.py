@@ -140,7 +140,7 @@ def _check_new_activity(session: Session, tree: Tree, activity: Activity) -> Non
 def _check_change(session: Session, tree: Tree, changed: Activity, names: Set[str]) -> None:
     """Validate a changed activity. `names` are the fields that the request changes.
 
-    Only those fields must follow the rules for this kind of activity, since the rules can change.
+    Some checks skip unchanged fields, whose values may have been allowed under earlier rules.
     """
     _check_activity(session, tree, changed)
     if names & {"open", "closed_reason"}:

@@ -132,7 +132,7 @@ def plan_for_unit(
 def entry_for_unit(
     session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry, unit: str | None
 ) -> EntryWhole:
-    """Like `plan_for_unit`, but return a single entry with its material."""
+    """Return one annual plan entry, with its material and links, as `unit` has adapted it."""
     if unit is not None and not entry.applies_to(tree, unit):
         raise NotFound("The entry does not apply to the unit.")
     adaptations = {} if unit is None else adaptations_for_unit(session, tree, [entry], unit)

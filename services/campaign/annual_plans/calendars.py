@@ -110,7 +110,7 @@ def create_token(
 
 
 def replace_creators(session: Session, member_ids: Collection[UUID], creator: UUID | None) -> None:
-    """Revoke the calendar tokens that these members created, and attribute them to `creator`."""
+    """Revoke the calendar tokens of erased or merged members, and set their new `creator`."""
     theirs = update(CalendarToken).where(CalendarToken.creator.in_(member_ids))
     session.execute(theirs.where(CalendarToken.revoked_at.is_(None)).values(revoked_at=clock.now()))
     session.execute(theirs.values(creator=creator))

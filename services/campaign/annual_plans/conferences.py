@@ -48,7 +48,7 @@ class ConferenceAttendanceResponse(ConferenceRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class ConferenceResponse:
-    """A year's conference, with the units that were present and absent.
+    """The party's conference in one year, with the units that were present and absent.
 
     `annual_plans` lists the ids of the annual plans that refer to the conference.
     """
@@ -74,10 +74,10 @@ class ConferenceAttended(CampaignFact, subject="activity/{activity_id}"):
 def attend_conference(
     session: Session, tree: Tree, activity_id: UUID, units: Sequence[str], *, by_party: bool
 ) -> Activity:
-    """Record that units attended a conference, and mark the conference as held if it has ended.
+    """Record that units attended the party's yearly conference.
 
-    If `by_party` is true, the caller has access to the whole party, and the conference is marked as
-    held even if it has not ended.
+    This also sets its status to held if it has ended, or if `by_party` is true, which means that
+    the caller has access to the whole party.
     """
     activity = get_activity(session, activity_id, lock=True)
     if not activity.rules.conference:
@@ -113,7 +113,7 @@ def attend_conference(
 
 
 def conference_of_year(session: Session, tree: Tree, year: int, unit: str) -> ConferenceResponse:
-    """Return a year's conference, with attendance for a unit and its descendants."""
+    """Return the party's conference in `year`, and which units at or below `unit` attended."""
     # The year in the URL may be too large for the integer column.
     year = min(year, date.max.year)
     query = select(Activity).join(ConferenceYear, ConferenceYear.activity_id == Activity.id)

@@ -76,7 +76,10 @@ from services.campaign.known_members import lock_merges, signed_in_member
 
 
 def check_annual_plan_visible(caller: Caller, tree: Tree, plan: AnnualPlan) -> None:
-    """Allow a draft plan only to callers with access to the plan's unit, or from a child unit."""
+    """Raise Forbidden if the plan is an unpublished draft that the caller may not see.
+
+    A draft is visible to callers in the plan's unit, in a unit above it, or directly below it.
+    """
     if plan.published_at is None and tree.path(caller.unit)[1:2] != (plan.unit,):
         caller.must_reach(tree, plan.unit)
 
@@ -179,7 +182,7 @@ class AnnualPlanEntrypoints(Service):
         entry_id: UUID,
         query: schemas.AnnualPlanQuery,
     ) -> schemas.EntryWhole:
-        """Show a plan entry and its material, including any changes that apply only to `unit`."""
+        """Show an annual plan entry and its material, with `unit`'s local changes applied."""
         unit = self._viewing_unit(tree, plan, query.unit)
         entry = queries.get_entry(session, plan.id, entry_id)
         return entry_for_unit(session, tree, plan, entry, unit)
@@ -194,7 +197,7 @@ class AnnualPlanEntrypoints(Service):
     def change_annual_plan_entry(
         self, session: Session, plan: AnnualPlan, entry_id: UUID, body: schemas.EntryChange
     ) -> AnnualPlanEntry:
-        """Change, withdraw or restore a plan entry, keeping the units' activities and changes."""
+        """Change, withdraw or restore a plan entry. Units keep their activities and overrides."""
         return change_entry(session, plan, entry_id, body)
 
     @route(
@@ -317,7 +320,7 @@ class AnnualPlanEntrypoints(Service):
     def attend_conference(
         self, session: Session, tree: Tree, activity_id: UUID, body: ConferenceRequest
     ) -> ConferenceAttendanceResponse:
-        """Record the branches and districts that attended a conference."""
+        """Record which branches and districts attended the party's yearly conference."""
         for unit in body.units:
             self.caller.must_reach(tree, unit)
         activity = conferences.attend_conference(
@@ -331,7 +334,7 @@ class AnnualPlanEntrypoints(Service):
     def get_conference(
         self, session: Session, tree: Tree, year: int, query: UnitQuery
     ) -> ConferenceResponse:
-        """Show a year's conference, with attendance for a unit and all units below it."""
+        """Show the party's yearly conference, with attendance for a unit and the units below."""
         return conferences.conference_of_year(session, tree, year, query.unit)
 
     @route(

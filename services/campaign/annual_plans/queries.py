@@ -19,7 +19,7 @@ from services.campaign.annual_plans.models import AnnualPlan, AnnualPlanAdaptati
 from services.campaign.annual_plans.schemas import AdoptionResponse, UnitAdoption
 
 EntriesByTarget = Mapping[tuple[str, str | None], set[UUID]]
-"""Maps (unit code, unit kind) to the ids of the annual plan entries meant for those units."""
+"""The ids of annual plan entries, by whom they apply to: (unit code, kind of unit or None)."""
 
 
 def list_annual_plans(
@@ -72,7 +72,7 @@ def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) 
 
 
 class ActivityCount(NamedTuple):
-    """The number of activities with one status that one unit has for one annual plan entry."""
+    """How many activities a unit has for an annual plan entry, with a `status` such as `held`."""
 
     unit: str
     entry_id: UUID

@@ -196,12 +196,12 @@ class TemplateListed(Usage):
 
 @dataclass(frozen=True, kw_only=True)
 class TemplatesQuery(UnitPageQuery, DaysQuery):
-    """Filters for templates. The dates and `own_activities` select which uses are counted."""
+    """Filters for templates. The dates and `own_activities` affect only the usage counts."""
 
     kind: KindWord | None = None
     shared: QueryFlag | None = None
     own_activities: QueryFlag = False
-    """Whether to count only the uses of each template by `unit` and the units below it."""
+    """Whether a template's usage counts only the activities of `unit` and the units below it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -387,7 +387,7 @@ def _grades_by(
 def _usage(
     session: Session, template_ids: Collection[UUID], *conditions: ColumnElement[bool]
 ) -> dict[UUID | None, Usage]:
-    """Count each template's uses. Board meetings are excluded, as other units must not see them."""
+    """Count held activities and attendance per template, except confidential board meetings."""
     sums = (func.count(), func.sum(Activity.members + Activity.guests), func.sum(Activity.guests))
     query = select(Activity.template_id, *sums).group_by(Activity.template_id)
     query = query.where(Activity.template_id.in_(template_ids), *conditions)

@@ -124,9 +124,9 @@ def publish_annual_plan(session: Session, plan: AnnualPlan) -> AnnualPlan:
 def add_entry(
     session: Session, tree: Tree, plan: AnnualPlan, request: EntryRequest
 ) -> tuple[AnnualPlanEntry, bool]:
-    """Add an entry to an annual plan, which can be a draft or published.
+    """Add an entry (an activity that units should hold) to a draft or published annual plan.
 
-    The entry uses the latest template version unless the request specifies one.
+    The entry uses the latest version of its activity template, unless the request specifies one.
     """
     entry = AnnualPlanEntry(**vars(request), plan_id=plan.id, created_at=clock.now())
 
@@ -147,7 +147,7 @@ def add_entry(
 
 
 def _check_template(session: Session, tree: Tree, plan: AnnualPlan, entry: AnnualPlanEntry) -> None:
-    """Validate the template and set the template version on the entry."""
+    """Check that the plan may use the entry's activity template, and fill in its version."""
     template = session.get(Template, entry.template_id)
     if template is None or not template.is_visible_to(tree, plan.unit):
         raise invalid(
@@ -187,7 +187,7 @@ def _check_new_entry(
 def change_entry(
     session: Session, plan: AnnualPlan, entry_id: UUID, request: EntryChange
 ) -> AnnualPlanEntry:
-    """Change, withdraw or restore an entry. The caller must have locked the plan."""
+    """Change, withdraw or restore an activity in an annual plan. The plan must be locked."""
     entry = get_entry(session, plan.id, entry_id, lock=True)
     changes = dict(provided_fields(request))
     plan.check_days(changes.get("from_on", entry.from_on), changes.get("to_on", entry.to_on))

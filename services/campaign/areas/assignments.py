@@ -98,9 +98,9 @@ def _prepare(
     assignment: AreaAssignment,
     backdated_to: datetime | None,
 ) -> None:
-    """Validate a new assignment.
+    """Validate a new assignment of an area to a volunteer, and set its door-knocking round.
 
-    If the area's previous assignment has expired, it is marked as ended.
+    `backdated_to` is its start, if in the past. An expired previous assignment is marked as ended.
     """
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):

@@ -119,7 +119,7 @@ def append_doors(session: Session, area: AreaSummary, references: Sequence[str])
 
 
 def count_listed_doors(session: Session, area_ids: Iterable[UUID]) -> dict[UUID, int]:
-    """Return the number of listed doors in each area."""
+    """Return how many doors are stored individually for each area, by area id."""
     # Reading the highest ordinal from the index is faster than counting rows.
     last = select(func.max(Door.ordinal)).where(Door.area_id == Area.id)
     query = select(Area.id, last.scalar_subquery().label("last")).where(Area.id.in_(area_ids))

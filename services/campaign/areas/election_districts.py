@@ -148,10 +148,10 @@ def replace_districts(
 
 
 def replace_results(session: Session, request: ElectionResultsRequest) -> None:
-    """Store each election district's result. Raises Invalid if they are not the unit's districts.
+    """Store an election's result for each of a unit's election districts.
 
-    Both names and codes must match, because districts are redrawn between elections and their codes
-    are reused.
+    Raises Invalid unless the results match the stored districts by both code and name, because
+    districts are redrawn between elections and their codes are reused.
     """
     lock_unit(session, request.unit)
     stored = _districts_by_code(session, request.unit)

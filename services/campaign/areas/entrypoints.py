@@ -51,7 +51,7 @@ class AreaEntrypoints(Service):
 
     @route("GET", "/areas/<uuid:area_id>", "campaign:read")
     def get_area(self, session: Session, area: Area) -> schemas.AreaDoneResponse:
-        """Show an area with its assignment and its rounds."""
+        """Show a door-knocking area, who is assigned to it, and each round of knocking there."""
         rounds = rounds_of_area(session, area.id, area.door_count)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
@@ -161,10 +161,10 @@ class AreaEntrypoints(Service):
 
     @route("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY)
     def replace_election_districts(self, tree: Tree, body: DistrictsRequest) -> DistrictsResponse:
-        """Replace a unit's election districts, without changing its areas.
+        """Replace a unit's election districts, without changing its door-knocking areas.
 
-        Borders are converted to degrees and simplified. The stored election results are deleted
-        unless the new districts have the same codes and names as the old districts.
+        Borders are converted to longitude and latitude, and simplified. The stored election results
+        are deleted unless the new districts have the same codes and names as the old districts.
         """
         # Simplifying borders is slow, so it precedes the transaction.
         districts = election_districts.read_districts(body)

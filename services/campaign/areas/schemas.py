@@ -182,10 +182,11 @@ class AreaRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AreaChange:
-    """Changes to an area. A new campaign or mode applies from the next time the area is assigned.
+    """Changes to a door-knocking area.
 
-    Entrance labels can be changed at any time. Floors and doors can be changed only while the area
-    is unassigned and has no visits.
+    A new campaign or `mode` (reporting each door, or only totals) applies from the next time the
+    area is assigned. Entrance labels can be changed at any time. Floors and doors can be changed
+    only while the area is unassigned and has no visits.
     """
 
     name: Annotated[str, ImpersonalText()] = UNSET

@@ -70,7 +70,7 @@ def create_area(session: Session, tree: Tree, request: AreaRequest) -> tuple[Are
 
 
 def _check_mode(mode: str, entrances: Sequence[Entrance]) -> None:
-    """Raise Invalid if `mode` needs a report for each door, but the entrances list no doors."""
+    """Raise Invalid if an area is to be reported door by door, but has no list of its doors."""
     if mode == "visits" and not has_counted_doors(entrances):
         raise invalid("mode", "Needs entrances with their doors. Send them, or use `tally`.")
 

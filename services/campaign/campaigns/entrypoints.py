@@ -93,7 +93,7 @@ class CampaignEntrypoints(Service):
 
     @route("GET", "/me/campaigns", "me", response=OwnCampaign)
     def list_own_campaigns(self, session: Session, tree: Tree) -> Page[Campaign]:
-        """List the ongoing campaigns that offer the caller texts or arguments to use online."""
+        """List ongoing campaigns with texts or arguments that the caller can share online."""
         units = signed_in_member(session, self.caller).confirmed_path(tree)
         return Page(campaigns.list_online_campaigns(session, units), None)
 

@@ -1,4 +1,4 @@
-"""Guides that explain roles and campaign methods. The programme provides their default texts."""
+"""Editable guides to roles and campaign methods, with defaults from the party's configuration."""
 
 from dataclasses import dataclass
 from datetime import datetime

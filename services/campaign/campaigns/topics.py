@@ -132,7 +132,7 @@ def known_topics(session: Session, words: Iterable[str]) -> Set[str]:
 
 
 def check_topics(session: Session, words: Sequence[str], kept: Collection[str] = ()) -> None:
-    """Raise Invalid unless each word is on the party's topic list or in `kept`."""
+    """Raise Invalid unless each word is a party topic or in `kept` (a record's current topics)."""
     check_known_topics({*known_topics(session, words), *kept}, words)
 
 

@@ -44,10 +44,11 @@ class OptionCount:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
-    """A consultation has closed. `results` covers the whole party and each district.
+    """A consultation (a poll of members) has closed. `results` covers the party and each district.
 
-    Units with fewer than 5 answers are left out. If subtracting from the party's totals would
-    reveal their results, the smallest of the other units is left out too.
+    To keep the ballot secret, units with fewer than 5 answers are left out. If their results could
+    be worked out by subtracting the others from the party's, the smallest other unit is left out
+    too.
     """
 
     consultation_id: UUID

@@ -57,9 +57,10 @@ def list_consultations(
 def final_results(
     session: Session, tree: Tree, cipher: Cipher, consultation: Consultation
 ) -> Results:
-    """Compute the results to store when the consultation closes.
+    """Compute the results to store when a consultation (a poll of members) closes.
 
-    If a unit's results could reveal how a small group answered, only its total is stored.
+    If a unit's counts per option could reveal how a small group voted, only its number of answers
+    is stored.
     """
     counts = _count_answers(session, tree, cipher, consultation)
     answers = {unit: sum(of_unit) for unit, of_unit in counts.items()}

@@ -129,7 +129,7 @@ class UnitResult:
 
 @dataclass(frozen=True, kw_only=True)
 class ResultsResponse(UnitResult):
-    """A consultation's results. `is_final` becomes true a few seconds after the closing time."""
+    """A consultation's results. `is_final` is true once it has closed and been counted."""
 
     is_final: bool
     consultation_id: UUID

@@ -36,7 +36,7 @@ FORMER_MEMBER = "The owner of this link is no longer a member."
 def plan_consultation(
     session: Session, tree: Tree, request: ConsultationRequest
 ) -> tuple[Consultation, bool]:
-    """Plan a consultation. It opens immediately if `opens_at` has passed."""
+    """Create a consultation (a poll of members). It opens at once if `opens_at` has passed."""
     units = request.units or [request.unit]
     consultation = Consultation(**{**vars(request), "units": units})
     stored, is_new = create_one(
@@ -116,10 +116,10 @@ def answer_consultation(
     option: int,
     member_id: UUID,
 ) -> None:
-    """Add a member's answer to the counts of their current unit. A member can answer only once.
+    """Add a member's answer to the vote counts of their current unit.
 
-    A second answer raises Conflict even if it is the same, so that guessing cannot reveal the
-    first.
+    A second answer raises Conflict even if it equals the first. Otherwise somebody could find out
+    how the member voted by trying each option.
     """
     lock_merges(session)
     consultation = get_row(session, Consultation, consultation_id)

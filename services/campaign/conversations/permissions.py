@@ -39,7 +39,7 @@ def check_reference(caller: Caller, field: str, reference: str | None) -> None:
 
 
 def check_own(caller: Caller, reference: str | None) -> None:
-    """Raise Forbidden if a volunteer tries to change another person's area or report."""
+    """Raise Forbidden if a volunteer is not `reference`, the owner of an area or a report."""
     if is_volunteer(caller) and reference != caller.subject:
         text = "The token is for your own areas and reports only."
         raise Forbidden(text, missing_scope="campaign:write")

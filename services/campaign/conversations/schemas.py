@@ -45,12 +45,12 @@ class ConversationRequest(ConversationFields):
     """A report of conversations."""
 
     topics: Topics = field(default_factory=list)
-    """The topics discussed, from `GET /topics`. They are shown only in statistics, a day later."""
+    """The topics discussed, from `GET /topics`. They appear only in totals, from the next day."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class DoorConversations(ConversationRequest):
-    """A conversation report that the server creates from reported door-knocking."""
+    """A conversation report that the server derives from a volunteer's door-knocking results."""
 
     area_id: UUID
     round: int

@@ -74,8 +74,8 @@ def list_topic_months(
 ) -> Page[Any]:
     """Return conversation counts by topic and month for a unit and the units below it.
 
-    Rows are sorted by topic. To protect households, reports logged or voided today do not affect
-    the counts until tomorrow. If `is_demo` is true, there is no such delay.
+    Rows are sorted by topic. Except in the demo, reports logged or voided today do not affect the
+    counts until tomorrow, so that watching the counts cannot reveal what one household said.
     """
     first_month, last_month = query.first_day.replace(day=1), query.last_day.replace(day=1)
     total = func.sum(TopicCount.conversations).label("conversations")
@@ -95,8 +95,8 @@ def list_topic_months(
 def is_topic_visible() -> ColumnElement[bool]:
     """Return a SQL filter for the topic counts that may be shown, as of the last midnight.
 
-    Each count covers a group of conversation reports, and is shown until the whole group is voided.
-    Otherwise, voiding one report would reveal which topics were raised at that door.
+    A count covers several reports, such as one volunteer's day in an area, and is hidden only when
+    all are voided. Subtracting a single voided report would reveal the topics raised at that door.
     """
     today = clock.today()
     midnight = datetime.combine(today, time(), clock.TIME_ZONE).astimezone(UTC)

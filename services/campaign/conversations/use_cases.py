@@ -46,7 +46,7 @@ def log_conversations(
     corrects: UUID | None = None,
     check_limits: Callable[[ConversationRequest], None] = lambda _: None,
 ) -> list[Outcome[Conversation]]:
-    """Log a batch of reports.
+    """Store a batch of reports of conversations with voters, and return an outcome for each.
 
     When logging a correction, pass the id of the voided report as `corrects`.
     """
@@ -177,7 +177,7 @@ def allowed_topics(known: Set[str], campaign: Campaign | None, topics: list[str]
 
 
 def add_to_totals(session: Session, reports: Collection[Conversation], sign: int) -> None:
-    """Add the reports to the campaign and area totals, or subtract them if `sign` is -1."""
+    """Add reported conversations to campaign and area totals, or subtract them if `sign` is -1."""
     sums: Counter[tuple[UUID, str, str]] = Counter()
     for report in reports:
         if report.campaign_id is not None:
@@ -205,7 +205,7 @@ def add_participation(session: Session, sums: Mapping[tuple[UUID, str, str], int
 def void_conversation(
     session: Session, conversation_id: UUID, reason: str | None
 ) -> tuple[Conversation, bool]:
-    """Void a report. Return the report and whether this call voided it."""
+    """Void a conversation report. Return the report, and False if it was already voided."""
     conversation = _lock_conversation(session, conversation_id)
     return conversation, _void_locked(session, conversation, reason)
 
@@ -242,7 +242,7 @@ def _void_locked(session: Session, conversation: Conversation, reason: str | Non
 def correct_conversation(
     session: Session, tree: Tree, conversation_id: UUID, report: ConversationRequest
 ) -> tuple[Conversation, bool]:
-    """Void a report as a mistake and log its replacement."""
+    """Void a conversation report as a mistake, and store `report` as its replacement."""
     lock_merges(session)
     mistake = _lock_conversation(session, conversation_id)
     stored = session.get(Conversation, report.id)
@@ -267,7 +267,7 @@ def correct_conversation(
 
 
 def erase_volunteers(session: Session, member_ids: Collection[UUID]) -> None:
-    """Remove these members' ids from their reports, but keep the reports."""
+    """Anonymise the conversation reports that these members made. The reports still count."""
     _replace_references(session, member_ids, None)
 
 

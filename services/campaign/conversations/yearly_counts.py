@@ -1,4 +1,4 @@
-"""Counts volunteers and workplaces by unit and year."""
+"""Counts the distinct volunteers and workplaces in reports of voter conversations, per year."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -56,7 +56,7 @@ def years_to_count(session: Session, today: date) -> list[int]:
 
 
 def count_year(session: Session, year: int) -> int:
-    """Recount a year's volunteers and workplaces. Publish the changes, and return how many."""
+    """Recount each unit's volunteers and workplaces. Publish changes, and return their number."""
     advisory_lock(session, AdvisoryLock.YEARLY_COUNTS)
     published_rows = session.scalars(select(YearCount).where(YearCount.year == year))
     published = {row.unit: row for row in published_rows}

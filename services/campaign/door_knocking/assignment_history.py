@@ -1,4 +1,4 @@
-"""Finds the assignment that was active for an area at a given time."""
+"""Finds which volunteer was assigned a door-knocking area at a given time."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -22,7 +22,7 @@ CLOCK_TOLERANCE = timedelta(minutes=10)
 def assignments_of_areas(
     session: Session, area_ids: Collection[UUID]
 ) -> dict[UUID, list[AreaAssignment]]:
-    """Return all assignments grouped by area id, oldest first."""
+    """Return, by area id, every assignment of these areas to a volunteer, oldest first."""
     assignments: defaultdict[UUID, list[AreaAssignment]] = defaultdict(list)
     query = select(AreaAssignment).where(AreaAssignment.area_id.in_(area_ids))
     for assignment in session.scalars(query.order_by(AreaAssignment.assigned_at)):
@@ -50,7 +50,7 @@ def assignment_at(
 
 
 def assignment_on(assignments: Iterable[AreaAssignment], day: date) -> AreaAssignment | None:
-    """Return the latest assignment that was active at any time on `day`."""
+    """Return the latest assignment of an area to a volunteer that was active during `day`."""
     active = []
     for assignment in assignments:
         last_instant = _end(assignment) - timedelta(microseconds=1)
@@ -66,7 +66,7 @@ def _end(assignment: AreaAssignment) -> datetime:
 def check_campaign_day(
     tree: Tree, assignment: AreaAssignment, campaign: Campaign | None, field: str, day: date
 ) -> None:
-    """Raise Invalid if the assignment's campaign is not running on the given day.
+    """Raise Invalid if the area was assigned for a campaign that is not running on `day`.
 
     `field` is the name of the request field that the error refers to.
     """

@@ -17,8 +17,9 @@ def find_dropped_topics(
 ) -> dict[UUID, list[str]]:
     """Map the id of each door-knocking report to its conversation topics that were not counted.
 
-    Each item in `reports` pairs a request with the row that was stored for it, or with None if the
-    request was rejected. Reports whose topics were all counted are left out of the result.
+    A topic is not counted if the party or campaign does not list it, or if the report has no
+    conversation. `reports` pairs each request with its stored row, or with None if it was rejected.
+    Reports whose topics were all counted are left out.
     """
     with_topics = [
         (request.topics, stored) for request, stored in reports if stored and request.topics

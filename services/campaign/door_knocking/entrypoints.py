@@ -73,7 +73,7 @@ class DoorKnockingEntrypoints(Service):
     def list_held_areas(
         self, session: Session, tree: Tree, query: HeldAreasQuery
     ) -> Page[HeldAreaResponse]:
-        """List a volunteer's current areas, with the data that the phone app needs."""
+        """List the door-knocking areas now assigned to a volunteer, for the phone app."""
         check_reference(self.caller, "assignee", query.assignee)
         tree.check_known(self.caller.unit)
         assignee = query.assignee or self.caller.subject
@@ -209,7 +209,7 @@ class DoorKnockingEntrypoints(Service):
 
     @property
     def _reporter(self) -> str | None:
-        """Return the caller's token subject if the caller is a volunteer, otherwise None."""
+        """Return the caller's id (the token's subject) if they are a volunteer, otherwise None."""
         return self.caller.subject if is_volunteer(self.caller) else None
 
     def _check_visit_area(

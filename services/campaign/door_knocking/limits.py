@@ -27,9 +27,9 @@ from services.campaign.door_knocking.schemas import TallyRequest, VisitRequest
 from services.campaign.door_knocking.tallies import Tally
 
 MAX_CONVERSATIONS_PER_DAY = 300
-"""The daily limit on conversations reported from one phone.
+"""The daily limit on conversations reported from one volunteer's phone.
 
-Voided reports do not count, unless they were voided with the reason `withdrawn`.
+A report that was voided as a `mistake` or `duplicate` does not count, but a `withdrawn` one does.
 """
 
 MAX_REPORTS_PER_DAY = 1000

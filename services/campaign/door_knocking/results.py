@@ -70,9 +70,9 @@ class TopicResult:
 class DoorResultsResponse:
     """One day's door-knocking. `earlier` and `later` are the nearest other days with results.
 
-    Only doors in areas are counted. Records of individual doors are deleted 30 days after the
-    area's round ends, but their conversations still count. Topics appear a day after being
-    reported.
+    Only doors in a door-knocking area are counted. The record of each door is deleted 30 days after
+    the pass through its area (the round) ends, but its conversations still count. `topics` says
+    what voters talked about, and includes a report only from the day after it was made.
     """
 
     on: date

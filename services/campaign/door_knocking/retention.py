@@ -12,7 +12,7 @@ from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.progress import AreaRound
 
 RETENTION = timedelta(days=30)
-"""How long the outcome at each door is kept after volunteers last had the area in a round."""
+"""How long each door's outcome is kept after the last assignment in a door-knocking round ended."""
 
 
 def delete_outcomes(session: Session, now: datetime, limit: int) -> int:

@@ -100,9 +100,9 @@ class LoggedTallyResponse(TallyResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class DeviceVoidRequest(VoidRequest):
-    """A request to void one device's reports in a unit and the units below it.
+    """A request to void (cancel) one phone's reports in a unit and the units below it.
 
-    `logged_by` identifies the device. A door-knocking report counts as the device's if the area was
+    `logged_by` identifies the phone. A door-knocking report counts as the phone's if the area was
     assigned with that value as its `assignee`.
     """
 
@@ -121,7 +121,8 @@ class DeviceVoidRequest(VoidRequest):
 class DeviceVoidResponse:
     """The number of voided reports of each kind.
 
-    `conversations` excludes the conversation reports that were created from `visits` or `tallies`.
+    `visits` are reports of single doors, and `tallies` are an area's totals for a day.
+    `conversations` excludes the conversation reports that were created from either of these.
     """
 
     visits: int

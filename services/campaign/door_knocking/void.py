@@ -95,7 +95,7 @@ def void_conversation_at_door(
 
 
 def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidRequest) -> list[UUID]:
-    """Return the ids of all areas ever assigned to the device, within the unit's subtree."""
+    """Return the ids of the areas ever assigned to a volunteer's device, in and below a unit."""
     query = select(AreaAssignment.area_id).where(
         AreaAssignment.assignee == request.logged_by,
         is_within(AreaAssignment.unit, tree, request.unit),

@@ -1,4 +1,4 @@
-"""Updates sign-ups when members leave, return, are merged, are erased or change boards."""
+"""Updates activity sign-ups after departures, returns, merges, erasures and changes of a board."""
 
 from collections.abc import Collection, Iterator, Sequence
 from uuid import UUID
@@ -99,7 +99,10 @@ def reassign_signups(session: Session, member_id: UUID, into_id: UUID) -> None:
 
 
 def announce_unmerged(session: Session, member_id: UUID) -> None:
-    """Publish SeatReleased for a member whose merge was undone, as their seats are not returned."""
+    """Publish SeatReleased for a member whose merge with a duplicate record was undone.
+
+    The merge moved their sign-ups to the other record, and undoing it does not move them back.
+    """
     with one_change(session):
         for activity, signups in _lock_upcoming(session, Signup.merged_from == member_id):
             for signup in signups:
@@ -108,7 +111,7 @@ def announce_unmerged(session: Session, member_id: UUID) -> None:
 
 
 def follow_boards(session: Session, events: Sequence[Event[SeatData]]) -> None:
-    """Store changes to who sits on boards, and publish the effects on board meeting sign-ups."""
+    """Store who joined or left a unit's board, and publish seats gained or lost at its meetings."""
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member_ids = resolve_member_ids(session, {event.data.member_id for event in events}).values()
     is_for_board = Signup.activity_id.in_(select(Activity.id).where(Activity.board_only))

@@ -25,7 +25,8 @@ from services.campaign.proposals.policy_inputs import STATUSES, PolicyInput
 class Support(Base):
     """A member's secret vote of support for a proposal.
 
-    Merging or erasing a member does not change the vote count, as that would reveal their vote.
+    Merging or erasing a member leaves the proposal's number of supporters unchanged, because a drop
+    in that number would reveal that the member had supported it.
     """
 
     __tablename__ = "policy_input_support"
@@ -41,7 +42,7 @@ class ConsentRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceRequest:
-    """Chooses whose members may see a proposal: its own unit's, a higher unit's, or none (null)."""
+    """The unit whose members may see a proposal: its own unit or one above. Null hides it."""
 
     unit: UnitCode | None
 

@@ -45,7 +45,7 @@ class ProposalEntrypoints(Service):
     def submit_policy_input(
         self, session: Session, tree: Tree, body: PolicyInputRequest
     ) -> Created[PolicyInputResponse]:
-        """Store a proposal or an opinion from a unit."""
+        """Record a policy proposal on behalf of a unit, such as one raised at a meeting."""
         stored, is_new = policy_inputs.receive_input(session, tree, body)
         return Created(describe_input(tree, stored), is_new)
 
@@ -97,10 +97,10 @@ class ProposalEntrypoints(Service):
         policy_input: Annotated[PolicyInput, check_involved],
         body: AudienceRequest,
     ) -> PolicyInputResponse:
-        """Show a proposal and its answer to a unit's confirmed members, or hide it.
+        """Show a proposal and its answer to the confirmed members of `unit`. Null hides it.
 
         If a member wrote the proposal, that member must have consented. The caller needs access to
-        the chosen unit, and to any unit whose members already see the proposal.
+        `unit`, and to any unit whose members already see the proposal.
         """
         debate.set_audience(tree, self.caller, policy_input, body.unit)
         return describe_input(tree, policy_input)

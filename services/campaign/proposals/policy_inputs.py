@@ -73,7 +73,7 @@ class PolicyInput(Replayable):
         self.taken_up_at = self.taken_up_at or clock.now()
 
     def pass_to(self, unit: str) -> None:
-        """Make another unit responsible for the answer, and clear `taken_up_at`."""
+        """Make another unit responsible for the answer, and reset the status to `received`."""
         if self.answered_on is not None:
             raise Conflict(
                 "proposal_answered", "The input is answered. Submit a new one to the other unit."
@@ -81,9 +81,9 @@ class PolicyInput(Replayable):
         self.to_unit, self.taken_up_at = unit, None
 
     def set_answer(self, answer: str, answered_on: date) -> bool:
-        """Store the answer. Return False if the same answer was already stored.
+        """Store the answer to this proposal. Return False if the same answer was already stored.
 
-        Raises Conflict if the input already has a different answer.
+        Raises Conflict if the proposal already has a different answer.
         """
         if self.answered_on is not None:
             if (self.answer, self.answered_on) != (answer, answered_on):
@@ -234,7 +234,10 @@ def _check_daily_limit(session: Session, member_id: UUID) -> None:
 def receive_own_input(
     session: Session, tree: Tree, request: OwnInputRequest, member_id: UUID, unit: str
 ) -> tuple[PolicyInput, bool]:
-    """Store a member's proposal as their branch's, since a smaller unit could reveal the author."""
+    """Store a member's proposal, with the member's branch as the submitting unit.
+
+    Naming a smaller unit, such as the member's club, could reveal who wrote it.
+    """
     branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
     of_branch = PolicyInputRequest(
         id=request.id,

@@ -32,7 +32,7 @@ from services.mail.messages.kinds import TO_FORMER_ADDRESSES
 class AutomaticMailEntrypoints(MailBase):
     @internal("mail:secrets")
     def internal_send_secret(self, body: SecretMessage) -> Accepted:
-        """Send a sign-in code or an invitation to a role, ahead of all other mail."""
+        """Mail a sign-in code or an invitation to create a passkey, ahead of all other mail."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             queue_secret(session, Cipher(self.settings.secrets.data_keys), body)

@@ -12,10 +12,9 @@ from services.mail.messages.models import Message, new_message
 
 
 def queue_secret(session: Session, cipher: Cipher, request: SecretMessage) -> None:
-    """Queue a sign-in code or an invitation, unless a message with its id exists.
+    """Queue a sign-in code or an invitation to create a passkey, once per request id.
 
-    A code is stored under a random person id, so that it appears in no member's access log or
-    export.
+    A code is stored under a random person id, so that no member's access log or export shows it.
     """
     owner = request.owner or AddressOwner(member_id=uuid4(), address_id=uuid4())
     stored = StoredSecret(

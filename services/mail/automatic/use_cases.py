@@ -47,7 +47,8 @@ def new_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Da
 def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> None:
     """Queue a welcome message for each member who has recently joined.
 
-    Corrections are skipped, and so are imported members, whom an earlier system may have welcomed.
+    Events that only correct an earlier one are skipped. So are imported members, whom an earlier
+    system may have welcomed.
     """
     for event in new_events(session, events):
         join = event.data
@@ -79,7 +80,7 @@ def notify_participants(session: Session, event: Event[OccasionData], kind: str)
 
 
 def _occasion_message(event: Event[OccasionData], kind: str) -> Message | None:
-    """Build the message about an activity or course session. A series gets only one message."""
+    """Build the message about an activity or course session. None for a series' later dates."""
     data = event.data
     if isinstance(data, SessionData):
         about_id, about_ids = data.session_id, []

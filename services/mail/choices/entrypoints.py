@@ -56,10 +56,10 @@ class ChoiceEntrypoints(Service):
 
     @route("POST", "/choices/lookup", None, writes=False)
     def get_choices(self, session: Session, body: LinkTokenRequest) -> ChoicesResponse:
-        """Get the choices of the person who received this unsubscribe token."""
+        """Get which mail and calls a person accepts, given their unsubscribe link's token."""
         return unsubscribe_links.get_choices(session, body.token)
 
     @route("PATCH", "/choices", None)
     def update_choices(self, session: Session, body: ChoicesRequest) -> ChoicesResponse:
-        """Change the choices of the person who received this unsubscribe token."""
+        """Change which mail and calls a person accepts, given their unsubscribe link's token."""
         return unsubscribe_links.update_choices(session, body)

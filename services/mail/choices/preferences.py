@@ -23,7 +23,7 @@ CHOICES = (*MAIL_CHOICES, "calls")
 
 
 class Choice(Base):
-    """Whether a person accepts one group of mail, or calls. Without a row, they accept it."""
+    """Whether a person accepts calls, or a kind of mail such as reminders. No row means yes."""
 
     __tablename__ = "choice"
 
@@ -35,7 +35,7 @@ class Choice(Base):
 
 
 class MergedPerson(Merge, Base):
-    """Maps a merged member, or a prospect who joined, to the id that now holds their choices."""
+    """Maps a merged member, or a prospect who joined, to the id that has their mail opt-outs."""
 
     __tablename__ = "merged_person"
 
@@ -77,7 +77,7 @@ class CallChoiceChanged(MailFact, subject="person/{person_id}"):
 
 
 def unsubscribed(session: Session, name: str | None, person_ids: Collection[UUID]) -> set[UUID]:
-    """Return the people among `person_ids` who turned this choice off."""
+    """Return the people who opted out of `name`, such as `reminders`. None matches nobody."""
     if name is None:
         return set()
     query = select(Choice.person_id).where(Choice.name == name, ~Choice.wanted)
@@ -85,7 +85,7 @@ def unsubscribed(session: Session, name: str | None, person_ids: Collection[UUID
 
 
 def lock_choices(session: Session) -> None:
-    """Serialise choice changes with merges and erasures. Call this before resolving person ids."""
+    """Lock opt-outs against merges and erasures. Call before resolving a person's current id."""
     advisory_lock(session, AdvisoryLock.MAIL_CHOICES)
 
 

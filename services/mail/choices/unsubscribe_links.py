@@ -106,7 +106,8 @@ def update_choices(session: Session, request: ChoicesRequest) -> ChoicesResponse
 def unsubscribe_household(session: Session, delivery_id: UUID) -> None:
     """Turn off mailings for the other members who share a delivery's e-mail address.
 
-    Otherwise the mailbox would still get their copy. The caller holds `lock_choices`.
+    A shared mailbox gets one copy of a mailing, so it would otherwise keep getting mailings in
+    another member's name. The caller must hold `lock_choices`.
     """
     for end in follow_merges(session, MergedPerson, housemates_of(session, delivery_id)).values():
         save_choices(session, end.last_id, {"mailings": False})

@@ -28,7 +28,7 @@ def audience_of(addressees: Addressees) -> AudienceRequest:
 
 
 def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
-    """Raise Invalid for an unknown interest or competence, or a member outside the audience."""
+    """Raise Invalid if a mailing's filters are unknown, or it names members it cannot go to."""
     if not (audience.member_ids or audience.interest or audience.competence):
         return
     counts = lookups.audience_counts(audience)

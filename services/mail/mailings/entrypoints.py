@@ -81,10 +81,10 @@ class MailingEntrypoints(MailBase):
     ) -> Created[schemas.MessageResponse]:
         """Invite members to an activity, a course or a consultation.
 
-        Inviting a whole list or setting `send_at` also needs the scope `mail:send`. The token must
-        cover the unit of a consultation, or of an activity or course session that is not open. An
-        invitation to a course counts as an offer once it is sent. Invitations to a panel wave are
-        sent automatically when its sample is drawn.
+        Inviting a whole list or setting `send_at` also needs the scope `mail:send`. For a
+        consultation, or an activity or course session that is not open, the caller needs access to
+        its unit. A sent course invitation counts towards the party's duty to offer the member
+        training. Invitations to the member survey are sent automatically instead.
         """
         if body.member_ids is None or body.send_at:
             self.caller.require("mail:send")
@@ -98,7 +98,7 @@ class MailingEntrypoints(MailBase):
     def list_my_mailings(self, tree: Tree) -> Page[news.OwnMailing]:
         """List the latest mailings that the signed-in member's units sent to all their members.
 
-        The list is only for confirmed members.
+        A member who joined online gets none until the party has verified them.
         """
         units = self.lookups().senders(self.caller.require_person().member_id)
         with self.database.read_only() as session:
@@ -130,8 +130,8 @@ class MailingEntrypoints(MailBase):
     ) -> Page[missed.MissedMember]:
         """List the ids of the members who did not get a message, with the reasons.
 
-        Members who have left the party, the unit or the role appear only in the message's counts,
-        and so do all recipients of a consultation or a panel wave.
+        Members who no longer belong to the message's audience are omitted. An invitation to a
+        consultation or the member survey gives status 409, because its recipients are secret.
         """
         return missed.list_missed(self.database, self.lookups(), message, query)
 
@@ -141,7 +141,7 @@ class MailingEntrypoints(MailBase):
     ) -> missed.ResendResponse:
         """Send a message again, only to the members who did not get it and can be reached now.
 
-        A delivery in the state `unknown` is never repeated. A stopped message is resumed.
+        Mail that may have arrived (state `unknown`) is never resent. A stopped message is resumed.
         """
         with self.database.read_only() as session:
             message = get_row(session, Message, message_id)

@@ -60,7 +60,7 @@ MAX_DIRECTORY_BYTES = 250_000
 
 
 class _PackageFile(BytesIO):
-    """An in-memory ZIP file that refuses large reads, as parsing a huge directory would block."""
+    """An in-memory ZIP file that refuses large reads, so a huge ZIP index cannot stall us."""
 
     def read(self, size: int | None = -1, /) -> bytes:
         if size and size > MAX_DIRECTORY_BYTES:

@@ -36,7 +36,7 @@ class Topic(NamedTuple):
 def new_invitation(
     lookups: Lookups, tree: Tree, caller: Caller, request: InvitationRequest
 ) -> Message:
-    """Build an invitation, or raise a Problem. The caller's token must cover `request.unit`."""
+    """Validate and build a mail that invites members to an activity, course or consultation."""
     tree.check_active_on(request.unit, clock.today())
     read = _check_consultation if request.kind == "consultation" else _check_occasion
     try:

@@ -37,7 +37,8 @@ ADDRESS_FAULTS = (
 )
 """The delivery failures after which an officer may send the member a letter instead.
 
-An officer cannot cause these failures, so cannot misuse letters to see a chosen postal address.
+Sending a letter shows the officer the member's postal address. The list therefore has only failures
+that an officer cannot cause on purpose.
 """
 
 
@@ -121,9 +122,10 @@ def _is_outdated(lookups: Lookups, message: Message) -> bool:
 
 
 def _reopen(session: Session, message: Message) -> None:
-    """Make a message due again, even if it was stopped.
+    """Schedule a message for sending again, even if it was stopped.
 
-    Deliveries that were waiting before a restore are not resumed, as they may have been sent.
+    Deliveries that were waiting when the database was restored from a backup are not resumed,
+    because they may have been sent after the backup was taken.
     """
     if (outcome := outcome_for_all(message, restored_at(session))) and outcome != EXPIRED:
         settle_waiting(session, Delivery.message_id == message.id, outcome.state, outcome.reason)
@@ -144,7 +146,7 @@ def count_letters(message: Message, counts: Counts) -> int:
 
 
 def read_paper_copy(database: Database, lookups: Lookups, message_id: UUID) -> PaperCopy | None:
-    """Return the text and recipients of a message's paper version, or None if there is none."""
+    """Return the text and recipients for sending a message by post, or None if it cannot be."""
     with database.read_only() as session:
         message = session.get(Message, message_id)
         if not message or not message.unit or not _has_letters(message):

@@ -117,7 +117,8 @@ class InvitationRequest(Addressees):
     It goes to the members in `unit` and below who match all the filters. `text` adds the sender's
     own words. `text`, `files` and `send_at` work as in a mailing.
 
-    A consultation goes to whole units, since a sender who picks the voters could infer a vote.
+    A consultation is a secret ballot and allows no filters, because a sender who invited only a few
+    chosen members could work out how they voted.
     """
 
     id: NewId = field(default_factory=new_id)

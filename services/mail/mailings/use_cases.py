@@ -86,7 +86,7 @@ def create_message(session: Session, tree: Tree, message: Message) -> tuple[Mess
 
 
 def stop_message(session: Session, message: Message) -> None:
-    """Suppress the waiting deliveries of a locked message. A finished message is unchanged."""
+    """Stop sending a message, unless it is finished. The caller must hold its row lock."""
     is_waiting = (Delivery.message_id == message.id) & (Delivery.state == "waiting")
     if not message.is_prepared or session.scalar(select(Delivery.id).where(is_waiting).limit(1)):
         message.stopped_at, message.is_prepared = clock.now(), True

@@ -1,4 +1,4 @@
-"""Updates choices and waiting mail when members are merged or erased, or prospects join."""
+"""Updates opt-outs and unsent mail when members are merged or erased, or prospects join."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ class LinkedData(ProspectData):
 
 
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
-    """Apply member merges to mail choices and waiting mail. Undoing a merge restores no choices."""
+    """Move merged members' opt-outs and unsent mail. Undoing a merge does not restore opt-outs."""
     lock_choices(session)
     member_ids = {event.data.member_id for event in events}
     before = follow_merges(session, MergedPerson, member_ids)
@@ -44,7 +44,7 @@ def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
 
 
 def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
-    """Give new members their earlier mail choices. `member_ids` maps prospect ids to member ids."""
+    """Give new members the opt-outs they had as prospects, given {prospect id: member id}."""
     if member_ids:
         lock_choices(session)
         rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
@@ -66,7 +66,7 @@ def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
 
 
 def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Readdress unsent mail about people's sign-ups from their old ids to their new ids."""
+    """Readdress unsent notices about activities and courses, given {old person id: new id}."""
     query = select(Delivery, Message).join(Message).where(Delivery.person_id.in_(new_ids))
     notices = query.where(Message.audience.is_(None), Message.about_id.is_not(None))
     for delivery, message in session.execute(notices.with_for_update(of=Delivery)).all():
@@ -76,7 +76,7 @@ def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> No
 
 
 def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
-    """Erase the members, also under their earlier ids. Deliveries are anonymised, not deleted."""
+    """Erase members' mail data, also under ids from before a merge. Deliveries are anonymised."""
     lock_choices(session)
     ids = _with_earlier_ids(session, member_ids)
     _remove_from_audiences(session, {str(each) for each in ids})

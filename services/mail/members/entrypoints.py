@@ -53,7 +53,7 @@ class MemberEntrypoints(TokenRevocations, MailBase):
 
     @internal("person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
-        """Get this service's part of a person's history."""
+        """List the messages sent to a person, for the timeline of their history in the party."""
         with self.database.read_only() as session:
             return History(entries=history_of(session, body.ids))
 

@@ -48,11 +48,11 @@ SECTIONS = {
 
 
 VISIBLE_KINDS = ("welcome", "activity", "course", "mailing")
-"""The kinds of message in a person's history. The others are redundant or confidential."""
+"""The kinds of message listed in a person's history. Others are confidential or add nothing."""
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
-    """Return the messages that were sent to the person. An entry never reveals a bounce."""
+    """Return the messages sent to the person as history entries, without saying if any bounced."""
     query = (
         select(Delivery.sent_at, Message.kind, Message.subject, Message.unit)
         .join_from(Delivery, Message)

@@ -33,7 +33,7 @@ REASONS = {
     ),
     "failed": ("refused", "expired", "unsupported_address", "error"),
 }
-"""The possible reasons for each state. A waiting or sent delivery usually has no reason."""
+"""The reasons that can explain each delivery state. Waiting and sent mail usually has none."""
 
 
 class StoredSecret(TypedDict):
@@ -50,8 +50,8 @@ class Delivery(Base):
 
     The id is part of the e-mail's return address, and is random so that bounces cannot be forged.
     `person_id` is None after an erasure. `due_at` is the earliest time of the next attempt.
-    `offered_id` is the course session that the message offered. `token_digest` is the hash of the
-    token in the unsubscribe link. `restarts` counts the relay outages that the delivery outlasted.
+    `offered_id` is the course session that the message invited to. `token_digest` is the hash of
+    the unsubscribe token. `restarts` counts the retries from scratch after a mail server outage.
 
     `secret` is an encrypted sign-in code or invitation link. It is deleted when the delivery stops
     waiting, and is never sent after `expires_at`.
@@ -167,7 +167,7 @@ def claim(
 
 
 def release(session: Session, ids: Collection[UUID]) -> None:
-    """Put reserved deliveries back in the queue, unsent."""
+    """Return deliveries that a sender reserved, but did not send, to the queue."""
     unsent = Delivery.id.in_(ids) & (Delivery.state == "waiting")
     due_at = select(Message.due_at).where(Message.id == Delivery.message_id).scalar_subquery()
     session.connection().execute(update(Delivery).where(unsent).values(due_at=due_at))
@@ -233,7 +233,7 @@ def expired_ids(session: Session) -> list[UUID]:
 
 
 def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None:
-    """Publish that a sent message offered a course."""
+    """Record that the sent mail invited its recipient to a course, and publish `CourseOffered`."""
     delivery.offered_id = session_id
     publish_offer(session, CourseOffered, delivery)
 

@@ -28,8 +28,8 @@ class SharedCopy(Base):
 def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> bool:
     """Return whether to send this delivery, since members who share an e-mail address get one copy.
 
-    The first of their deliveries to be ready is sent, and the others take over its outcome. If the
-    result is true, call `begin` in the same transaction.
+    The first of their deliveries to be ready is sent, and the others copy its outcome. If the
+    result is true, mark the delivery as being sent (`deliveries.begin`) in the same transaction.
     """
     if not recipient.housemate_ids:
         return True
@@ -55,9 +55,10 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
 
 
 def _may_have_left(delivery: Delivery) -> bool:
-    """Whether an e-mail may already have been sent for this very delivery.
+    """Return whether this delivery's own e-mail may already have been sent.
 
-    An `unknown` delivery without a token only copied its state from another delivery.
+    A delivery in the state `unknown` with no `token_digest` was never sent: it only copied that
+    state from the delivery to another member with the same e-mail address.
     """
     is_carrier = delivery.state == "unknown" and delivery.token_digest is not None
     return is_carrier or delivery.state in ("sent", SENDING)
@@ -68,7 +69,7 @@ def housemates_of(session: Session, delivery_id: UUID) -> list[UUID]:
 
 
 def share_bounce(session: Session, delivery: Delivery) -> list[Delivery]:
-    """Copy a bounce to the household's other deliveries of the message, and return them."""
+    """Copy a bounce to the deliveries of members who shared that e-mail, and return those."""
     shared = update(Delivery).where(
         Delivery.message_id == delivery.message_id,
         Delivery.person_id.in_(housemates_of(session, delivery.id)),

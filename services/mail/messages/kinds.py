@@ -65,7 +65,7 @@ TO_FORMER_ADDRESSES = {
     "number_added": "number_changed",
     "number_changed": "number_changed",
 }
-"""Maps each cause of a change in a member's details to the notice sent to their old address."""
+"""Maps why a member's details changed to the kind of notice for their old e-mail address."""
 
 CANCELLATIONS = ("cancelled", "released")
 """The kinds of message that cancel a calendar entry. They are also sent to former members."""

@@ -88,10 +88,13 @@ def morning_of(day: date) -> datetime:
 
 
 def restored_at(session: Session) -> datetime | None:
-    """Return the time of the last restore. Mail that was due before it may have been sent."""
+    """Return when the database was last restored from a backup, or None.
+
+    Mail that was due before then may already have been sent, even if it is stored as waiting.
+    """
     return session.scalar(select(FeedHead.restored_at))
 
 
 def event_cutoff(session: Session) -> datetime:
-    """Return when this database was created or restored. Earlier events cause no message."""
+    """Return when this database was created or restored. No mail is sent about earlier events."""
     return restored_at(session) or session.scalars(select(FeedHead.created_at)).one()

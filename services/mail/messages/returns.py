@@ -43,7 +43,7 @@ BLOCKED = re.compile(r"[45]\.(6\.\d+|7\.(?!13$)\d+|1\.[78]|2\.3|3\.4|4\.5)")
 class AddressBounced(MailFact, subject="person/{person_id}"):
     """Mail to a member or prospect bounced on three occasions in a row, the first at `since`.
 
-    `address_id` tells membership which e-mail address it was, and means nothing to others.
+    `address_id` is an opaque id of the e-mail address, which only the membership service can use.
     """
 
     person_id: UUID

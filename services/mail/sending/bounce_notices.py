@@ -1,7 +1,7 @@
 """Classifies the messages in the bounce mailbox, which are untrusted input.
 
-The return address identifies the delivery, so even an unreadable notice counts as a bounce. The
-work here is to recognise what is not a bounce: a delay warning, a receipt or an auto-reply.
+Each sent mail has its own return address, so anything that arrives there counts as a bounce of that
+mail, unless this module recognises it as a delay warning, a receipt or an auto-reply.
 """
 
 import re
@@ -50,7 +50,7 @@ class BounceNotice(NamedTuple):
 
 
 def parse_headers(raw: bytes) -> Message:
-    """Parse the headers, and keep the body as text. Parsing nested parts can take minutes."""
+    """Parse only the headers, because parsing deeply nested MIME parts can take minutes."""
     return BytesHeaderParser().parsebytes(raw)
 
 

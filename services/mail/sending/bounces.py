@@ -80,7 +80,8 @@ def record_failure(session: Session, delivery_id: UUID, status: str | None) -> N
 def record_complaint(session: Session, delivery_id: UUID) -> None:
     """After a spam complaint, unsubscribe everybody at the e-mail address that complained.
 
-    They stop getting mailings and mail like the reported message, unless they have opted in since.
+    They are unsubscribed from mailings and from the reported message's category of mail. A mail
+    preference that they changed after that message was sent is kept.
     """
     lock_choices(session)
     delivery = session.get(Delivery, delivery_id)

@@ -160,7 +160,7 @@ _as_cached_html = lru_cache(maxsize=256)(_as_html)
 
 
 def _set_security_body(email: EmailMessage, language: Language, text: str) -> None:
-    """Set the body of a security message without the paragraph cache, as it can hold a secret."""
+    """Set the body of a mail such as a sign-in code, without caching HTML that holds a secret."""
     email.set_content(f"{text}\n", cte="quoted-printable")
     paragraphs = "\n".join(f"<p>{_as_html(each)}</p>" for each in text.split("\n\n"))
     html = HTML.format(language=language, text=paragraphs, footer="")

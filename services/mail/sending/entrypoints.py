@@ -52,7 +52,7 @@ class SendingEntrypoints(MailBase):
 
     @route("GET", "/status", "ops", polled=True)
     def get_mail_status(self) -> StatusResponse:
-        """Log in to the mail server and the bounce mailbox, and measure the queue."""
+        """Test the logins to the mail server and bounce mailbox, and report the waiting mail."""
         try:
             with open_transport(self.settings, PROBE_TIMEOUT_SECONDS):
                 problem = None
@@ -75,7 +75,7 @@ class SendingEntrypoints(MailBase):
 
     @route("GET", "/transport", "mail:invite")
     def get_transport(self, session: Session) -> TransportResponse:
-        """Say whether messages go to the local mailbox, and whether mailings are paused."""
+        """Say whether mail is stored locally instead of sent, and whether mailings are paused."""
         return TransportResponse(
             is_local_mailbox=mailbox_path(self.settings) is not None,
             pause=find_pause(session, self.settings.mail.quota, BULK),
@@ -107,7 +107,7 @@ class SendingEntrypoints(MailBase):
 
     @job(1)
     def send_secrets(self) -> bool:
-        """Send codes and invitations over their own connection, because a user is waiting."""
+        """Send sign-in codes and links on a separate SMTP connection, since a user is waiting."""
         return self._send(CODE, INVITATION)
 
     @job(1)
@@ -117,7 +117,7 @@ class SendingEntrypoints(MailBase):
 
     @job(1, concurrency=4)
     def send_other_mail(self) -> bool:
-        """Send the remaining mail. Several senders run, since each mostly waits for the server."""
+        """Send non-urgent mail. Several senders run, since each mostly waits for the server."""
         return self._send(TIMELY, BULK)
 
     @job(5)

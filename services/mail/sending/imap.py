@@ -21,7 +21,7 @@ Handle = Callable[[Mapping[int, bytes]], Collection[int]]
 
 
 class Mailbox:
-    """Reads each message once, and remembers its position until the process ends."""
+    """Reads new messages from an IMAP folder. It remembers the last one read only in memory."""
 
     def __init__(self, server: MailServer) -> None:
         self._server = server

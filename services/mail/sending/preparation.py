@@ -1,4 +1,4 @@
-"""Gives each recipient of a message a delivery, one page of the audience at a time."""
+"""Creates a Delivery row for each recipient of a message, one page of recipients at a time."""
 
 from contextlib import suppress
 from uuid import UUID
@@ -21,7 +21,7 @@ MAX_MESSAGES = 20
 
 
 def prepare_messages(database: Database, lookups: Lookups) -> bool:
-    """Add the next page of deliveries to each due message. Returns whether any was added."""
+    """Create Delivery rows for a page of each due message. Returns whether any page was added."""
     query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
     with database.read_only() as session:
         messages = session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()

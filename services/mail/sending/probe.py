@@ -1,6 +1,6 @@
 """Tests whether the SMTP relay accepts mail, so that pages can explain a missing sign-in code.
 
-Reporting the result of sending a real code would reveal whether its recipient is a member.
+Only members are sent codes, so showing whether a real code was sent would reveal who is a member.
 """
 
 import time
@@ -18,7 +18,7 @@ WAIT_SECONDS = 2
 
 
 class SmtpRelayProbe:
-    """Caches the test's result in a process, so that requests cannot flood the SMTP relay."""
+    """Tests whether the SMTP relay accepts mail, and caches the result to avoid flooding it."""
 
     def __init__(self) -> None:
         self._due_at = 0.0

@@ -33,7 +33,10 @@ def count_remaining(session: Session, quota: Quota, priority: int) -> int:
 
 
 def find_renewal(session: Session, quota: Quota) -> datetime | None:
-    """Return when more quota becomes free. Sign-in codes are ignored, to hide who is a member."""
+    """Return when the oldest use of the sending quota expires, or None if there is no use.
+
+    Sign-in codes are ignored. Only members get them, so the time could reveal who is a member.
+    """
     query = select(func.min(QuotaUse.used_at)).where(QuotaUse.priority != CODE)
     first = session.scalar(query.where(QuotaUse.used_at > clock.now() - quota.period))
     return first + quota.period if first else None
@@ -46,7 +49,7 @@ def reserve(session: Session, messages: int, priority: int) -> UUID:
 
 
 def record_use(session: Session, quota: Quota, use_id: UUID, messages: int) -> None:
-    """Replace a batch's quota reservation with the number of messages that it may have sent."""
+    """Replace a batch's reserved quota with `messages`, the number sent or possibly sent."""
     now = clock.now()
     reservation = update(QuotaUse).where(QuotaUse.id == use_id)
     session.execute(reservation.values(used_at=now, messages=messages))

@@ -1,7 +1,8 @@
-"""Decides whether refusals are the SMTP relay's fault, and pauses sending while they are.
+"""Decides whether refused mail is the SMTP relay's fault, and pauses sending while it is.
 
 A "run" is the deliveries that were refused since the relay last accepted a message. Sign-in codes
-are never part of a run, because their effect on a pause would reveal who is a member.
+are never part of a run. Only members are sent a code, so anybody could otherwise request a code for
+an e-mail address, and learn from a change in the pause that it belongs to a member.
 """
 
 from collections.abc import Collection
@@ -28,7 +29,7 @@ SUSPICIOUS_RUN = 5
 """After this many refused recipients in a row, the SMTP relay is considered to be at fault."""
 
 LONG_RUN = 12
-"""After this many refusals in a row, even those that blame a recipient count as a relay fault."""
+"""After this many refused recipients in a row, even "no such address" is blamed on the relay."""
 
 MAX_RESTARTS = 2
 """How many times a refused delivery gets a fresh set of attempts when the SMTP relay recovers.
@@ -102,13 +103,17 @@ def read_relay(session: Session) -> SmtpRelay | None:
 
 
 def lock_relay(session: Session) -> SmtpRelay | None:
-    """Lock the SMTP relay's state and quota, and return the state. Lock deliveries after this."""
+    """Lock the SMTP relay's state and quota before any delivery rows, and return the state."""
     advisory_lock(session, AdvisoryLock.MAIL_RELAY)
     return read_relay(session)
 
 
 def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
-    """Match the deliveries that may be sent now. During a pause, most older mail must wait."""
+    """Match the deliveries that may be sent now.
+
+    While sending is paused, these are only sign-in codes, invitations, and untried mail that became
+    due after the last attempt to send.
+    """
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
         is_new = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
@@ -143,7 +148,7 @@ def claim_probe(
 def record_refusal(
     session: Session, relay: SmtpRelay | None, delivery: Delivery, refusal: Refusal
 ) -> bool:
-    """Defer or fail a locked delivery that was refused. Returns whether the relay is at fault."""
+    """Defer or fail a refused delivery (locked by the caller). Returns True if sending pauses."""
     if delivery.priority == CODE:
         deliveries.settle(session, delivery, "waiting", "deferred")
         return False
@@ -162,7 +167,7 @@ def record_refusal(
 
 
 def end_run(session: Session, message_id: UUID) -> None:
-    """Record that the SMTP relay works again. After a long outage, retry the refused mail now."""
+    """Record that the SMTP relay accepted `message_id`. After a long pause, retry refused mail."""
     if relay := lock_relay(session):
         if relay.paused_until and relay.refusals > LONG_RUN:
             refused = update(Delivery).where(relay.is_in_run(), Delivery.state == "waiting")

@@ -26,7 +26,7 @@ def read_reply_values(
 ) -> dict[UUID, dict[str, str]]:
     """Return each recipient's template values for replying and for withdrawing a sign-up.
 
-    `contact_address` receives replies, and is empty for security notices and questions.
+    `contact_address` receives replies. It is empty for security notices, ballots and surveys.
     """
     # A reply would quote a secret link to the unit, or reveal a notice about security.
     takes_replies = not KINDS[message.kind].is_security and message.kind not in QUESTIONS

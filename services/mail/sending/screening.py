@@ -111,7 +111,7 @@ def _screen_people(
 def screen_secret(
     reader: ContentReader, cipher: Cipher, message: Message, person_id: UUID, encrypted: bytes
 ) -> Screening:
-    """Decide whether a sign-in code or an invitation is still sent, and fetch its contents."""
+    """Check that a sign-in code or an invitation to sign in should still be sent, and load it."""
     try:
         stored = cipher.decrypt_as(StoredSecret, encrypted)
     except InvalidToken:
@@ -214,7 +214,7 @@ def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[
 def _find_in_audience(
     reader: ContentReader, message: Message, recipients: Sequence[Recipient]
 ) -> Collection[UUID]:
-    """Return the ids of the recipients who are still in the audience's units, role or list."""
+    """Return the recipients who still belong to the units, role or list that the mail is for."""
     audience, ids = message.audience, {each.person_id for each in recipients}
     if audience is None:
         return ids

@@ -76,17 +76,17 @@ log = structlog.get_logger(__name__)
 BATCH_SIZE = 25
 
 BATCH_SECONDS = 3
-"""How long to spend on one batch, and on one message in it, before requeuing what is unsent.
+"""The time limit for a batch, and separately for each message in it. Unsent mail is requeued.
 
-Twice this time must fit in a graceful shutdown.
+A batch can thus take twice this time, which must fit in a graceful shutdown.
 """
 
 
 @dataclass
 class Batch:
-    """The progress of one batch of deliveries. `used` counts its messages against the quota.
+    """The progress of one batch of e-mails. `used` is how much of the sending quota it has used.
 
-    `outcomes` counts the deliveries of the current message, for the log.
+    `outcomes` counts the deliveries of the current message by outcome, for the log.
     """
 
     has_run: bool = False
@@ -271,7 +271,7 @@ class Sender:
         outcome: Outcome | Refusal,
         address_id: UUID | None,
     ) -> None:
-        """Store an outcome, unless a bounce or an erasure has changed the delivery's state."""
+        """Store why an e-mail was not sent, unless a bounce or erasure took it out of `states`."""
         with self.database.transaction() as session:
             state = relay.lock_relay(session)
             delivery = session.get_one(Delivery, delivery_id, with_for_update=True)

@@ -38,7 +38,7 @@ class Envelope(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """A state of a delivery, and its reason."""
+    """The result of sending one message, such as `failed`, and the reason for it, if any."""
 
     state: str
     reason: str | None = None
@@ -51,8 +51,8 @@ class Transport(Protocol):
     def send(self, envelope: Envelope, begin: Callable[[], bool]) -> Outcome | Refusal | None:
         """Send a message, or raise ServerDown.
 
-        Calls `begin` just before the message can leave. If that returns False, nothing is sent
-        and the result is None.
+        Calls `begin` just before handing over the content, so that the caller can record the
+        attempt. If `begin` returns False, nothing is sent and the result is None.
         """
 
 

@@ -161,7 +161,7 @@ class ContentReader:
         }
 
     def _current_occasions(self, message: Message, source: str) -> list[OccasionDetails]:
-        """Return the occasions that the message is still relevant for, earliest first."""
+        """Return the message's activities or course sessions, except outdated ones, by date."""
         occasions = [self.lookups.occasion(source, each) for each in message.occasion_ids]
         occasions = [skip_cancelled_date(message.kind, each) for each in occasions]
         current = [each for each in occasions if not is_outdated(message.kind, each)]
@@ -226,7 +226,10 @@ class ContentReader:
     def _participant_content(
         self, kind: str, source: str, dates: list[OccasionDetails], seats: list[OccasionDetails]
     ) -> Content:
-        """Build a participant's message about `dates`, of which they have a seat at `seats`."""
+        """Build a message to somebody who signed up for the activities or courses in `dates`.
+
+        The person has a seat at those in `seats`, and is on the waiting list for the rest.
+        """
         if not seats:
             # The link to an online meeting is only for participants with a seat.
             values = self._occasion_values(source, replace(dates[0], link=None))
@@ -253,7 +256,7 @@ class ContentReader:
         dates: Sequence[OccasionDetails],
         waits: Sequence[OccasionDetails] = (),
     ) -> dict[str, str]:
-        """Add the list of a series' dates to the template values, if there are several dates."""
+        """Add a list of `dates` to the template values if the message covers several dates."""
         if len(dates) == 1:
             return values
         when = f"{len(dates)} {self.phrases.dates}"
@@ -282,7 +285,7 @@ class ContentReader:
         }
 
     def _with_site(self, occasion: OccasionDetails) -> OccasionDetails:
-        """Prefix the occasion's link with the site's URL, if it is a path to a page in Samtal."""
+        """Make an activity's or course's link absolute, if it is a path to a page in Samtal."""
         link = occasion.link or ""
         return replace(occasion, link=self.site + link) if link.startswith("/") else occasion
 
@@ -300,7 +303,7 @@ def skip_cancelled_date(kind: str, occasion: OccasionDetails) -> OccasionDetails
 
 
 def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
-    """Whether the occasion has changed so that a message of this kind would mislead."""
+    """Whether a message would now mislead, such as a reminder of a cancelled activity."""
     if occasion.is_over or kind == "released":
         return occasion.is_over
     if occasion.is_cancelled != (kind == "cancelled"):
@@ -317,7 +320,7 @@ def is_outdated(kind: str, occasion: OccasionDetails) -> bool:
 def calendar_entry(
     occasion: OccasionDetails, details: str | None, phrases: Phrases
 ) -> ical.Occasion | None:
-    """Return the occasion's calendar entry, or None for a course that is always open."""
+    """Return an activity's or course's calendar entry, or None for a self-paced course."""
     if occasion.starts_on is None:
         return None
     starts, ends = occasion.starts_on, occasion.starts_on + timedelta(days=1)

@@ -1,4 +1,4 @@
-"""An officer's text: Markdown with bold, italics, headings, lists and links, and nothing else."""
+"""Renders the Markdown that officers write in mail: only bold, italics, headings, lists, links."""
 
 import re
 from functools import lru_cache
@@ -82,7 +82,7 @@ def _parse(text: str) -> list[Token]:
 
 @lru_cache(maxsize=64)
 def format_text(text: str) -> Formatted:
-    """Return the text for both parts of an e-mail. The HTML is safe to embed."""
+    """Render Markdown as an e-mail's plain text and as its HTML, which is safe to embed."""
     tokens = _parse(text)
     for token in tokens:
         if token.type.startswith("heading"):

@@ -79,7 +79,11 @@ class Phrases:
         described: OccasionDetails,
         waits: Sequence[OccasionDetails],
     ) -> str:
-        """List the dates of a series, naming the place only where it differs from `described`."""
+        """List the dates of a recurring activity, one per line.
+
+        A line names the place only if it differs from that of `described`, the date that the mail
+        describes in full. Dates in `waits` are marked as "waiting list".
+        """
         lines = []
         for each in dates:
             line = f"- {self.format_when(each)}"

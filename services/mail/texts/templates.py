@@ -58,10 +58,10 @@ VARIABLES = {
     "panel": _QUESTION,
     "mailing": (*_COMMON, "subject", "text"),
 }
-"""The variables that a template may use, by kind of message. Security messages are left out."""
+"""The variables that a template may use, by kind of message (not sign-in codes and the like)."""
 
 REPLACEABLE = tuple(kind for kind, names in VARIABLES.items() if "answer_link" not in names)
-"""The kinds of message whose template the party may replace. They contain no secret or warning."""
+"""The kinds of message that the party may reword. None has a secret link or security warning."""
 
 
 class Template(Base):

@@ -18,5 +18,5 @@ class WeekEntrypoints(MailBase):
 
     @route("GET", "/week/undone", "membership:read")
     def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:
-        """Get the overdue actions of a unit, and of each open unit directly below it."""
+        """Get the overdue items on the weekly to-do lists of a unit and its direct sub-units."""
         return read_undone(self.lookups(), tree, query.unit)

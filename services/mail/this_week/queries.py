@@ -1,4 +1,4 @@
-"""Gathers the data for suggesting a unit's actions, with only one call to each service."""
+"""Gathers the data for a unit's weekly to-do list, with only one call to each service."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -49,9 +49,10 @@ def read_week(lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
-    """Return the overdue actions of a unit and of its children.
+    """Return the overdue items on the weekly to-do lists of a unit and of its child units.
 
-    Training and metrics are not called, because free seats and goals never make an action overdue.
+    The training and metrics services are not called, because their data (free course seats and
+    goals) never makes an item overdue.
     """
     request = WeekRequest(unit=unit, children=True)
     responses = _fetch_all(lookups, request, ["membership", "campaign"])
@@ -100,7 +101,7 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
 
 
 def _calendars(tree: Tree, units: list[str], calendars: Calendars) -> list[Calendar]:
-    """Return each unit's calendar, with the activities of the units below it."""
+    """Return the dates of each unit's latest and next activity, counting the units below it."""
     own = {each.unit: each for each in calendars.items}
     merged = []
     for unit in units:

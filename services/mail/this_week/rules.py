@@ -77,7 +77,7 @@ class UndoneOfUnit:
 
 @dataclass(frozen=True, kw_only=True)
 class UndoneResponse:
-    """The overdue actions of a unit and its children. The services in `missing` did not answer."""
+    """A unit's and its children's overdue suggestions. `missing` lists unreachable services."""
 
     items: list[UndoneOfUnit]
     missing: list[Source]
@@ -85,7 +85,7 @@ class UndoneResponse:
 
 WEEK = timedelta(days=7)
 COURSE_NOTICE = timedelta(days=60)
-"""How long before a training deadline a course is suggested, even if none nearby has seats."""
+"""A course is suggested this long before the deadline to offer it, even with no free seats."""
 
 PLANNING_HORIZON = timedelta(days=30)
 BEHIND_SHARE = 0.9
@@ -109,15 +109,16 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "plan": ("activities", "union"),
     "teach": ("training",),
 }
-"""The responsibilities that let an officer take each kind of suggested action."""
+"""Maps each kind of suggested action to the permission sets (responsibilities) that allow it."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
-    """The data about a unit from which its suggested actions are derived.
+    """The data about a unit from which its suggested actions for the week are derived.
 
-    `branches` has the branches' calendars, if the unit is a district or the party. Other units have
-    their own `calendar`, and the `nearest` free course seats. Unknown values are None or empty.
+    A calendar has the dates of a unit's last and next activity. A district or the party has its
+    branches' calendars in `branches`. Other units have their own `calendar`, and the closest course
+    with free seats in `nearest`. Unknown values are None or empty.
     """
 
     today: date
@@ -143,7 +144,7 @@ def call_newcomers(facts: Facts) -> Thing | None:
 
 
 def call_prospects(facts: Facts) -> Thing | None:
-    """Suggest calling the prospects whom nobody has called since they got in touch."""
+    """Suggest calling the prospects (people interested in joining) whom nobody has called."""
     if not facts.people or not (waiting := facts.people.prospects):
         return None
     is_undone = waiting.first_on + WEEK < facts.today
@@ -153,7 +154,7 @@ def call_prospects(facts: Facts) -> Thing | None:
 
 
 def offer_course(facts: Facts) -> Thing | None:
-    """Suggest offering member education, if seats are free nearby or a deadline is near."""
+    """Suggest offering new members the basic course, if it has seats nearby or is due soon."""
     if not facts.people or not (owed := facts.people.owed):
         return None
     is_late = owed.first_on < facts.today
@@ -166,7 +167,7 @@ def offer_course(facts: Facts) -> Thing | None:
 
 
 def fill_role(facts: Facts) -> Thing | None:
-    """Suggest filling a vacant role, if members have offered to take a task."""
+    """Suggest filling a vacant officer role, if some members have volunteered to help."""
     people = facts.people
     if not people or not people.vacancies or not people.willing:
         return None
@@ -244,7 +245,7 @@ def _is_empty(calendar: Calendar, today: date) -> bool:
 
 
 def _is_quiet(calendar: Calendar, facts: Facts) -> bool:
-    """Whether the unit has had members, but no activity, for more than a week."""
+    """Whether the unit held no activity in the last week. False if it is empty or just began."""
     people = facts.people
     if people and calendar.unit in (*people.without_members, *people.just_started):
         return False

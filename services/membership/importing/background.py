@@ -107,7 +107,7 @@ class ImportRunner:
                 chunk.finish_preview()
 
     def _preview(self, upload: Import, rows: list[dict[str, Any]], before: int) -> bool:
-        """Preview a batch that follows `before` earlier rows. Returns False to stop reading."""
+        """Preview `rows`, which follow `before` rows of the file. False if the import stopped."""
         with self._open_chunk(upload) as chunk:
             if chunk and (new := rows[chunk.upload.rows_done - before :]):
                 chunk.preview(new)
@@ -145,7 +145,11 @@ class ImportRunner:
 
     @contextmanager
     def _open_chunk(self, snapshot: Import, changes_tree: bool = False) -> Iterator[Chunk | None]:
-        """Start a transaction as the uploader. Yields None if the import may no longer continue."""
+        """Yield a Chunk in a transaction with the uploader's permissions.
+
+        Yields None if the import has changed since `snapshot` was read, or the uploader has lost
+        the right to run it.
+        """
         vault = self._open_vault(snapshot)
         with self.database.transaction() as session:
             tree = lock_tree(session) if changes_tree else self.tree.get(session, lock=True)

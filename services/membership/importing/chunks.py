@@ -48,7 +48,7 @@ CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_m
 """The cause to report for a rejected row, by error class, if the error has no `cause` itself."""
 
 READINGS = ("similar_unit", "related_unit", "paid_year")
-"""The kinds of question that ask what a cell means. They are not asked about unchanged rows."""
+"""Questions to the uploader about what a cell means. Rows that change nothing skip them."""
 
 WRONG_FEES = ("older_fee", "distant_fee")
 

@@ -54,7 +54,7 @@ def _is_absent(upload: Import) -> ColumnElement[bool]:
 
 
 def _is_missing(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the file lacks a current member whom the fee system should know about."""
+    """SQL condition: the file from the fee-collecting system lacks a member it should have."""
     fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
     has_arrived = exists().where(
         UnsentChange.member_id == Member.id,
@@ -109,7 +109,7 @@ class Comparison:
         return False
 
     def _assume_departures(self) -> None:
-        """Treat a departure sent to the fee system as recorded if its file omits the member."""
+        """Assume that the fee system recorded a departure we sent, if its file omits the member."""
         is_reached = is_within(Member.unit, self.tree, self.upload.unit)
         gone = select(Member.id).where(is_reached, Member.status == "left", _is_absent(self.upload))
         self.session.execute(
@@ -139,9 +139,9 @@ class Comparison:
         return len(rows) == SETTLE_BATCH_SIZE
 
     def _settle(self, member: Member, row: RegisterRow, fields: Collection[str]) -> None:
-        """Use the member's row in the fee system's file to see which changes it has recorded.
+        """Stop queueing those changes to a member that the party's fee system has now recorded.
 
-        Recorded changes are removed from the queue of changes to send. The others stay queued.
+        A change counts as recorded if `row`, from that system's file, agrees with the register.
         """
         personal = self.vault.decrypt(member.personal)
         if self.upload.is_fees_only:

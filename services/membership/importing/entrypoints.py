@@ -131,7 +131,7 @@ class ImportingEntrypoints(EntrypointsBase):
         member_import: VisibleImport,
         body: schemas.ApplyRequest,
     ) -> ImportResponse:
-        """Start to import the rows that create, change or end a membership in the preview.
+        """Start the import, which makes the changes that its preview showed.
 
         An officer must have confirmed their identity recently. The import runs with the uploader's
         permissions, and stops if the uploader loses their role.

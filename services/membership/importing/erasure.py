@@ -55,10 +55,11 @@ def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
 
 
 def erase_from_imports(session: Session, member_id: UUID) -> None:
-    """Delete the uploaded files that may contain the member, and empty the member's rows.
+    """Delete the uploaded files that may contain an erased member, and blank the member's rows.
 
-    Other units' uploads are not searched, since an emptied row would reveal the membership. The
-    caller must hold `lock_identities`.
+    Rows not linked to the member are searched only in uploads from the member's unit and above,
+    because a blanked row would tell another unit that the person was a member. The caller must hold
+    `lock_identities`.
     """
     member = session.get_one(Member, member_id)
     tree, top = load_tree(session), caller_unit()

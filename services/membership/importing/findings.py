@@ -66,7 +66,7 @@ def without_cells(totals: Totals) -> Totals:
 
 
 def id_of(vault: Vault, key: str) -> str:
-    """Hash a finding's key into an id that is safe in URLs. The key may contain personal data."""
+    """Return a URL-safe id for an import warning. It is a hash, as `key` may hold personal data."""
     return vault.index("import.finding", key).hex()[:12]
 
 
@@ -84,9 +84,10 @@ def describe_finding(
     rows: int,
     language: str,
 ) -> schemas.ImportFinding:
-    """Build the API response for one finding, with its texts in `language`.
+    """Build the API response for one of an import's warnings, questions or errors.
 
-    `columns` maps fields to headers, and `planned` maps new associations' codes to their names.
+    `columns` maps member fields to the file's headers. `planned` maps the codes of the units that
+    the import will create to their names. `rows` is the number of rows in the import.
     """
     finding, catalogue = Finding(**total["first"]), CATALOGUES[language]["import"]
     texts = catalogue.get(f"{finding.cause}_{finding.field}") or catalogue[finding.cause]

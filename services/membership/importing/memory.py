@@ -1,4 +1,4 @@
-"""Remembers a unit's column mapping and answers, in order to propose them for its next import."""
+"""Remembers how a unit mapped a file's columns and answered questions, for its next import."""
 
 from collections.abc import Mapping
 from typing import TypedDict
@@ -12,7 +12,7 @@ from services.membership.importing.files.findings import SKIP
 from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = ("more_roles", "doubtful_roles", "departures", "paid_mark", "union")
-"""The questions that every import asks anew, since they grant permissions or concern one file."""
+"""Questions to the uploader that are never remembered, as they grant roles or concern one file."""
 
 
 class Memory(TypedDict):
@@ -21,7 +21,7 @@ class Memory(TypedDict):
 
 
 class ImportMemory(Base):
-    """The column mapping and answers from a unit's earlier imports, stored encrypted."""
+    """How a unit mapped columns and answered questions in earlier imports, stored encrypted."""
 
     __tablename__ = "import_memory"
 
@@ -41,9 +41,9 @@ def remember(
     columns: Mapping[str, str],
     answers: Mapping[str, str],
 ) -> None:
-    """Store the column mapping and the answers for the unit's next import.
+    """Store the column mapping and the uploader's answers, to propose in the unit's next import.
 
-    Answers that skip a cell are not stored, because they quote the cell, which may name a person.
+    A choice to ignore a cell's value is not stored, as it quotes the value, which may be a name.
     """
     memory = recall(session, vault, unit)
     memory["columns"] |= columns

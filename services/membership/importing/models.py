@@ -23,13 +23,13 @@ RETENTION = timedelta(days=7)
 SHORT_RETENTION = timedelta(days=1)
 
 MANY_ENDED_RATIO = 10
-"""An import needs extra confirmation if it would end at least 1/N of the unit's memberships."""
+"""An import needs extra confirmation if it would end at least one in this many memberships."""
 
 MANY_MISSING_RATIO = 5
-"""An imported file is flagged as incomplete if it omits more than 1/N of the unit's members."""
+"""A file is flagged as incomplete if it omits over one in this many of the unit's members."""
 
 WRONG_YEAR_RATIO, MIN_WRONG_FEES = 10, 3
-"""The share (1/N) and number of rows with odd fee dates that trigger a wrong-year warning."""
+"""Warn of a wrong year if one row in 10, and at least 3, have an implausible paid-until date."""
 
 FILE_ERASED = "The file was deleted, because a member was erased. Upload a current file."
 
@@ -46,8 +46,8 @@ class Details(TypedDict, total=False):
     """An import's details, which are encrypted because even a file name can name a person.
 
     `layout` and `choices` are the uploader's settings, and `table` describes the file's columns.
-    `is_screened` is true if the rows of protected people were removed from the file. `is_final` is
-    true if the import failed and cannot be retried. `new_units` lists the associations to create.
+    `is_screened` is true if rows of people with a protected identity were removed from the file.
+    `is_final` marks a failure that cannot be retried. `new_units` lists the associations to create.
     """
 
     name: str
@@ -81,8 +81,9 @@ class Import(Acted, Replayable):
     `rights` holds the uploader's permissions, with which the background job runs. `attempt`
     increases each time the file is read again, so that a job can detect that its work is obsolete.
 
-    Only the first `rows_listed` rows are shown and counted, and a job deletes the others. The first
-    `rows_settled` rows have been checked for changes that the fee system has yet to record.
+    Only the first `rows_listed` rows are shown and counted, and a job deletes the others. A file
+    from the party's fee system is also checked to see which of Samtal's changes that system has
+    recorded, and `rows_settled` is the last row checked.
     """
 
     __tablename__ = "member_import"
@@ -130,7 +131,7 @@ class Import(Acted, Replayable):
 
     @property
     def memory_key(self) -> str:
-        """The key under which the column mapping and answers are saved for the next import."""
+        """The key under which the uploader's choices are remembered for the unit's next import."""
         return f"{self.who_unit}/fees" if self.is_fees_only else self.who_unit or ""
 
     @property
@@ -161,7 +162,7 @@ class Import(Acted, Replayable):
         return Caller(self.who, scopes, self.who_unit or "", expires=0, person=person)
 
     def continue_as(self, caller: Caller) -> None:
-        """Update the import's copy of the uploader's permissions. Others get Forbidden."""
+        """Save the caller's current permissions. Raises Forbidden if they are not the uploader."""
         if caller.subject != self.who:
             raise Forbidden("Only the uploader can continue an import. Upload the file yourself.")
         if caller.unit == self.who_unit:
@@ -190,7 +191,7 @@ class Import(Acted, Replayable):
         self.missing = self.wrong_fees = 0
 
     def erase_file(self, *, may_stop: bool) -> None:
-        """Mark the uploaded file for deletion, because it may contain an erased member.
+        """Mark the uploaded file for deletion, because a member who may be in it was erased.
 
         If the preview is still being computed and `may_stop` is true, the import fails.
         """
@@ -240,11 +241,11 @@ class ImportPiece(Base):
 
 
 class ImportRow(Base):
-    """A row of the file, with its previewed or applied result.
+    """A row of an imported file, with its previewed or applied result.
 
     `position` counts the rows from 1, and `number` is the row's number in the spreadsheet.
-    `content` is an encrypted RowContent, and is empty once the member is erased. The blind indexes
-    let an erasure find a row that has no `member_id`.
+    `content` is an encrypted RowContent, and is empty once the member is erased. The `_index`
+    columns are keyed hashes, by which an erasure finds a person's row that has no `member_id`.
     """
 
     __tablename__ = "import_row"

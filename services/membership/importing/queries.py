@@ -98,7 +98,7 @@ def chosen_columns(details: Details) -> Columns:
 def list_findings(
     tree: Tree, vault: Vault, upload: Import, language: str
 ) -> schemas.ImportFindingsResponse:
-    """List an import's questions, warnings and reasons for rejecting rows."""
+    """List an import's warnings, reasons for rejecting rows, and questions to the uploader."""
     details = upload.read_details(vault)
     headers = {field: header for header, field in reversed([*chosen_columns(details).items()])}
     is_whole = upload.status in ("previewed", "applying", "applied")

@@ -11,7 +11,7 @@ from infra.errors import invalid
 
 
 def _read_sample() -> bytes:
-    """Return the programme's own sample.csv, or else a file with one invented member."""
+    """Return `sample.csv` from the party's configuration, or a CSV of one invented member."""
     own = PROGRAMME.folder / "sample.csv"
     if own.is_file():
         return own.read_bytes()

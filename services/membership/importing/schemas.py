@@ -66,9 +66,11 @@ class LayoutRequest:
 class PreviewRequest:
     """The settings with which to preview an import.
 
-    `fields` has a member field for each column, in order, or null to skip the column. `answers`
-    maps a question's `key` to the chosen answer. An unanswered question gets the answer from the
-    unit's previous import, or else the proposed answer.
+    `fields` has a member field for each column, in order, or null to skip the column.
+
+    A preview can ask questions about unclear values in the file. `answers` maps a question's `key`
+    to the chosen answer. An unanswered question gets the answer from the unit's previous import, or
+    else the proposed answer.
     """
 
     fields: Annotated[list[str | None], Length(max=MAX_COLUMNS)]
@@ -202,7 +204,7 @@ class ImportChoice:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportFinding:
-    """A question, warning or rejection from an import, which applies to `rows` rows.
+    """A question to the uploader, a warning or a rejection, about `rows` rows of an imported file.
 
     Use `id` to list those rows, and `key` to answer a question with one of its `choices`. A row
     with a warning is imported without the faulty cell. `examples` are the most common values.

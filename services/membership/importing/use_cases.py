@@ -93,7 +93,7 @@ def store_part(
 
 
 def replace_file(session: Session, vault: Vault, upload: Import, copy: str) -> None:
-    """Replace the uploaded file with a copy that omits people with protected personal details."""
+    """Replace the uploaded file with `copy`, which omits people whose identity is protected."""
     session.execute(delete(ImportPiece).filter_by(import_id=upload.id))
     _store_pieces(session, vault, upload, 0, b64encode(copy.encode()).decode())
     upload.update_details(vault, is_screened=True)
@@ -147,9 +147,9 @@ def start_preview(
 
 
 def _check_questions(keys: Iterable[str]) -> None:
-    """Raise Invalid unless each key names a known kind of question.
+    """Raise Invalid unless each key names a kind of question that an import asks its uploader.
 
-    Any known question is accepted, because only the preview shows which questions the file raises.
+    Whether this file raises the question is not checked, because only the preview shows that.
     """
     for key in keys:
         cause, _, subject = key.partition(":")
@@ -200,7 +200,8 @@ def start_applying(
 def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:
     """Save the uploader's answers and column mapping, to propose them for the unit's next import.
 
-    Only headers that the uploader remapped are saved, since a misread header may be personal data.
+    Only columns that the uploader remapped are saved. If a data row was mistaken for the header
+    row, the other columns' names would be personal data.
     """
     details = upload.read_details(vault)
     proposed = {column["name"]: column["field"] or "" for column in details["table"]["columns"]}
@@ -269,7 +270,7 @@ def delete_leftovers(session: Session, vault: Vault, upload: Import) -> None:
 
 
 def _delete_examples(vault: Vault, upload: Import) -> None:
-    """Delete the sample values shown for each column, since erasing a member would miss them."""
+    """Delete the cell values quoted in the preview, which erasing a member would not find."""
     details = upload.read_details(vault)
     table = details.get("table")
     upload.update_details(vault, findings=without_cells(details.get("findings", {})))

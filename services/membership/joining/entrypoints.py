@@ -163,7 +163,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def void_prospect_ask(
         self, session: Session, ask: RecruitmentContact, body: VoidRequest
     ) -> Prospect:
-        """Void a mistaken record of asking a prospect to join, and the answer that it recorded."""
+        """Void a mistaken record that a prospect was asked to join, including their answer."""
         prospect = get_prospect(session, ask.prospect_id, lock=True)
         void_ask(session, prospect, ask)
         return prospect
@@ -172,10 +172,11 @@ class JoiningEntrypoints(EntrypointsBase):
     def register_interest(
         self, session: Session, tree: Tree, vault: Vault, body: interest_form.InterestRequest
     ) -> interest_form.InterestResponse:
-        """Ask to be contacted by an officer of the unit.
+        """Ask to be contacted by an officer of the unit, and optionally sign up for an activity.
 
-        Once a unit has had 200 requests in 24 hours, each client is limited to three (status 429).
-        One e-mail address can make five sign-ups a day. Further requests only reach the officers.
+        Once a unit has had 200 requests in 24 hours, each IP address is limited to three (status
+        429). After five sign-ups in a day with one e-mail address, further requests are stored but
+        sign nobody up.
         """
         client = context.current().client
         interest_form.register_interest(
@@ -198,7 +199,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def withdraw_interest(
         self, session: Session, body: interest_form.WithdrawalRequest
     ) -> interest_form.InterestResponse:
-        """Withdraw one request to be contacted, identified by the token that it was sent with."""
+        """Withdraw a request to be contacted. `token` is the token sent in that request."""
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
@@ -206,7 +207,7 @@ class JoiningEntrypoints(EntrypointsBase):
     def discard_interest(
         self, session: Session, prospect: Prospect, body: interest_form.DiscardRequest
     ) -> interest_form.InterestResponse:
-        """Discard a prospect's public form requests and sign-ups as spam.
+        """Discard as spam everything that a prospect sent through the public form.
 
         The prospect is also erased and removed from the recruitment statistics, unless an officer
         has registered the same person.
@@ -318,7 +319,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_applicant_letter(self, body: ApplicantRequest) -> ApplicantLetter:
-        """Get the e-mail address and the code that are needed to mail an applicant."""
+        """Get the e-mail address and confirmation code of a person who applied to join."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
@@ -326,7 +327,7 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:
-        """Return the new member who joined with this form token, so that they can be signed in."""
+        """Return the member who has just joined with this joining form's token, for sign-in."""
         with self.database.transaction() as session:
             self.authorise_unit(session, ROOT)
             return Joiner(member_id=forms.use_sign_in(session, body.token))

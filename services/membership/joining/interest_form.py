@@ -48,7 +48,7 @@ LinkToken = Annotated[str, Text(22, 100)]
 
 MAX_DAILY_REQUESTS_PER_UNIT = 200
 MAX_PER_CLIENT_IN_FULL_UNIT = 3
-"""How many requests one IP address may send in a day to a unit that is at its daily limit."""
+"""How many interest forms one IP address may send in a day to a unit that is at its daily limit."""
 
 MAX_DAILY_SIGNUPS_PER_MAILBOX = 5
 """The daily limit on sign-ups per e-mail address, since anybody can type another's address."""
@@ -311,7 +311,7 @@ def withdraw_interest(session: Session, token: str) -> None:
 
 
 def discard_requests(session: Session, prospect: Prospect) -> None:
-    """Withdraw all of a prospect's form requests. The caller must have locked the prospect."""
+    """Withdraw all the interest forms sent for a prospect. The caller must hold the row lock."""
     if prospect.status == WITHDRAWN:
         return
     requests = requests_of(session, [prospect.id])
@@ -352,9 +352,10 @@ def _use_signup_attempt(session: Session, vault: Vault, name: str, email: str | 
 
 
 def _count_request(session: Session, vault: Vault, unit: str, client: str) -> None:
-    """Count a form request. Raises TooManyRequests if unit and client are both at their limit.
+    """Count an interest form against the daily limits of the unit and of the IP address `client`.
 
-    Repeated requests count too, so that the limit does not reveal who is already registered.
+    Raises TooManyRequests only if both limits are reached. A form from a person who is already
+    registered counts too, so that the limit does not reveal who is registered.
     """
     has_room = use_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
     has_few = use_attempt(session, vault, "client", f"{unit} {client}", MAX_PER_CLIENT_IN_FULL_UNIT)
@@ -370,10 +371,11 @@ def _too_many(field: str, subject: str) -> TooManyRequests:
 
 
 def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:
-    """Lock and return a prospect to reuse, if too many prospects have the same contact details.
+    """Lock and return an existing prospect to add the form to, or None to allow a new prospect.
 
-    An error would reveal that the details are registered. The reused prospect has the request's
-    e-mail address, or none, so that mail never goes to somebody else.
+    A prospect is reused if too many already share the form's contact details, because refusing the
+    form would reveal that the details are registered. The reused prospect has the same e-mail
+    address as the form (or both have none), so that mail never goes to somebody else.
     """
     prospects = _with_same(session, vault, request, "phone" if request.email is None else "email")
     if len(prospects) < MAX_PROSPECTS_PER_NUMBER:
@@ -384,7 +386,7 @@ def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) 
 def without_full_number(
     session: Session, vault: Vault, request: InterestRequest
 ) -> InterestRequest:
-    """Drop the phone number if too many prospects share it, unless the request has no e-mail."""
+    """Drop the form's phone number if too many prospects have it, unless there is no e-mail."""
     if request.phone is None or request.email is None:
         return request
     is_full = len(_with_same(session, vault, request, "phone")) >= MAX_PROSPECTS_PER_NUMBER
@@ -411,7 +413,7 @@ def requests_of(session: Session, prospect_ids: Collection[UUID]) -> list[Intere
 
 
 def reused_prospects(session: Session, prospect_ids: Collection[UUID]) -> set[UUID]:
-    """Return the ids of those prospects whose form requests came from more than one person."""
+    """Return the ids of the prospect records that hold interest forms from several people."""
     query = select(InterestToken.prospect_id).where(InterestToken.prospect_id.in_(prospect_ids))
     has_several = func.count(InterestToken.person_index.distinct()) > 1
     return set(session.scalars(query.group_by(InterestToken.prospect_id).having(has_several)))

@@ -1,4 +1,4 @@
-"""The tokens in a member's link for recruiting friends, and in a prospect's invitation.
+"""The tokens in a member's link for recruiting friends, and in mail that invites a prospect.
 
 A token is the person's id, encrypted, so nothing is stored and the token reveals nothing.
 """
@@ -51,14 +51,14 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
 
 
 def create_invitation_token(vault: Vault, prospect_id: UUID, email_index: bytes) -> str:
-    """Return a prospect's sign-up token, which is valid while their e-mail address is unchanged."""
+    """Return the token with which a prospect signs up from a mail, tied to their e-mail address."""
     return aes_key_wrap(
         vault.index("secret", "invitation"), prospect_id.bytes + email_index[:8]
     ).hex()
 
 
 def lock_invited(session: Session, vault: Vault, token: str) -> Prospect:
-    """Lock and return the open prospect whose invitation has this token, or raise NotFound."""
+    """Lock and return the token's prospect. Raises NotFound unless they may still be contacted."""
     with suppress(InvalidUnwrap, ValueError):
         content = aes_key_unwrap(vault.index("secret", "invitation"), bytes.fromhex(token))
         prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)

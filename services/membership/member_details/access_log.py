@@ -30,7 +30,10 @@ ACCESS_KINDS = (
 
 
 WITHHELD = "withheld"
-"""The kind of access log entry that the member cannot see, as it reveals a possible duplicate."""
+"""The kind of log entry for a duplicate check that matched an unverified member.
+
+The member cannot see the entry, because it would reveal that a similar record exists.
+"""
 
 COUNTED_KINDS = ("read", "list", "search")
 """The kinds of access that count towards the daily limit on reading people's details."""

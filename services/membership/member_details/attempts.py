@@ -1,4 +1,4 @@
-"""Enforces daily rate limits on forms. A withdrawn form still counts towards its limit."""
+"""Enforces daily rate limits on forms. A submission counts even if it is later withdrawn."""
 
 from datetime import datetime, timedelta
 
@@ -13,9 +13,10 @@ PERIOD = timedelta(days=1)
 
 
 class FormAttempt(Base):
-    """One attempt that counts towards a daily rate limit. `blind_index` hashes the limit and key.
+    """One form submission that counts towards a daily rate limit.
 
-    A row also records, for a year, that a prospect's mailbox has withdrawn its consent.
+    `blind_index` is a keyed hash of the limit's name and of who is limited. The table also holds a
+    row, for a year, for each mailbox whose owner has withdrawn consent to be contacted.
     """
 
     __tablename__ = "form_attempt"

@@ -28,7 +28,8 @@ MATCHING = TEXTS["purposes"]["match"]
 class LikelyMatch(Base):
     """A possible duplicate: a member who joined through the public form, and an older record.
 
-    `holds_confirmation` is true if the member's confirmation is postponed because of this match.
+    `holds_confirmation` is true if the member would have been marked as verified by the party, but
+    must wait until a registrar has decided whether the two are the same person.
     """
 
     __tablename__ = "likely_match"
@@ -49,7 +50,7 @@ class LikelyMatch(Base):
 
 
 class UndecidedMatch(Conflict):
-    """Raised if a member may be a duplicate. The handler must log an access to `member_ids`."""
+    """A member may duplicate `member_ids`. This reveals them, so write to their access logs."""
 
     def __init__(self, member_ids: Collection[UUID]) -> None:
         super().__init__(
@@ -93,7 +94,7 @@ def confirm_member(session: Session, member: Member) -> bool:
 
 
 def release_confirmation(session: Session, member: Member) -> bool:
-    """Confirm a member whose confirmation was postponed, if no possible duplicate remains."""
+    """Mark a member as verified, if that was postponed and no possible duplicate remains."""
     held = exists().where(LikelyMatch.member_id == member.id, LikelyMatch.holds_confirmation)
     return bool(session.scalar(select(held))) and confirm_member(session, member)
 
@@ -101,7 +102,11 @@ def release_confirmation(session: Session, member: Member) -> bool:
 def log_comparison(
     session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
 ) -> None:
-    """Record a duplicate check in these members' access logs. Unconfirmed members cannot see it."""
+    """Record in these members' access logs that they were compared as possible duplicates.
+
+    A member whom the party has not yet verified is not shown the entry, because it would reveal
+    that a similar person is in the register.
+    """
     query = select(Member.id).where(Member.id.in_(members), Member.confirmed_at.is_(None))
     unconfirmed = set(session.scalars(query))
     log_access(session, who=who, members=unconfirmed, purpose=purpose, what=WITHHELD)
@@ -128,7 +133,7 @@ def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 def erase_matches(session: Session, member_id: UUID) -> None:
-    """Forget a member's possible duplicates, and confirm members who were waiting on them."""
+    """Delete a member's possible-duplicate pairs, and verify members whom only those held up."""
     held = select(LikelyMatch.member_id).filter_by(earlier_id=member_id, holds_confirmation=True)
     waiting = select(Member).where(Member.id.in_(held)).order_by(Member.id)
     members = session.scalars(waiting.with_for_update()).all()

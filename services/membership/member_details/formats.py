@@ -66,7 +66,7 @@ def normalise_personal_number(text: str) -> str:
 
 
 def birth_date_of(birth_date: PartialDate | None, number: str | None) -> PartialDate | None:
-    """Return the birth date, or the date in the personal number if that is more precise."""
+    """Return `birth_date`, or the date in the national id `number` if that is more precise."""
     in_number = PERSONAL_NUMBERS.birth_date(number) if number else None
     if not birth_date or includes(birth_date, in_number):
         return in_number
@@ -155,7 +155,10 @@ _EMAIL = (r"[^@\s]+@[^@\s.]+(?:\.[^@\s.]+)+\Z", normalise_email, "Not an e-mail 
 Email = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH)]
 
 PastedEmail = Annotated[str, NormalisedText(*_EMAIL, MAX_EMAIL_LENGTH, clean=clean_address)]
-"""An e-mail address with stray characters removed. Use it only where a mailed code verifies it."""
+"""An e-mail address, cleaned of characters that were pasted with it by mistake.
+
+The cleaning can guess wrong, so use this only where a mailed code then verifies the address.
+"""
 
 Phone = Annotated[
     str,
@@ -175,7 +178,7 @@ PersonalNumber = Annotated[
         PERSONAL_NUMBERS.pattern, normalise_personal_number, PERSONAL_NUMBERS.advice, 25
     ),
 ]
-"""A personal number of the programme's country, normalised to a single format."""
+"""A national identity number of the party's country, normalised to a single format."""
 
 Gender = Annotated[str, Word("woman", "man", "other")]
 
@@ -184,7 +187,7 @@ PostalCode = Annotated[str, Text(high=12, post_load=normalise_postal_code)]
 
 
 def current_word(word: str) -> str:
-    """Return the replacement for an obsolete vocabulary term, or the term itself."""
+    """Return the replacement for an outdated interest or competence, or else `word` itself."""
     return PROGRAMME.topic_aliases.get(word, word)
 
 
@@ -193,7 +196,7 @@ VocabularyWords = Annotated[
     validate.Length(max=20),
     check_distinct,
 ]
-"""A list of vocabulary terms. Obsolete terms are replaced on load."""
+"""A list of interests or competences. Outdated names are replaced by current ones on load."""
 
 
 CONTACT_DETAILS = re.compile(

@@ -95,9 +95,9 @@ class Duplicate(Conflict):
 
 
 class Matches:
-    """Finds the existing members who are the same people as those given, by comparing hashes.
+    """Looks up which of `people` are already in the register, by hashes of their details.
 
-    Merged members are included.
+    Duplicate records that were merged into another member are found too.
     """
 
     def __init__(self, session: Session, people: Sequence[Indexes]) -> None:
@@ -134,7 +134,7 @@ class Matches:
         ]
 
     def blocking(self, tree: Tree, unit: str, indexes: Indexes) -> list[Match]:
-        """Return the matches that prevent the caller from registering the person in `unit`."""
+        """Return the existing members who would make registering this person a duplicate."""
         return [
             (name, member)
             for name, member in self.of(indexes)
@@ -149,10 +149,10 @@ def caller_unit() -> str | None:
 
 
 def blocks(tree: Tree, record: Record, unit: str) -> bool:
-    """Return whether an existing record makes the same person count as a duplicate in `unit`.
+    """Return whether `record` prevents registering the same person again in `unit`.
 
-    A record that the caller is not allowed to see never does. The person can then be registered
-    twice, and appears in the list of possible duplicates.
+    A record that the caller may not see never does, because the error would reveal it. The person
+    is then registered twice, and appears in the list of possible duplicates.
     """
     if (top := caller_unit()) and not tree.within(record.unit, top):
         return False
@@ -165,7 +165,8 @@ def blocks(tree: Tree, record: Record, unit: str) -> bool:
 def is_trusted_in(tree: Tree, identified_by: str | None, unit: str) -> bool:
     """Return whether a record's name and e-mail may be used to find a person's data in `unit`.
 
-    An officer can enter any details, so they are trusted only within that officer's unit.
+    `identified_by` is the unit of the officer who entered them, or None for a party-wide caller. An
+    officer could enter a stranger's details, so they are trusted only in that unit and below.
     """
     return tree.within(unit, identified_by or ROOT)
 
@@ -257,7 +258,7 @@ class ErasedIndex(Base):
     The row prevents an old import from registering the person again. A registration is still
     allowed if its join date is `new_from` or later.
 
-    The columns `unit` and `identified_by` are used by `blocks`.
+    `unit` and `identified_by` limit the units in which the registration is refused: see `blocks`.
     """
 
     __tablename__ = "erased_index"

@@ -139,7 +139,7 @@ class Member(Joining, Base):
 
     @classmethod
     def has_lapsed_fee(cls) -> ColumnElement[bool]:
-        """SQL condition: the member's fee has expired. Pseudonymised members are excluded."""
+        """SQL condition: the paid period has ended. Records kept under a code name never match."""
         return (cls.paid_until < clock.today()) & ~cls.has_code_name
 
     def check_no_code_name(self) -> None:
@@ -150,16 +150,16 @@ class Member(Joining, Base):
             )
 
     def is_published(self, left_on: date | None) -> bool:
-        """Whether the membership ending on `left_on` (None if ongoing) was published as events."""
+        """Whether the membership ending on `left_on` has events. Imported history may not."""
         return left_on is None or self.unpublished_until is None or left_on > self.unpublished_until
 
     def imported_since(self, joined: PartialDate | None) -> date | None:
-        """Return the day on which the membership that began on `joined` was imported, or None."""
+        """Return the import date of the membership begun on `joined`, or None if not imported."""
         is_imported = self.imported_on is not None and first_day(joined) <= self.imported_on
         return self.imported_on if is_imported else None
 
     def days_since_joined(self, day: date) -> int | None:
-        """Return the days from joining to `day`. None if the joining date is imported or vague."""
+        """Return the days from joining to `day`, or None for an imported or inexact join date."""
         is_followed = self.joined_precision == "day" and not self.imported_since(self.joined)
         return (day - self.joined_on).days if is_followed else None
 

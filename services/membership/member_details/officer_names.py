@@ -17,7 +17,7 @@ RETENTION = timedelta(days=365)
 
 
 class OfficerName(Base):
-    """The encrypted name that an officer had before a rename or erasure. `id` is the member id."""
+    """An officer's earlier name, encrypted, so that logs show who acted. `id` is the member id."""
 
     __tablename__ = "officer_name"
 

@@ -1,4 +1,4 @@
-"""What a caller needs to read personal data: a scope, the unit and a purpose."""
+"""Checks for reading personal data: a scope, access to the person's unit, and a stated purpose."""
 
 import re
 from collections.abc import Callable

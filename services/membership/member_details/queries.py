@@ -34,9 +34,12 @@ Item = TypeVar("Item")
 @dataclass(frozen=True, kw_only=True)
 class UnionQuery(Paging):
     union: str | None = None
-    """Only people in this trade union. Requires `X-Purpose`. Pages may have fewer items."""
+    """Only people in this trade union. State a reason in the `X-Purpose` header.
+
+    With this filter, a page may have fewer items than `limit`, even if more pages follow.
+    """
     union_official: QueryFlag | None = None
-    """Whether the person holds an office in their union. Needs `X-Purpose`."""
+    """Whether the person holds an office in their trade union. Needs the `X-Purpose` header."""
 
     @property
     def filters_by_union(self) -> bool:
@@ -44,9 +47,9 @@ class UnionQuery(Paging):
 
     @property
     def scope(self) -> str:
-        """The scope that the caller needs when sending the `X-Purpose` header.
+        """The scope needed to see personal details in this query's results.
 
-        Filtering by trade union reveals union membership, so it requires the personal data scope.
+        Filtering by trade union reveals union membership, so it needs more than the contacts scope.
         """
         return PERSONAL_SCOPE if self.filters_by_union else CONTACTS_SCOPE
 

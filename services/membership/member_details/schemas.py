@@ -80,7 +80,11 @@ class UnionRequest:
 @dataclass(frozen=True, kw_only=True)
 class MemberRequest:
     id: UUID | None = None
-    """The member's id. If you leave it out, it is derived from the request, or is random."""
+    """The member's id. If you leave it out, one is generated.
+
+    Repeating the request then gives the same id, provided that it has a personal number, a member
+    number, an e-mail address or a phone number.
+    """
     unit: UnitCode
     joined_on: PartialDate | None
     """The first day of the membership, or only its month or year. Null if that is unknown."""
@@ -117,13 +121,13 @@ class MemberRequest:
     competences: VocabularyWords = field(default_factory=list)
     """Competences from `GET /vocabulary`."""
     affiliations: Affiliations = field(default_factory=list)
-    """The side organisations that the member belongs to."""
+    """The affiliated organisations that the member belongs to, such as the youth league."""
     paid_until: PartialDate | None = None
     """The last day, month or year that the membership fee covers."""
     member_number: Annotated[str | None, Text(high=40)] = None
     """The member's number in another register."""
     left_on: date | None = None
-    """The leaving date of a former member from another register, who is left out of statistics."""
+    """The day that a former member left. Such a member is stored, but not counted in statistics."""
     reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
     """Why the member left."""
 
@@ -196,7 +200,7 @@ class MemberPatch:
     union: UnionRequest | None = UNSET
     """The person's trade union, which needs their consent."""
     affiliations: Affiliations = UNSET
-    """The side organisations that the member belongs to."""
+    """The affiliated organisations that the member belongs to, such as the youth league."""
     interests: VocabularyWords = UNSET
     """Interests from `GET /vocabulary`."""
     competences: VocabularyWords = UNSET

@@ -120,7 +120,7 @@ class Vault:
         return self.decrypt_as(PersonalData, encrypted)
 
     def decrypt_as(self, kind: type[Kind], encrypted: bytes) -> Kind:
-        """Decrypt a record that was encrypted as a `kind`. An erased record is an empty dict.
+        """Decrypt a record into the TypedDict class `kind`. An erased record is an empty dict.
 
         Raises WrongDataKey if no configured key can decrypt it.
         """

@@ -31,7 +31,7 @@ class ContactResponse:
     name: str | None
     """The person's full name."""
     phone: str | None
-    """The telephone number. It is national unless it has a country code."""
+    """The telephone number. Without a country code, it is a number in the party's country."""
     email: str | None
     """The e-mail address."""
 
@@ -55,7 +55,7 @@ class PersonalResponse:
     email: str | None
     """The e-mail address."""
     phone: str | None
-    """The telephone number. It is national unless it has a country code."""
+    """The telephone number. Without a country code, it is a number in the party's country."""
     street: str | None
     """The street address."""
     postal_code: str | None
@@ -71,9 +71,9 @@ class PersonalResponse:
     gender: Gender | None
     """The gender that the member chose to state."""
     union: UnionResponse | None
-    """The person's trade union, which needs their consent."""
+    """The person's trade union membership, which is stored only with their consent."""
     affiliations: list[Annotated[str, Word(*SIDE_ORGANISATIONS)]] | None
-    """The side organisations that the member belongs to."""
+    """The party's affiliated organisations, such as its youth league, that the member is in."""
     member_number: str | None
     """The member's number in another register."""
 
@@ -107,7 +107,7 @@ class MemberView:
     whole: bool
 
     def show_members(self, members: Sequence[Member], what: str) -> list[ShownMemberResponse]:
-        """Return member responses, with personal data if the caller stated a purpose.
+        """Return a response for each member, with personal data if the caller may see it.
 
         `what` is the kind of access to record in the access log.
         """
@@ -138,12 +138,12 @@ class MemberView:
         return contacts
 
     def names(self, member_ids: Collection[UUID], reaches: Reaches) -> Mapping[UUID, str | None]:
-        """Return the members' names by id, with the same access rules and log as `contacts`."""
+        """Return the members' names by id, and log the access. A hidden name is UNSET."""
         contacts = self.contacts(member_ids, reaches)
         return {each: contact.name if contact else UNSET for each, contact in contacts.items()}
 
     def log(self, ids: Collection[UUID], what: str) -> None:
-        """Log the access to these members if the caller stated a purpose."""
+        """Add to these members' access logs, if the request has an `X-Purpose` header."""
         if self.purpose is not None:
             log_access(self.session, who=self.who, members=ids, purpose=self.purpose, what=what)
 
@@ -152,8 +152,9 @@ class MemberView:
 class OfficerResponse:
     """A person who performed an action, with the roles that they used and the roles' unit.
 
-    For a year after a rename, merge or erasure, `name` includes the earlier name. After that, an
-    erased person has no name. Somebody who acted only as a member has no roles and no unit.
+    For a year after an officer is renamed, merged or erased, `name` includes their earlier name.
+    After that, an erased person has no name. A person who acted only as a member has no roles or
+    unit.
     """
 
     name: str | None
@@ -185,7 +186,7 @@ class Names:
         return self._vault.decrypt(member.personal).get("name")
 
     def of_actor(self, member_id: UUID | None) -> str | None:
-        """Return a member's name as shown in logs, with an officer's earlier name in brackets."""
+        """Return a name for logs. A recently renamed officer is "New Name (Old Name)"."""
         name = self.of(member_id)
         kept = self._vault.decrypt(self._kept.get(member_id, b"")).get("name")
         return f"{name} ({kept})" if name and kept and name != kept else name or kept

@@ -134,7 +134,7 @@ def add_word(session: Session, request: WordRequest) -> tuple[VocabularyWord, bo
 
 
 def add_interests(session: Session, words: Iterable[str]) -> None:
-    """Add these topics to the vocabulary as interests, ignoring duplicates."""
+    """Add conversation topics to the interests that members can choose, ignoring duplicates."""
     rows = [{"kind": "interest", "word": word, "label": word.capitalize()} for word in words]
     insert_ignore(session, VocabularyWord, rows, "word")
 

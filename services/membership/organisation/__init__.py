@@ -1,1 +1,1 @@
-"""The party's units, their commitments, and support for the units that need it."""
+"""The party's units, the duties (commitments) that they must fulfil, and support for weak units."""

@@ -1,6 +1,6 @@
 """Counts events, such as conversations and held activities, by unit and day.
 
-The counts show whether a unit is active, and which of its commitments it has fulfilled.
+The counts show whether a unit is active, and which commitments (duties set by the party) it meets.
 """
 
 from collections import Counter
@@ -34,7 +34,7 @@ DIVIDED_GOALS = [
 ]
 """Goals for which the party splits its overall target into one target per district.
 
-Departures are excluded, because a district can get that target from its own baseline.
+The goal for members leaving is excluded, as a district can derive that target from its own past.
 """
 
 
@@ -101,7 +101,7 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
 def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
     """Drop the events of a kind that is already counted for the same unit and day.
 
-    One more such event cannot change whether a commitment is fulfilled. Only the batch's latest day
+    One event is enough to show that the unit did the thing that day. Only the latest day in `facts`
     is checked.
     """
     query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
@@ -114,7 +114,7 @@ def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
 
 
 def held_facts(fact: str, events: Iterable[Event[HeldData]]) -> Iterator[Fact]:
-    """Convert events about something that was held to (unit, `fact`, date) tuples to count."""
+    """Yield (unit, `fact`, date) for each event, where `fact` is a name like "conversation"."""
     for event in events:
         yield event.data.unit, fact, event.data.held_on
 
@@ -144,7 +144,7 @@ def breakdown_facts(events: Iterable[Event[BreakdownData]]) -> Iterator[Fact]:
 
 
 def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> Iterator[Fact]:
-    """Yield a tuple to count for each event which shows that a district has a target for a goal.
+    """Yield (party, "district_target", date) for each event in which a district has a target.
 
     It is counted for the party, because it shows that the party has split its goals by district.
     """

@@ -36,7 +36,7 @@ from services.membership.organisation.activity_counts import FactCount
 from services.membership.roles.models import HeldRole
 
 NOT_YEARLY = 0
-"""The value stored in `year` for one-time commitments."""
+"""The value stored in `year` for a commitment (a unit's duty) that is fulfilled only once."""
 
 
 CommitmentKey = Annotated[
@@ -50,9 +50,9 @@ ROLES_OF_FACT = {
     **{f"role.{role}": (role,) for role in PROGRAMME.roles},
     "role_outside_board": TASK_ROLES,
 }
-"""For commitments that are fulfilled by filling a role, the roles that qualify.
+"""Maps each condition of the form "the unit has filled a role" to the roles that satisfy it.
 
-These commitments are checked against the roles that members hold, instead of event counts.
+A commitment (a unit's duty) with such a condition is checked against the roles that members hold.
 """
 
 
@@ -60,9 +60,9 @@ MAX_CHANGES = 100
 
 
 class Commitment(Base):
-    """A manual record that a unit fulfilled a commitment.
+    """An officer's record that a unit fulfilled a commitment (a duty set by the party).
 
-    `year` is NOT_YEARLY for one-time commitments.
+    `year` is NOT_YEARLY for a commitment that is fulfilled only once.
     """
 
     __tablename__ = "commitment"
@@ -74,7 +74,7 @@ class Commitment(Base):
 
 
 class PublishedCommitment(Base):
-    """Records that an event has announced a unit's automatic fulfilment of a commitment."""
+    """Remembers that a unit's automatic fulfilment of a duty has been published as an event."""
 
     __tablename__ = "published_commitment"
 
@@ -86,7 +86,7 @@ class PublishedCommitment(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentsQuery(UnitQuery):
-    """Filters for listing commitments. `year` defaults to the current year."""
+    """Filters for listing a unit's commitments (duties). `year` defaults to the current year."""
 
     year: Annotated[int | None, QueryCount(2000, 2100)] = None
     reform: Annotated[str | None, Word(*REFORMS)] = None
@@ -94,7 +94,7 @@ class CommitmentsQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentResponse:
-    """A commitment, with the progress of a unit and its child units.
+    """A commitment (a duty set by the party), with the progress of a unit and its child units.
 
     `fulfilled_by` describes the event that fulfils the commitment automatically. If it is null, the
     unit must record the fulfilment manually.
@@ -130,7 +130,7 @@ class FulfilmentResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
-    """A unit fulfilled a commitment of the programme."""
+    """A unit fulfilled a commitment, which is a duty that the party's programme gives it."""
 
     unit: UnitCode
     key: CommitmentKey
@@ -139,7 +139,7 @@ class CommitmentFulfilled(MembershipFact, subject="unit/{unit}"):
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
-    """A commitment that was fulfilled is no longer fulfilled.
+    """A unit's commitment (a duty set by the party) was fulfilled, but no longer is.
 
     Either the event that fulfilled the commitment was undone, or the required role became vacant on
     `reopened_on`.
@@ -155,10 +155,9 @@ class CommitmentReopened(MembershipFact, subject="unit/{unit}"):
 
 
 def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: date) -> Commitment:
-    """Record that a unit fulfilled a commitment.
+    """Record that a unit fulfilled the commitment (a duty set by the party) named by `key`.
 
-    A yearly commitment can be fulfilled once per year. Any other commitment can be fulfilled only
-    once.
+    Raises Conflict if another day is already recorded (in the same year, for a yearly commitment).
     """
     kind = get_commitment_kind(key)
     year = day.year if kind.yearly else NOT_YEARLY
@@ -178,7 +177,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
 
 
 def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
-    """Undo the fulfilment that a unit recorded for `day`. Does nothing if there is no record."""
+    """Undo a unit's record, if any, that it fulfilled the commitment (duty) `key` on `day`."""
     check_not_future("fulfilled_on", day)
     year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
     advisory_lock(session, AdvisoryLock.COMMITMENT_FULFILMENTS)
@@ -197,10 +196,7 @@ def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
 def list_commitments(
     session: Session, tree: Tree, query: CommitmentsQuery, year: int
 ) -> list[CommitmentResponse]:
-    """Return the commitments of a unit and its child units, with their progress.
-
-    A one-time commitment stays fulfilled in later years.
-    """
+    """Return the commitments (duties) of a unit and its children, with their progress in `year`."""
     unit = tree.check_known(query.unit)
     below = [node for code in tree.children(unit.code) if (node := tree.get(code)) and node.open]
     fulfilled = _fulfilled_days(session, [unit.code, *(node.code for node in below)], year)
@@ -227,7 +223,7 @@ def list_commitments(
 def _fulfilled_days(
     session: Session, units: Sequence[str], year: int
 ) -> dict[str, dict[str, date]]:
-    """Return {commitment key: {unit: date first fulfilled}} as of the end of `year`."""
+    """Return {commitment key: {unit: day first fulfilled}} for units' duties, as `year` ends."""
     query = select(Commitment).where(
         Commitment.unit.in_(units),
         Commitment.year.in_((year, NOT_YEARLY)),
@@ -251,9 +247,10 @@ def _check_fulfilment(tree: Tree, kind: CommitmentKind, unit: str, day: date) ->
 def fulfilled_by_facts(
     session: Session, units: Sequence[str], year: int
 ) -> Iterator[tuple[str, str, date]]:
-    """Yield (unit, commitment key, date) for each automatically fulfilled commitment.
+    """Yield (unit, key, day) for each commitment (duty) that recorded data shows as fulfilled.
 
-    The result describes the state at the end of `year`. The date is the first day of fulfilment.
+    For example, a unit has held an open activity, or has filled a role. The result describes the
+    state at the end of `year`, and `day` is the first day of fulfilment.
     """
     first, last = date(year, 1, 1), date(year, 12, 31)
     days = []
@@ -272,10 +269,7 @@ def fulfilled_by_facts(
 
 
 def last_end(session: Session, unit: str, key: str) -> date | None:
-    """Return the last day on which a role that fulfils this commitment ended in the unit.
-
-    Returns None if no such role has ended.
-    """
+    """Return when a role that fulfils the unit's commitment (duty) `key` last ended, or None."""
     fact = CATALOGUE[key].fact if key in CATALOGUE else None
     roles = ROLES_OF_FACT.get(fact or "", ())
     query = select(func.max(HeldRole.ended_on)).where(~HeldRole.voided)
@@ -303,7 +297,7 @@ def _held_since(roles: Sequence[str], day: date) -> ScalarSelect[date]:
 
 
 def recheck_commitments(session: Session) -> None:
-    """Queue all units for a new check of their commitments, after the programme's rules changed."""
+    """Queue a recheck of all units' commitments (duties), after their definitions changed."""
     facts = select(FactCount.unit, extract("year", FactCount.day)).distinct()
     years = {(unit, int(year)) for unit, year in session.execute(facts)}
     units = {*session.scalars(select(HeldRole.unit).distinct()), *(unit for unit, _ in years)}
@@ -311,7 +305,7 @@ def recheck_commitments(session: Session) -> None:
 
 
 def stored_as_yearly(session: Session) -> set[tuple[str, bool]]:
-    """Return (key, is yearly) for each commitment that has a stored fulfilment."""
+    """Return (key, was stored as yearly) for each commitment (duty) that a unit has fulfilled."""
     recorded = select(Commitment.key, Commitment.year != NOT_YEARLY)
     published = select(PublishedCommitment.key, PublishedCommitment.year != EVER)
     return {(key, bool(is_yearly)) for key, is_yearly in session.execute(recorded.union(published))}
@@ -322,7 +316,7 @@ def has_changes(session: Session) -> bool:
 
 
 def publish_commitments(session: Session) -> bool:
-    """Publish events for a batch of queued commitment changes. Returns False if there were none."""
+    """Recheck some queued units' duties, and publish changes. Returns False if none is queued."""
     advisory_lock(session, AdvisoryLock.COMMITMENT_PUBLICATION)
     changed = (FactChange.unit, FactChange.year)
     oldest = session.execute(select(*changed).order_by(*changed).limit(MAX_CHANGES)).all()
@@ -363,11 +357,11 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
 
 
 def _reopened_on(session: Session, before: PublishedCommitment, day: date | None) -> date:
-    """Return the date to publish in a CommitmentReopened event.
+    """Return the date on which a unit's commitment (duty) stopped being fulfilled, for an event.
 
-    If the commitment was reopened because a role ended, this is the role's end date. Otherwise it
-    is the previously published fulfilment date, so that the reopening cancels that fulfilment
-    completely.
+    If a required role became vacant, this is the role's end date. Otherwise it is the fulfilment
+    date published in `before`, which cancels that fulfilment completely. `day` is the new
+    fulfilment date, if there is one.
     """
     if day is not None and day < before.fulfilled_on:
         return before.fulfilled_on

@@ -98,9 +98,10 @@ def delete_contact_address(session: Session, unit: str) -> None:
 
 
 def erase_contact_addresses(session: Session, member: Member, reaches: Reaches) -> None:
-    """Remove the member's e-mail address from any of the caller's units that use it as theirs.
+    """Remove an erased member's e-mail address wherever it is a unit's public contact address.
 
-    Other units are skipped, or an officer could remove any unit's address by erasing a fake member.
+    Only units that the caller can access are changed. Otherwise an officer could remove any unit's
+    address by registering a fake member with that address and erasing them.
     """
     units = session.scalars(select(ContactAddress.id).filter_by(email_index=member.email_index))
     for unit in filter(reaches, units.all()):

@@ -132,7 +132,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def list_commitments(
         self, session: Session, tree: Tree, query: commitments.CommitmentsQuery
     ) -> Page[commitments.CommitmentResponse]:
-        """List the commitments of a unit and its child units, with their progress."""
+        """List the commitments (required duties) of a unit and its child units, with progress."""
         year = query.year or clock.today().year
         return Page(commitments.list_commitments(session, tree, query, year), None)
 
@@ -150,7 +150,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         commitment: str,
         body: commitments.FulfilmentRequest,
     ) -> Commitment:
-        """Record that a unit has fulfilled a commitment."""
+        """Record that a unit has fulfilled a commitment (a duty that the party gives its units)."""
         unit = get_unit(session, code).code
         return commitments.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
 
@@ -158,7 +158,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def void_fulfilment(
         self, session: Session, code: str, commitment: str, body: commitments.FulfilmentRequest
     ) -> commitments.FulfilmentResponse:
-        """Undo a mistaken record that a unit has fulfilled a commitment."""
+        """Undo a mistaken record that a unit has fulfilled a commitment (a required duty)."""
         unit = get_unit(session, code).code
         commitments.void_fulfilment(session, unit, commitment, body.fulfilled_on)
         return commitments.FulfilmentResponse(
@@ -227,7 +227,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     ) -> support.SupportAgreementResponse:
         """Void a support agreement that was a mistake, and delete its text.
 
-        If the parent unit made the agreement (see `counted_for`), the caller needs access to it.
+        If the supported unit's parent made the agreement, the caller needs access to the parent.
         """
         self.authorise_unit(session, agreement.counted_for or agreement.unit)
         support.void_support_agreement(session, agreement)
@@ -267,7 +267,7 @@ class OrganisationEntrypoints(EntrypointsBase):
 
     @job(1)
     def publish_commitments(self) -> bool:
-        """Publish events for commitments that were automatically fulfilled or reopened."""
+        """Publish events for units' commitments (duties) automatically marked as done or undone."""
         with self.database.read_only() as session:
             if not has_changes(session):
                 return False

@@ -1,4 +1,4 @@
-"""Merges a unit into another. Everything takes effect today, so earlier counts stay as they are."""
+"""Merges a unit into another. A merge is never backdated, so past statistics do not change."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -55,7 +55,7 @@ class UnitMerged(MembershipFact, subject="unit/{code}"):
 
 
 def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit:
-    """Merge a unit into another, and add up their populations. The unit tree must be locked."""
+    """Merge a unit into `into`, which also gains its number of inhabitants. Lock the tree first."""
     unit = get_unit(session, code)
     if unit.kind in ("party", "side_organisation"):
         raise Conflict("unit_not_mergeable", "A unit of this kind cannot be merged.")

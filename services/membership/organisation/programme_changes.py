@@ -48,7 +48,7 @@ class AppliedProgramme(Base):
     """The responsibilities of each role."""
     country: Mapped[dict[str, Any]] = mapped_column(JSON)
     commitments: Mapped[dict[str, list[Any]]] = mapped_column(JSON)
-    """The rules of each commitment that is fulfilled automatically."""
+    """For each duty that the programme gives units, the rules that mark it as fulfilled."""
 
 
 @dataclass
@@ -136,7 +136,7 @@ def _compare(tree: Tree, applied: AppliedProgramme, units: Sequence[ListedUnit])
 
 
 def _open_parents(tree: Tree, changes: UnitChanges) -> dict[str, str | None]:
-    """Return the parent of each unit that is open after the changes."""
+    """Map each unit that will be open (not closed or merged) after the changes to its parent."""
     parents = {node.code: node.parent for node in tree if node.open}
     parents |= {unit.code: unit.parent for unit in changes.new}
     for code, values in changes.updates.items():
@@ -211,7 +211,7 @@ def _commitment_faults(session: Session, programme: Programme) -> Iterator[Fault
 def _country_faults(
     session: Session, applied: AppliedProgramme, programme: Programme
 ) -> Iterator[Fault]:
-    """Yield an error for each country setting that changed although stored members rely on it."""
+    """Yield an error for each changed country setting (such as time zone) that members rely on."""
     members = select(Member.id).limit(1)
     dependants = {
         "code": members,

@@ -48,7 +48,7 @@ from services.membership.roles.vacancies import vacancies_of_units
 
 FOLLOWED_UP_KINDS = ("district", "branch", "association")
 REPORTING_KINDS = ("party", "district", "branch")
-"""The kinds of unit that are flagged when inactive. Other kinds may be active outside Samtal."""
+"""The kinds of unit that can be flagged as inactive. Others may not record their work in Samtal."""
 
 YEAR = timedelta(days=365)
 INACTIVE_AFTER = timedelta(days=90)
@@ -70,7 +70,7 @@ class SupportAgreement(Base):
 
     The `until` column is only the planned end date. The agreement stays open as long as `ended_on`
     is None. `text` is encrypted. `digest` is a hash of the create request, used to detect replays.
-    `counted_for` is the parent unit, if the agreement was made with access to that unit.
+    `counted_for` is the parent unit, credited with the support if the creator had access to it.
     """
 
     __tablename__ = "support_agreement"
@@ -120,8 +120,8 @@ class SupportAgreementRequest:
 class SupportAgreementResponse(SupportAgreementRequest):
     """An agreement to support a unit.
 
-    `counted_for` is the parent unit if that unit made the agreement, which then counts towards its
-    commitments. `voided` is true if the agreement was a mistake. It is then left out of lists.
+    `counted_for` is the parent unit if it made the agreement, and so is credited with giving the
+    support. `voided` is true if the agreement was a mistake, and is therefore left out of lists.
     """
 
     ended_on: date | None
@@ -183,10 +183,10 @@ class UnitNeedResponse(NeedResponse):
 def create_support_agreement(
     session: Session, tree: Tree, request: SupportAgreementRequest, vault: Vault, reaches: Reaches
 ) -> tuple[SupportAgreement, bool]:
-    """Record an agreement to support a unit.
+    """Record an agreement to support a unit. Returns (agreement, created).
 
-    If the unit is a branch, the agreement also counts towards the parent district's commitments.
-    This happens only if the caller has access to the district.
+    If the caller has access to the unit's parent, the parent is credited with giving the support.
+    This can fulfil one of the parent's commitments (duties that the party gives its units).
     """
     values = {name: value for name, value in vars(request).items() if name != "id"}
     agreement = SupportAgreement(
@@ -213,7 +213,7 @@ def create_support_agreement(
 
 
 def void_support_agreement(session: Session, agreement: SupportAgreement) -> None:
-    """Void a support agreement, delete its text and stop counting it. The row must be locked."""
+    """Void a locked support agreement, delete its text and undo the parent unit's credit for it."""
     if not agreement.voided:
         agreement.voided, agreement.text = True, None
         _count_support_agreement(session, agreement, -1)
@@ -352,7 +352,7 @@ def _activities(
 
 
 def _last_signs_of_life(session: Session, units: Collection[str], since: date) -> Iterable[Any]:
-    """Return one row per unit: (code, has a chair, is established, *dates).
+    """Return one row per unit: (code, has a chair, has had members for over 90 days, *dates).
 
     Each date is the last day after `since` with one kind of activity, such as a conversation.
     """

@@ -48,7 +48,7 @@ UNITS_PER_PART = 100
 
 
 class UnitVersion(Base):
-    """Records which parent a unit had in a given version of the unit."""
+    """One step in a unit's history: which parent unit it had from the day `valid_from`."""
 
     __tablename__ = "unit_version"
 
@@ -281,7 +281,7 @@ def update_unit(session: Session, unit: Unit, day: date, **values: object) -> No
 
 
 def close_unit(session: Session, unit: Unit, day: date) -> None:
-    """Close an empty unit, and end its roles and tasks. The tree must be locked."""
+    """Close an empty unit, and end its roles and volunteer tasks. The unit tree must be locked."""
     update_unit(session, unit, day, open=False)
     end_roles_of_unit(session, unit.code, day)
 

@@ -76,7 +76,7 @@ class PanelEntrypoints(EntrypointsBase):
     def close_wave(
         self, session: Session, wave: PartyWave, body: schemas.CloseRequest
     ) -> schemas.WaveResponse:
-        """Close a survey wave and publish its answers."""
+        """Close a round of the member survey, and publish its answers as anonymous events."""
         return _with_counts(session, use_cases.close_wave(session, wave))
 
     @route("POST", "/panel/answers", None, anonymous=True, max_body=2000)

@@ -22,8 +22,8 @@ class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=Tr
 
     Answers are published when the survey round closes, in groups of at least 10 per question.
 
-    `unit` is normally the member's district. It is the whole party if the district has too few
-    answers, or if the member was registered with a unit-scoped token.
+    `unit` is normally the member's district. It is the whole party if the district had so few
+    invitations or answers that a member could be identified.
 
     Grades range from 1 (not at all) to 5 (very much). `rewarding` is only asked of members who took
     part in a local activity in the last 30 days.

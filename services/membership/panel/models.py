@@ -44,7 +44,7 @@ class Wave(Replayable):
 class Drawn(Base):
     """Records that a member was sampled for a survey round, so they are invited only once.
 
-    `unit` is where the member's answer counts. The row is not linked to a token.
+    `unit` is where their answer counts. For anonymity, their invitation token is not stored here.
     """
 
     __tablename__ = "panel_drawn"

@@ -11,13 +11,13 @@ from services.membership.panel.events import PanelAnswered
 def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> list[PanelAnswered]:
     """Return one event per survey answer, without exposing small groups of members.
 
-    `answers` maps each unit code to that unit's `Tally.answers`.
+    `answers` maps each unit code to its answers, each a string with one digit per question.
 
     Answers from districts with too few answers are pooled and attributed to the whole party. If the
     pool is still too small, the next smallest district is added to the pool.
 
-    The result is empty if the whole survey has too few answers. The optional `rewarding` grade is
-    omitted if too few members gave one.
+    The result is empty if the whole survey has too few answers. The optional grade for how
+    rewarding activities were is omitted if too few members gave one.
     """
     counts = {unit: _count(of_unit) for unit, of_unit in answers.items()}
     asked, rewarding = total([(0, 0), *counts.values()])
@@ -48,14 +48,14 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
 
 
 def _count(answers: Sequence[str]) -> Numbers:
-    """Return (number of answers, number of answers with the optional `rewarding` grade)."""
+    """Count all answers, and those that include the optional grade for the question `rewarding`."""
     return len(answers), sum(digits[1] != "0" for digits in answers)
 
 
 def _is_publishable(counts: Numbers) -> bool:
-    """Return whether a group has enough answers to be published anonymously.
+    """Return whether a group of survey answers is large enough to be published anonymously.
 
-    Every nonzero count must be at least MIN_PANEL_ANSWERS. A group without any answers is not
-    publishable.
+    `counts` comes from `_count`. Each must be 0 or at least MIN_PANEL_ANSWERS, and not all may be
+    0.
     """
     return any(counts) and all(count == 0 or count >= MIN_PANEL_ANSWERS for count in counts)

@@ -48,10 +48,10 @@ class Draw(Base):
 def invite_sample(
     session: Session, tree: Tree, wave: Wave, request: InvitationsRequest
 ) -> tuple[Draw, bool]:
-    """Draw a random sample of the uninvited members who have a working e-mail address.
+    """Invite a random sample of members to a survey wave (one run of the member survey).
 
-    Returns (draw, created). A request that repeats an earlier seed gets the earlier draw. The wave
-    must be locked.
+    Only members who are not yet invited and have a working e-mail address are drawn. Returns (draw,
+    created): repeating a seed returns the earlier draw. The wave's row must be locked.
     """
     earlier = session.get(Draw, (wave.id, request.seed))
     if earlier is not None:

@@ -48,7 +48,7 @@ def plan_wave(session: Session, request: WaveRequest) -> tuple[Wave, bool]:
 
 
 def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequest) -> AnswerLinks:
-    """Return a survey link for each requested member who was sampled, or none after closing.
+    """Return a link for each requested member in the survey's sample, or none if it has closed.
 
     Every call creates new links that each allow an answer, so send a member only one link.
     """
@@ -67,7 +67,7 @@ def create_answer_links(session: Session, vault: Vault, request: AnswerLinksRequ
 def record_answer(session: Session, vault: Vault, request: PanelRequest) -> None:
     """Store a survey answer. Each token works once, and only while the survey round is open.
 
-    Attempts are not rate-limited, because a 128-bit signature cannot be guessed.
+    Attempts are not rate-limited, because a token's 128-bit signature cannot be guessed.
     """
     wave_id = claimed_wave(request.token)
     units = session.scalars(select(Tally.unit).where(Tally.wave_id == wave_id)).all()

@@ -35,7 +35,7 @@ ABOUT_RECORDS = (
     "member_exported",
     "member_erased",
 )
-"""The kinds of audit entry that hide the member's name from callers outside the member's units."""
+"""The kinds of audit entry that name a member only if the caller may access the member's unit."""
 
 BATCH_SIZE = 200
 

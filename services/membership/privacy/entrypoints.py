@@ -106,10 +106,10 @@ class PrivacyEntrypoints(EntrypointsBase):
     def export_member(
         self, vault: Vault, member: Annotated[Member, check_exportable], headers: RequiredPurpose
     ) -> Mapping[str, object]:
-        """Export everything that all services store about a member, except confidential answers.
+        """Export what all services store about a member, except data hidden from officers.
 
-        An officer must have just used their passkey. Responds with 503 if a service does not
-        answer.
+        The member's proposals and course ratings, for example, are left out. An officer must have
+        just used their passkey. Responds with 503 if a service does not answer.
         """
         self.caller.require_confirmation()
         with self.database.read_only() as session:
@@ -127,8 +127,9 @@ class PrivacyEntrypoints(EntrypointsBase):
     def export_me(self, vault: Vault) -> Mapping[str, object]:
         """Export everything that all services store about the member who has signed in.
 
-        Unlike an officer's export, this includes the member's proposals and ratings. They are left
-        out while a merge of the member's record can still be undone. The export is logged.
+        Unlike an officer's export, this includes confidential data such as proposals and course
+        ratings. That data is left out while a merge with a duplicate record can still be undone,
+        because it might belong to somebody else. The export is logged.
         """
         with self.database.read_only() as session:
             member_id = get_own_member(session).id
@@ -224,7 +225,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     def pseudonymise_member(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: EraseRequest
     ) -> CodeNameResponse:
-        """Erase a member whose identity is protected, and add a record with a code name instead.
+        """Erase a threatened member with a protected identity, and count them under a code name.
 
         An officer must have just used their passkey.
         """
@@ -285,7 +286,7 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> Page[AuditResponse]:
         """List the audit log of a unit and its descendants, newest first.
 
-        Names need the scope `membership:contacts`. They are not recorded in the access log.
+        People's names need the scope `membership:contacts`. Reading them here is not logged.
         """
         return list_audit(session, vault, tree, query, self.caller)
 
@@ -300,8 +301,8 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> HarassmentContacts:
         """Appoint the two members who receive a unit's harassment reports.
 
-        The caller needs a party-wide token and a recent use of their passkey. The two members'
-        records then get the same protection as those of national officers.
+        The caller needs a party-wide token and a recent use of their passkey. The two members then
+        count as national officers in the checks of who may change an officer's record.
         """
         self.authorise_unit(session, ROOT)
         self.caller.require_confirmation()
@@ -369,8 +370,9 @@ class PrivacyEntrypoints(EntrypointsBase):
     ) -> Page[harassment.HarassmentReportResponse]:
         """Read the harassment reports addressed to the caller. The reading is logged.
 
-        A recipient must have just used a passkey that is valid for the whole party, because a local
-        chair can reset any other passkey.
+        The caller must have just used a passkey that is valid for the whole party. A passkey for a
+        local unit is not enough, because that unit's chair could reset it and take over the
+        account.
         """
         reader, tree = self._check_recipient(session), self.unit_tree(session)
         page = harassment.list_reports(session, reader, query)
@@ -383,7 +385,11 @@ class PrivacyEntrypoints(EntrypointsBase):
     def reopen_harassment_reports(
         self, session: Session, body: harassment.ReopeningRequest
     ) -> harassment.ReopeningRequest:
-        """Restore another recipient's suspended access to the harassment reports that you share."""
+        """Let the other recipient of the caller's harassment reports read those reports again.
+
+        A recipient's access is suspended when their passkeys are reset or their e-mail address
+        changes, because somebody else may then control the account.
+        """
         reader = self._check_recipient(session)
         report_recipients.reopen_reports(session, body.member_id, agreed_by=reader)
         return body
@@ -460,7 +466,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         return member
 
     def _check_recipient(self, session: Session) -> UUID:
-        """Return the caller's member id. Recipients of reports need a fresh party-wide sign-in."""
+        """Return the caller's id. Harassment report readers need a fresh party-wide sign-in."""
         person: Person = self.caller.require_person()
         if report_recipients.is_recipient(session, person.member_id):
             person.require_confirmation()

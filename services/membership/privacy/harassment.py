@@ -64,7 +64,7 @@ class OwnContacts:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnContactsResponse:
-    """Where a member can report harassment, and whether they are or were a recipient of reports."""
+    """Where a member can report harassment, and whether they have been named to receive reports."""
 
     is_recipient: bool
     units: list[OwnContacts]
@@ -116,10 +116,11 @@ class WaitingRecipient:
 
 @dataclass(frozen=True, kw_only=True)
 class HarassmentReportResponse:
-    """A harassment report. `content` is null while the caller's access to it is suspended.
+    """A harassment report, as one of its two recipients sees it.
 
-    `waiting` names the report's other recipient if they are waiting for the caller to restore
-    access.
+    A recipient's access is suspended when their account may have a new owner, as after a change of
+    e-mail address. `content` is null while the caller is suspended. `waiting` names the other
+    recipient if that person is waiting for the caller to restore their access.
     """
 
     id: UUID
@@ -161,7 +162,7 @@ def contacts_above(session: Session, tree: Tree, unit: str) -> list[HarassmentCo
 
 
 def list_contacts(session: Session, query: Paging) -> Page[HarassmentContacts]:
-    """Return the harassment contacts of each unit where both are still party members."""
+    """List each unit's two recipients of harassment reports, if both are still party members."""
     present = select(Member.id).where(Member.status == "member")
     statement = select(HarassmentContacts).where(
         present.where(Member.id == HarassmentContacts.first).exists(),
@@ -244,7 +245,7 @@ def _are_members(session: Session, ids: Collection[UUID]) -> bool:
 
 
 class DailyHarassmentReports:
-    """Counts each member's harassment reports per day. It uses only memory, to store no sender."""
+    """Limits the harassment reports a member sends per day, in memory so no sender is stored."""
 
     def __init__(self) -> None:
         self._day = date.min

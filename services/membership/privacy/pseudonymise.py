@@ -1,7 +1,7 @@
-"""Pseudonymises a member with protected personal details, replacing them with a code name.
+"""Replaces the record of a member whose identity is protected with one that has only a code name.
 
-No events are published about the new record, and statistics keep counting the old id. So goals are
-unaffected, and the new record is not treated as a new member.
+No events are published about the new record, so statistics keep counting the member under the old
+id, and do not show a departure or a new member.
 """
 
 import secrets
@@ -38,7 +38,7 @@ CODE_NAMES = TEXTS["code_names"]
 
 @dataclass(frozen=True, kw_only=True)
 class CodeNameResponse:
-    """A pseudonymised member's new record. Only this response links it to the erased record."""
+    """The record that replaces a pseudonymised member's. Its link to the old one is not stored."""
 
     id: UUID
     code_name: str
@@ -73,7 +73,7 @@ def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> 
 def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     """Raise Forbidden if the member was recently an officer and the caller does not oversee them.
 
-    Pseudonymising an officer removes their name from the logs, so a supervising chair must decide.
+    Pseudonymising removes an officer's name from the logs, so only a chair above them may do it.
     """
     about = context.current()
     if about.unit is None:

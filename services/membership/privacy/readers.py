@@ -51,14 +51,14 @@ def describe_accesses(
 
 
 def is_by_officer(entry: Mapping[str, Any]) -> bool:
-    """Return whether an access log entry was made by an external system or another officer."""
+    """Return whether the reader was an external system, or an officer other than the member."""
     if entry["reader"] is None:
         return not entry["who"].startswith("service:")
     return bool(entry["reader"]["roles"]) and entry["who"] != str(entry["member_id"])
 
 
 def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the member's access log, without the entries that are hidden from the member."""
+    """Return the member's access log, except entries that would reveal a possible duplicate."""
     query = select(Access).where(Access.member_id == member_id, Access.what != WITHHELD)
     entries = session.scalars(query.order_by(Access.id)).all()
     described = describe_accesses(session, vault, load_tree(session), entries)

@@ -1,7 +1,7 @@
-"""Records, audits and reports the changes that affect who can sign in as a member.
+"""Records the changes that affect who can sign in as a member, such as a new e-mail address.
 
-A merge and its undoing count as a change of both records' e-mail addresses. The notice to the
-former address cannot be cancelled.
+A notice, which cannot be cancelled, is mailed to the former address. Merging two members, or
+undoing a merge, counts as a change of both members' e-mail addresses.
 """
 
 from collections.abc import Collection, Mapping
@@ -71,8 +71,9 @@ class FormerAddressData(TypedDict):
 class AddressChange(Base):
     """A change of a member's e-mail address, or of the details that say who the member is.
 
-    `who` made the change, and could appoint officers in the unit `appoints_in`. `former` is the old
-    e-mail address, encrypted. It is kept for RETENTION, so that a notice can be mailed to it.
+    `who` made the change. `appoints_in` is the unit, if any, in which `who` was allowed to appoint
+    officers. `former` is the old e-mail address, encrypted. It is kept for RETENTION, so that a
+    notice can be mailed to it.
     """
 
     __tablename__ = "address_change"
@@ -87,9 +88,9 @@ class AddressChange(Base):
 
 
 class AddressRequest(MailedCode):
-    """A member's request for a new e-mail address, which waits for the code mailed to it.
+    """A member's request to change e-mail address, pending until they enter the mailed code.
 
-    `wanted` holds the address, encrypted, until the member's address changes.
+    `wanted` holds the new address, encrypted, until the member's address changes.
     """
 
     __tablename__ = "address_request"
@@ -100,9 +101,10 @@ class AddressRequest(MailedCode):
 
 @dataclass(frozen=True, kw_only=True)
 class RecordWarning:
-    """A warning, to a chair who appoints a member, that the member's record recently changed.
+    """Warns a chair, before appointing a member, that somebody changed the member's record.
 
-    It covers the last 90 days' changes by people who may not appoint officers in the chair's unit.
+    The change could be an attempt to take over the account. Only changes in the last 90 days count,
+    and only those by people who may not themselves appoint officers in the chair's unit.
     """
 
     cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause), *get_args(NoNoticeCause))]
@@ -193,9 +195,10 @@ def record_change(
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
-    """Record that officers who use the e-mail address `former` once shared it with this member.
+    """Flag the officers who still use `former`, the e-mail address that this member gave up.
 
-    Only the member's unit is searched, or an invented member could reveal who owns an address.
+    The member may still be able to read their mail. Only the member's unit is searched, because a
+    caller could otherwise register a fake member to learn who in another unit has an address.
     """
     query = select(Member.id).filter_by(unit=member.unit, email_index=vault.index("email", former))
     session.add_all(
@@ -207,7 +210,7 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
 def record_merge(
     session: Session, vault: Vault, member: Member, target: Member, cause: Cause
 ) -> None:
-    """Record a merge, or its undoing, as a change of e-mail address for both members."""
+    """Record a merge, or its undoing, like an e-mail change: it affects who can sign in."""
     own, other = vault.decrypt(member.personal), vault.decrypt(target.personal)
     record_change(session, vault, member, own, cause)
     record_change(
@@ -220,7 +223,7 @@ def record_merge(
 def record_change_without_notice(
     session: Session, member_ids: Collection[UUID], cause: NoNoticeCause
 ) -> None:
-    """Record a change to members' records without mailing them. A chair sees it as a warning."""
+    """Record a change without mailing the members, to warn a chair who later appoints them."""
     if _appoints_in(cause) != ROOT:
         insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])
 
@@ -285,8 +288,8 @@ def export_address_requests(
 def erase_address_changes(session: Session, member_id: UUID) -> None:
     """Erase the member's history of e-mail addresses.
 
-    If somebody else changed the address, the unsent notice is kept, so that erasing a member cannot
-    hide that their account was hijacked.
+    If somebody else changed the address, the pending notice to the old address is kept, so that
+    erasing a member cannot hide that their account was hijacked.
     """
     is_notice = AddressChange.former.is_not(None) & (AddressChange.who != str(member_id))
     notices = update(AddressChange).where(is_notice).filter_by(member_id=member_id)
@@ -325,7 +328,7 @@ def read_address(session: Session, vault: Vault, member: Member, who: str) -> Ad
 def _warnings(
     session: Session, vault: Vault, changes: Collection[AddressChange]
 ) -> list[RecordWarning]:
-    """Return warnings about recent changes by people who cannot appoint in the caller's unit."""
+    """Warn of recent changes by people who may not appoint officers in the caller's unit."""
     peers = load_tree(session).path(context.current().unit or ROOT)
     latest = {
         (each.cause, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at

@@ -1,6 +1,6 @@
 """Makes members of the people who sent the public form for joining.
 
-Take `lock_identities` before locking an application that may be admitted.
+Lock order: call `lock_identities`, which prevents duplicate members, before locking an application.
 """
 
 from contextlib import suppress
@@ -138,7 +138,7 @@ def _admit(
 def _origin(
     session: Session, vault: Vault, details: Details, prospects: list[Prospect]
 ) -> tuple[str, str | None]:
-    """Return how the applicant came to the party, and who recruited them by a personal link."""
+    """Return the applicant's source, such as `digital`, and the member who recruited them."""
     own = find_recruiter(session, vault, details["via"])
     if not prospects:
         return "recruiter" if own else details["source"], own

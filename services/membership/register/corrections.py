@@ -354,7 +354,7 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
 def publish_memberships(
     session: Session, member: Member, memberships: list[MembershipVoided]
 ) -> None:
-    """Publish the events for each of a member's membership periods, oldest first."""
+    """Publish the joining, transfer and leaving events of each of a member's memberships."""
     for each in memberships:
         has_rejoined = each is not memberships[-1]
         outbox.append(session, *_membership_events(member, each, has_rejoined=has_rejoined))

@@ -70,7 +70,7 @@ class PairResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class PairsResponse:
-    """A page of pairs. Only the first page has the `total` of all pages."""
+    """A page of pairs of possible duplicate members. Only the first page has the `total`."""
 
     items: list[PairResponse]
     next: str | None

@@ -147,9 +147,10 @@ class RegisterEntrypoints(EntrypointsBase):
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
-        """Mark a member who joined through the public form as verified. A payment does this too.
+        """Mark a member who joined through the public form as verified, as paying the fee does.
 
-        A possible duplicate gives 409 `undecided_match` until a registrar has decided the case.
+        If the member may be a duplicate, this gives 409 `undecided_match` until a registrar has
+        merged the records or declared them different people.
         """
         check_matches_decided(session, member)
         if confirm_member(session, member):
@@ -202,9 +203,9 @@ class RegisterEntrypoints(EntrypointsBase):
         query: movers.MoversQuery,
         headers: RequiredPurpose,
     ) -> Page[movers.Mover]:
-        """List the officers who can transfer a member to a unit outside the caller's units.
+        """List the officers to ask when the caller may not transfer a member to the unit `to`.
 
-        The request is recorded in the officers' access logs.
+        Their names and e-mail addresses are shown, so this is recorded in their access logs.
         """
         view = self.member_view(session, headers.purpose)
         return Page(movers.list_movers(view, tree, member, query.to), None)
@@ -258,9 +259,9 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
     def get_member_address(self, session: Session, vault: Vault, member: Member) -> AddressResponse:
-        """Show the e-mail address that an officer's invitation would go to, and who set it.
+        """Show a member's e-mail address and who set it, to check before making them an officer.
 
-        The request is recorded in the member's access log.
+        A new officer's invitation to sign in goes there. The member's access log records the read.
         """
         return read_address(session, vault, member, self.caller.subject)
 
@@ -350,7 +351,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("POST", "/duplicates/dismiss/void", "membership:write")
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
-        """Undo the decision that two members are different people, so they are listed again."""
+        """Undo the decision that two members are different, so they are listed as duplicates."""
         must_reach = partial(self.caller.must_reach, self.unit_tree(session))
         duplicates.void_dismissal(session, body, must_reach)
         return body
@@ -361,11 +362,11 @@ class RegisterEntrypoints(EntrypointsBase):
     def merge_member(
         self, session: Session, vault: Vault, member_id: UUID, body: MergeRequest
     ) -> MemberResponse:
-        """Merge a duplicate into a target member, and return the duplicate's record.
+        """Merge the duplicate `member_id` into the member `into`, and return the duplicate.
 
-        The target's missing personal data is copied from the duplicate. The caller needs the scope
-        `membership:personal`, and an officer needs their passkey. The merge is audited, and
-        reported by mail.
+        Personal data that `into` lacks is copied from the duplicate. The caller needs the scope
+        `membership:personal`, and an officer must confirm with their passkey. The merge is recorded
+        in the audit log, and the member is notified by e-mail.
         """
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Merging members"
@@ -437,7 +438,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @job(3600)
     def delete_former_addresses(self) -> bool:
-        """Delete members' old and unconfirmed e-mail addresses once they need no more mail."""
+        """Delete members' replaced and unconfirmed e-mail addresses when they are old enough."""
         with self.database.transaction() as session:
             delete_old_addresses(session)
         return False

@@ -55,7 +55,10 @@ class MatchedRecord:
 
 @dataclass(frozen=True, kw_only=True)
 class MatchResponse:
-    """A new member who may duplicate an earlier record. Both are null without `X-Purpose`."""
+    """A new `member` who may duplicate the record `earlier`.
+
+    Both fields are null unless the `X-Purpose` header states a reason for reading personal data.
+    """
 
     id: UUID
     reasons: list[Reason]
@@ -82,7 +85,7 @@ class MatchDecision:
 def list_matches(
     session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
 ) -> MatchesResponse:
-    """Return a page of new members who may be duplicates. Personal details need a `vault`."""
+    """Return a page of new members who may be duplicates. Without `vault`, omit their details."""
     new, earlier = aliased(Member), aliased(Member)
     undecided = (
         select(LikelyMatch)
@@ -128,7 +131,7 @@ def _lock_pair(
 
 
 def dismiss_match(session: Session, match: LikelyMatch, must_reach: CheckReach) -> MatchDecision:
-    """Record that a new member is not a duplicate, and confirm them if only this prevented it."""
+    """Record that a new member is not a duplicate, and apply any confirmation that this held up."""
     member, earlier = _lock_pair(session, match, must_reach)
     if "merged" in (member.status, earlier.status):
         raise Conflict("member_merged", "One of the records has been merged. Read the list again.")

@@ -126,7 +126,7 @@ class MemberSnapshot(TypedDict):
 
 
 class MergeSnapshot(TypedDict):
-    """The data needed to undo a merge. Each key of REFERENCES also lists the rows that moved."""
+    """The data needed to undo a merge, plus the moved rows' ids under each key of REFERENCES."""
 
     rejoined_after: str | None
     courses: list[tuple[str, str, int]]
@@ -169,8 +169,9 @@ def merge_members(
     """Merge a duplicate member into the target member `into_id`. Return (duplicate, changed).
 
     Personal data that the target lacks is copied from the duplicate. Raises Duplicate if the target
-    would then match a third member. `revisions` are the two members' revisions as the caller read
-    them. If the target rejoined for this merge, `rejoined_after` is the day on which they had left.
+    would then match a third member. `revisions` are the versions of the two records that the caller
+    last read, and the merge is refused if either has changed. If the target is a former member who
+    was readmitted for this merge, `rejoined_after` is the day on which they had left.
     """
     lock_identities(session)
     members = lock_members(session, member_id, into_id)

@@ -37,7 +37,8 @@ class Mover:
 def list_movers(view: MemberView, tree: Tree, member: Member, to: str) -> list[Mover]:
     """Return the nearest officers who may transfer the member from their unit to the unit `to`.
 
-    These are registrars, or chairs if the unit has no registrar or the member is an officer.
+    These are the registrars (who keep the member register) of a unit that contains both units, or
+    its chairs if it has no registrar or the member is an officer.
     """
     tree.check_known(to, "to")
     registrars = () if has_roles(view.session, member) else PROGRAMME.roles_with("register")

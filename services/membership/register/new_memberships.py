@@ -110,7 +110,7 @@ def prepare_new_memberships(
     requests: Sequence[MemberRequest],
     people: Sequence[Indexes] = (),
 ) -> list[NewMembership]:
-    """Take the lock that serialises new memberships, and build each request's member.
+    """Build an unsaved Member for each request, after taking the lock that prevents duplicates.
 
     `people` has the hashes of each request's identifying details, if they are already computed.
     """
@@ -140,7 +140,7 @@ class NewMembershipRules:
         reaches: Reaches = reaches_all,
         matches: Matches | None = None,
     ) -> None:
-        """Load what the rules need. Pass `matches` if the duplicates are already looked up."""
+        """Load the existing records to check against. Pass `matches` if duplicates are known."""
         self.accepted: list[NewMembership] = []
         self._session, self._tree, self._memberships = session, tree, memberships
         self._reaches = reaches
@@ -153,7 +153,7 @@ class NewMembershipRules:
         self._prospect_ids = _ids_of_prospects_alone(session, chosen_ids)
 
     def accept(self, new: NewMembership) -> tuple[Member, bool]:
-        """Validate a new member. Return (member, is new), with the stored member for a replay."""
+        """Validate a new member. Return (member, True), or (stored member, False) on a retry."""
         request, member = new
         earlier = self._by_id.get(member.id)
         if earlier is not None and earlier.digest == member.digest:
@@ -306,7 +306,7 @@ def _joined(member: Member) -> MemberJoined:
 
 
 def _ids_of_prospects_alone(session: Session, ids: Collection[UUID]) -> set[UUID]:
-    """Return the ids that belong to a prospect and not to any member."""
+    """Return those of `ids` that are the id of a prospect, and not also the id of a member."""
     if not ids:
         return set()
     is_member = select(Member.id).where(Member.id == Prospect.id).exists()

@@ -1,7 +1,7 @@
 """Matches single sign-on accounts to members by id, member number or personal number.
 
-That number gives access to the member's pages and roles, so changing it is treated like changing
-the e-mail address. The identity provider is trusted to state the account's number.
+Whoever has an account with a member's number can sign in as that member, so changing the number is
+guarded like changing the e-mail address. The number that the identity provider states is trusted.
 """
 
 from collections.abc import Mapping
@@ -25,9 +25,9 @@ from services.membership.roles.holders import has_roles
 
 @dataclass(frozen=True, kw_only=True)
 class SingleSignOnMatching:
-    """Statistics on the member `field` by which single sign-on accounts are matched to members.
+    """How well members can be matched to single sign-on accounts by `field`, such as their number.
 
-    `missing` counts current members with no value in it, and `repeated` counts non-unique values.
+    `missing` counts current members with no value in that field, and `repeated` non-unique values.
     """
 
     field: Annotated[str, Word(*SINGLE_SIGN_ON_FIELDS)]
@@ -39,7 +39,7 @@ def find_single_sign_on_member(session: Session, vault: Vault, claim: str) -> Si
     """Find the current member whose id or number is `claim`, as stated by the identity provider.
 
     If several members match, the record entered by head office wins, since a branch could invent a
-    member with somebody else's number. Otherwise nobody is returned, as a guess could be wrong.
+    member with somebody else's number. If that leaves no single match, nobody is returned.
     """
     try:
         if vault.single_sign_on_field == "id":
@@ -72,7 +72,7 @@ def describe_matching(session: Session, field: str) -> SingleSignOnMatching:
 def record_number_change(
     session: Session, vault: Vault, member: Member, before: PersonalData, after: PersonalData
 ) -> None:
-    """If the number that single sign-on matches on has changed, audit and report the change.
+    """If the number that identifies a member in single sign-on changed, audit it and mail them.
 
     Call `check_may_change` first.
     """

@@ -25,9 +25,10 @@ from services.membership.member_details.views import contact_of
 
 
 class UnionConsent(Base):
-    """A member's consent to be contacted about union work. It names no union.
+    """A member's consent to be contacted about trade union work. Their union is not stored here.
 
-    A merge does not move the consent, so a mistaken merge exposes nobody's contact details.
+    When duplicates are merged, the consent is not copied to the remaining record. If the two were
+    different people, that would expose the contact details of somebody who never agreed.
     """
 
     __tablename__ = "union_consent"
@@ -79,7 +80,10 @@ def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None
 def list_union_contacts(
     session: Session, vault: Vault, tree: Tree, query: UnitPageQuery
 ) -> UnionContactsResponse:
-    """Return the current members who agreed to union contact, latest first. Callers log access."""
+    """Return the current members who agreed to be contacted about union work, latest first.
+
+    The result has contact details, so the caller must write the members' access logs.
+    """
     agreed = (
         select(UnionConsent.member_id, UnionConsent.consent_at, Member.unit)
         .join(Member, Member.id == UnionConsent.member_id)

@@ -53,10 +53,11 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def start_role(
         self, session: Session, tree: Tree, body: held_roles.RoleRequest
     ) -> Created[HeldRole]:
-        """Give a member a role or a task in a unit.
+        """Give a member a role in a unit, such as treasurer, or a volunteer task.
 
-        A member who shares an e-mail address with another member gets no invitation to sign in. An
-        officer who appoints somebody must have confirmed their identity recently.
+        A new officer is not mailed the usual invitation to sign in if another member has the same
+        e-mail address. An officer who appoints somebody must have confirmed their identity
+        recently.
         """
         self._check_appointer(body.role)
         return Created(*held_roles.start_role(session, tree, body))
@@ -87,7 +88,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         held_role: HeldRole,
         body: held_roles.RoleEvaluationRequest,
     ) -> HeldRole:
-        """Set the evaluation of a role or a task."""
+        """Record how a member's role or volunteer task went: a grade from 1 to 5, and a comment."""
         self._check_role(held_role.role)
         held_role.grade, held_role.experience = body.grade, body.experience
         return held_role
@@ -166,12 +167,12 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def list_open_tasks(
         self, session: Session, tree: Tree, query: tasks.OpenTasksQuery
     ) -> Page[tasks.OpenTaskResponse]:
-        """List unassigned tasks, with members whose interests match."""
+        """List the volunteer tasks that nobody holds, each with members whose interests match."""
         return list_open_tasks(session, tree, query)
 
     @route("GET", "/tasks/counts", "membership:read")
     def get_task_counts(self, session: Session, tree: Tree, query: UnitQuery) -> TaskCounts:
-        """Count tasks, mentors and nominations. This reads no personal data."""
+        """Count a unit's volunteer tasks, mentors and nominations. This reads no personal data."""
         return count_lists(session, tree, query.unit)
 
     @route("GET", "/willing-members", "membership:read")
@@ -182,7 +183,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         query: willingness.WillingQuery,
         headers: OptionalPurpose,
     ) -> Page[willingness.WillingMember]:
-        """List the members who agreed to tasks or elected offices, most recently joined first."""
+        """List the members open to volunteer tasks or elected offices, newest members first."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = list_willing(session, tree, query)
         ids = [each.member_id for each in page.items]
@@ -215,7 +216,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         query: nominations.NominationsQuery,
         headers: OptionalPurpose,
     ) -> nominations.NominationsResponse:
-        """Show a nominating committee the expiring mandates, candidates and office holders."""
+        """Show a nominating committee the expiring terms of office, candidates and statistics."""
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         page = nominations.ending_mandates(session, tree, query)
         ids = {each.member_id for each in page.items}
@@ -266,7 +267,10 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def match_nominee(
         self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
     ) -> Nomination:
-        """Permanently link a nomination to the member it names. The nominator may not do this."""
+        """Permanently link a nomination, which has only a name, to a member in the register.
+
+        The nominator may do this only if they may also read members' contact details.
+        """
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
         return nomination
 
@@ -292,7 +296,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
     def _check_role(self, role: str) -> None:
         """Require the scope `membership:appoint` unless the role is a volunteer task.
 
-        Officer roles need the extra scope because they grant access to the web pages.
+        Officer roles, such as treasurer, need the scope because they grant permissions in Samtal.
         """
         if role not in TASK_ROLES:
             self.caller.require(APPOINT_SCOPE)

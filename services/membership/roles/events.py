@@ -23,7 +23,7 @@ Sphere = Annotated[str, Word(*SPHERES)]
 
 @dataclass(frozen=True, kw_only=True)
 class RoleStarted(MembershipFact, subject="role/{role_id}"):
-    """A member started a role or a task in a unit.
+    """A member started a role in a unit, such as treasurer, or a volunteer task, such as mentor.
 
     `first` is true for the member's first role. `days_since_joined` counts from the member's latest
     join date, and is omitted if they were imported or the date is unknown. `uninvited` is true if
@@ -47,9 +47,9 @@ class RoleStarted(MembershipFact, subject="role/{role_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class RoleEnded(MembershipFact, subject="role/{role_id}"):
-    """A member's role or task ended.
+    """A member's role in a unit, such as treasurer, or volunteer task, such as mentor, ended.
 
-    `first` and `days_since_joined` have the same values as in the start event.
+    `first` (their first role) and `days_since_joined` repeat the values in `role_started`.
     """
 
     role_id: UUID
@@ -67,8 +67,9 @@ class RoleEnded(MembershipFact, subject="role/{role_id}"):
 class RoleVoided(MembershipFact, subject="role/{role_id}"):
     """The earlier events about a member's role were wrong.
 
-    Subscribers should undo its start and end events. If the role was corrected rather than removed,
-    new events with this `revision` follow. `veteran` is as in the start event.
+    Subscribers should undo its `role_started` and `role_ended` events. If the role was corrected
+    rather than removed, new events with this `revision` follow. `veteran` marks an imported role
+    that may be over six months old, as in `role_started`.
     """
 
     role_id: UUID

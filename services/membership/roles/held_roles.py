@@ -1,4 +1,4 @@
-"""Starts, ends, lists and corrects the roles and tasks that members hold in units."""
+"""Starts, ends, lists and corrects members' roles: officer roles, offices and volunteer tasks."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -56,7 +56,7 @@ FIELDS_OF_ROLES = {
 
 
 REQUIRED_FIELDS = ("title", "sphere")
-"""Fields that are mandatory for every role that has them (see FIELDS_OF_ROLES)."""
+"""Fields that are mandatory for the roles to which they apply (see FIELDS_OF_ROLES)."""
 
 
 Refusals = dict[UUID, str]
@@ -71,11 +71,11 @@ class RoleRequest:
     member_id: UUID
     unit: UnitCode
     role: Annotated[str, Word(*ROLES)]
-    """The officer's role, the elected office or the kind of task."""
+    """An officer's role such as `chair`, or `elected_office`, or a kind of volunteer task."""
     title: Annotated[str | None, Label()] = None
     """The name of an elected office or a local task."""
     sphere: Annotated[str | None, Word(*SPHERES)] = None
-    """Whether the office is on the unit's board (`party`), outside it, or a public office."""
+    """The kind of elected office: on the unit's board (`party`), `off_board`, or `public`."""
     area: Annotated[str | None, Label()] = None
     """The area that the role concerns."""
     question: Annotated[str | None, Label()] = None
@@ -89,10 +89,10 @@ class RoleRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class RoleResponse(RoleRequest):
-    """A member's role or task in a unit."""
+    """A role that a member holds in a unit: as an officer, elected, or as a volunteer."""
 
     role: Role
-    """The officer's role, elected office or kind of task. The programme may no longer have it."""
+    """The kind of role, such as `chair`. It may since have been removed from the programme."""
     is_start_known: bool
     """False if the real start is unknown, and `started_on` is the day the role was imported."""
     ended_on: date | None
@@ -110,7 +110,10 @@ class ListedRole(RoleResponse):
     contact: ContactResponse = UNSET
     """Contact details, if `X-Purpose` is sent. Without `membership:contacts`, only the name."""
     shares_address: bool = UNSET
-    """Whether the holder shares an e-mail address. Needs `X-Purpose` and `membership:appoint`."""
+    """Whether another member has the holder's e-mail address.
+
+    It needs the `X-Purpose` header and the scope `membership:appoint`.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -136,7 +139,7 @@ class RolesQuery(UnitPageQuery):
     own: QueryFlag | None = None
     """Whether the role is in the unit itself, and not in a descendant."""
     children: QueryFlag | None = None
-    """Whether the role is in a unit directly below."""
+    """Whether the role is in a direct child of the requested unit."""
     officers: QueryFlag | None = None
     """Whether the role is an officer's role, which grants permissions."""
     leaders: QueryFlag | None = None
@@ -303,7 +306,7 @@ def erase_roles(session: Session, member_id: UUID) -> None:
 
 
 def _check_start(session: Session, tree: Tree, request: RoleRequest, held_role: HeldRole) -> None:
-    """Validate a new role, and fill in the fields derived from its member and task."""
+    """Validate a new role, and fill in `first`, `days_since_joined` and the default title."""
     check_role(request)
     check_open_unit(tree, request.unit)
     member = lock_eligible_member(
@@ -361,10 +364,10 @@ def _ended(held_role: HeldRole) -> RoleEnded:
 
 
 def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
-    """Void a member's role. Return (role, changed).
+    """Mark a member's role as entered by mistake. Returns (role, whether it changed).
 
-    `changed` is False if the role was already voided. If the voided role was marked as the member's
-    first, the earliest remaining role is marked instead. The role must be locked.
+    If it was flagged as the member's first role, the earliest remaining role gets the flag. The
+    caller must have locked the role.
     """
     if held_role.voided:
         return held_role, False
@@ -411,7 +414,7 @@ def resume_roles(
 
 
 def reassign_roles(session: Session, from_id: UUID, into_id: UUID) -> None:
-    """Move one member's roles to another, leaving the `first` flags unchanged."""
+    """Move a member's roles to another in a merge, keeping the flags that mark a first role."""
     moved, own = (lock_open_roles(session, each) for each in (from_id, into_id))
     # A merge does not move passkeys, so a chair whose record is the duplicate cannot sign in.
     check_chair_remains(session, moved)
@@ -453,7 +456,7 @@ def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
 
 
 def mark_first(session: Session, member_id: UUID) -> None:
-    """Mark the member's earliest role as their first, unless a role is already marked."""
+    """Set the `first` flag on the member's earliest role, unless one of their roles has it."""
     query = select(HeldRole).where(HeldRole.member_id == member_id, ~HeldRole.voided)
     ordered = query.order_by(HeldRole.started_on, HeldRole.id)
     held_roles = session.scalars(ordered.with_for_update()).all()

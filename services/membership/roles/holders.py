@@ -1,9 +1,9 @@
 """Protects officers' member records, so that nobody can steal or remove a role by editing one.
 
 Every use case that changes a member's identity, e-mail address, membership or unit calls
-`check_may_change` first. Jobs have no caller, and pass every check here.
+`check_may_change` first. Background jobs act for no user, and pass every check here.
 
-An officer who shares an e-mail address gets no invitation, since the other member could use it.
+No invitation to sign in is sent to a shared e-mail address, since another member could use it.
 """
 
 from collections.abc import Collection
@@ -29,7 +29,7 @@ APPOINT_SCOPE = "membership:appoint"
 IS_HELD = HeldRole.role.in_(OFFICER_ROLES) & HeldRole.ended_on.is_(None)
 
 IS_HOLDER = exists().where(IS_HELD, HeldRole.member_id == Member.id) | receives_reports(Member.id)
-"""SQL condition: the member is an officer or receives harassment reports."""
+"""SQL condition: the member is an officer, or is appointed to handle harassment reports."""
 
 
 def check_may_change(
@@ -38,9 +38,9 @@ def check_may_change(
     """Raise Forbidden if the member is an officer whose record the caller may not change.
 
     The caller must be allowed to appoint to all the member's roles, including roles that ended when
-    the member left. Officers may also change their own record, but not if `moves_roles` is set,
-    since nobody may appoint themselves. A person must have confirmed their identity recently. The
-    member must be locked.
+    the member left. Officers may also change their own record, unless the change can move or
+    restore roles (`moves_roles`, as in a merge), since nobody may appoint themselves. A human
+    caller must have confirmed their identity recently. The member's row must be locked.
     """
     about = context.current()
     if about.unit is None or not (units := _role_units(session, member, left_on)):
@@ -119,7 +119,8 @@ def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | Non
     """Return the ids of the members who share an e-mail address with a current member in `unit`.
 
     Pass the caller's unit, or the result would reveal that an address belongs to a member
-    elsewhere. Members whom an unrelated unit registered are ignored, as they could be invented.
+    elsewhere. The other member is ignored if an unrelated unit registered them, because that unit
+    could have invented them.
     """
     other = aliased(Member)
     query = (

@@ -16,7 +16,7 @@ UNIT_KINDS_OF_ROLE = {
 
 
 REQUIRED_ROLES = tuple(UNIT_KINDS_OF_ROLE)
-"""The roles that the programme requires units to fill. A unit with a vacancy needs support."""
+"""The roles that units must fill, such as chair. A vacancy flags the unit as needing support."""
 
 
 class Period:
@@ -44,12 +44,12 @@ class Period:
 
 
 class HeldRole(Period, Replayable):
-    """A role or a task that a member holds in a unit.
+    """A role, such as treasurer, or a volunteer task that a member holds in a unit.
 
     `single_role` is set for a position that only one member can hold at a time. `first` marks the
-    member's first role. `grade` and `experience` are an evaluation of the role. If `is_start_known`
-    is false, `started_on` is the day on which the role was imported. `veteran` marks an imported
-    role that may have begun more than six months before the import.
+    member's first role. `grade` and `experience` say how the role went. If `is_start_known` is
+    false, `started_on` is the day on which the role was imported. `veteran` marks an imported role
+    that may be over six months old, so that nobody knows whether the member was trained for it.
     """
 
     __tablename__ = "held_role"

@@ -26,14 +26,17 @@ MAX_CANDIDATES = 50
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsQuery(UnitPageQuery):
-    """Selects the mandates that end within `months` months."""
+    """Selects the elected offices whose terms end within `months` months."""
 
     months: Annotated[int, QueryCount(0, 120)] = 12
 
 
 @dataclass(frozen=True, kw_only=True)
 class Mandate:
-    """An elected office that ends soon. `name` needs `X-Purpose` and `membership:names`."""
+    """An elected office whose term ends soon.
+
+    The holder's `name` requires the `X-Purpose` header and the scope `membership:names`.
+    """
 
     id: UUID
     unit: UnitCode
@@ -46,7 +49,7 @@ class Mandate:
 
 @dataclass(frozen=True, kw_only=True)
 class Candidates:
-    """The candidates who have one competence.
+    """The members who are willing to stand for election and have a given `competence` (skill).
 
     `members` is their total number. `member_ids` lists up to 50 of them.
     """
@@ -75,7 +78,7 @@ class Holders:
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsResponse:
-    """A page of expiring mandates. Every page repeats the same `candidates` and `holders`."""
+    """A page of elected offices that end soon. `candidates` and `holders` are not paginated."""
 
     items: list[Mandate]
     next: str | None

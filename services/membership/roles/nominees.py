@@ -134,7 +134,7 @@ class ListedNomination:
 def nominate(
     session: Session, tree: Tree, vault: Vault, member: Member, request: NominationRequest
 ) -> tuple[Nomination, bool]:
-    """Store a nomination by a locked member. The nominee is not looked up in the register."""
+    """Store an election nomination made by `member`, whose row the caller must have locked."""
     if member.confirmed_at is None:
         raise Forbidden(
             "Your membership is not confirmed yet. Nominate once it is.",
@@ -248,7 +248,7 @@ def export_nominations(
 
 
 def _may_name(session: Session, member_id: UUID) -> ColumnElement[bool]:
-    """SQL condition: the nomination is not linked to anybody yet, but may name this member."""
+    """SQL condition: the nominee is not yet identified, but their name and unit fit this member."""
     words = select(NameWord.blind_index).where(NameWord.member_id == member_id)
     return (
         Nomination.nominee_id.is_(None)
@@ -278,7 +278,10 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
 
 
 def erase_nominations(session: Session, member_id: UUID) -> None:
-    """Delete the nominations that the member made or may be named in. Call before `erase_name`."""
+    """Delete the nominations that the member made, or whose nominee may be the member.
+
+    Call this before `erase_name`, which deletes the name hashes that find those nominations.
+    """
     session.execute(delete(Nomination).where(_is_named(member_id) | _may_name(session, member_id)))
 
 

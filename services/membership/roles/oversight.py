@@ -41,7 +41,8 @@ def find_overseers(
 ) -> tuple[str, list[UUID]]:
     """Choose the chairs to tell that `reader_id` read many people's details. Return (unit, chairs).
 
-    The unit is the lowest that contains all the reader's roles, so they cannot choose who is told.
+    `unit` is the lowest unit that contains `used_units` and every unit where the reader has a role.
+    The reader therefore cannot choose who is told by choosing which role to use.
     """
     held = select(HeldRole.unit).where(IS_HELD, HeldRole.member_id == reader_id)
     unit = _unit_above_all(tree, [*used_units, *session.scalars(held)])
@@ -65,9 +66,10 @@ def _chairs(session: Session, units: Collection[str]) -> dict[str, set[UUID]]:
 
 
 def _chairs_to_notify(chairs: Mapping[str, set[UUID]], reader_id: UUID | None) -> list[UUID]:
-    """Choose the chairs to notify of a bulk read. `chairs` lists them by unit, nearest first.
+    """Choose the chairs to tell that `reader_id` read many people's details.
 
-    If the reader is a chair, the chairs above are preferred, then fellow chairs, then the reader.
+    `chairs` lists them by unit, nearest first, and the nearest are told. If the reader is one of
+    those, a higher unit's chairs are told, or else the reader's fellow chairs, or else the reader.
     """
     own, *above = chairs.values()
     choices = [*above, own - {reader_id}, own] if reader_id in own else [own, *above]

@@ -1,4 +1,7 @@
-"""Harassment reports and their recipients, whose records are protected like party officers'."""
+"""Harassment reports, and the members who are appointed to handle them.
+
+Editing those members' records is restricted in the same way as for the party's top officers.
+"""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -29,9 +32,9 @@ class HarassmentContacts(Base):
 
 
 class ReportRecipient(Base):
-    """A member who is or was named as a recipient of harassment reports.
+    """A member who is or was appointed to handle harassment reports.
 
-    All former recipients are kept, so that the table does not reveal who has received a report.
+    Everybody ever appointed is kept. Keeping only those with a report would reveal who has one.
     """
 
     __tablename__ = "report_recipient"
@@ -75,10 +78,10 @@ class HarassmentReport(Base):
             self.second_closure = closure
 
     def waiting_for(self, member_id: UUID) -> UUID | None:
-        """Return the other recipient, if their access is suspended and `member_id` may restore it.
+        """Return the report's other recipient, if `member_id` may lift their suspended access.
 
-        `member_id` may do so even after their own passkeys were reset, but not after their e-mail
-        address changed. The report thus survives if both recipients lose their passkeys.
+        A recipient whose own e-mail address has changed may not. One whose passkeys were reset may,
+        as otherwise nobody could read the report again if both recipients lost their passkeys.
         """
         other = self.second if member_id == self.first else self.first
         is_trusted = self.closure_of(member_id) != "address"
@@ -109,7 +112,10 @@ class ReportRecipientReset(MembershipFact, subject="member/{member_id}"):
 
 
 def close_reports(session: Session, member_id: UUID, closure: Literal["reset", "address"]) -> None:
-    """Suspend a member's access to harassment reports, as their account may have a new owner."""
+    """Suspend a member's access to the harassment reports that they handle.
+
+    After a passkey reset or a new e-mail address, somebody else may control the member's account.
+    """
     if not is_recipient(session, member_id):
         return
     pairs = [each.members for each in session.scalars(select(HarassmentContacts))]

@@ -35,16 +35,16 @@ from services.membership.roles.willingness import (
 )
 
 MAX_MEMBERS = 50
-"""The maximum number of members listed per task."""
+"""The maximum number of suitable members that are suggested for one volunteer task."""
 
 Description = Annotated[str | None, Note(high=1000)]
 
 
 class LocalTask(Replayable):
-    """A volunteer task defined by a unit.
+    """A volunteer task that a unit has defined, such as making coffee at meetings.
 
-    The task counts as assigned while a member holds a role for it. `digest` is the hash
-    of the request that created the task.
+    A member is assigned to the task by a HeldRole with its `task_id`. `digest` is the hash of the
+    request that created the task.
     """
 
     __tablename__ = "local_task"
@@ -69,10 +69,9 @@ class TaskRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenTasksQuery(UnitPageQuery, InterestQuery):
-    """Filters for unassigned tasks.
+    """Filters for the list of volunteer tasks that nobody holds.
 
-    With `competence`, `member_ids` lists members who have that competence, regardless of their
-    interests.
+    Each task suggests members with matching interests or, if `competence` is set, with that skill.
     """
 
     competence: VocabularyText | None = None
@@ -98,7 +97,7 @@ class WithdrawTaskRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenTaskResponse:
-    """An unassigned task.
+    """A volunteer task that nobody holds, such as making coffee at meetings.
 
     `member_ids` lists suitable members. `truncated` is true if there are more.
     """
@@ -138,9 +137,9 @@ def change_task(session: Session, task: LocalTask, request: TaskPatch) -> None:
 
 
 def withdraw_task(session: Session, task: LocalTask) -> None:
-    """Withdraw an unassigned task. The caller must hold the row lock.
+    """Withdraw a volunteer task that nobody holds. The caller must hold the row lock.
 
-    The roles of the task's earlier holders keep its title.
+    Members who held the task earlier still have its title in their list of past roles.
     """
     if not task.withdrawn:
         _check_not_held(session, task)
@@ -173,11 +172,10 @@ def select_open_tasks(tree: Tree, unit: str) -> Select[LocalTask]:
 
 
 def list_open_tasks(session: Session, tree: Tree, query: OpenTasksQuery) -> Page[OpenTaskResponse]:
-    """Return a page of unassigned tasks in a unit and its sub-units.
+    """Return a page of the volunteer tasks that nobody holds, in a unit and its sub-units.
 
-    Each task lists willing members from the task's unit and its sub-units, newest members first. By
-    default, the listed members share an interest with the task. If `query.competence` is set,
-    members with that competence are listed instead.
+    Each task suggests members of its unit and sub-units who have offered to help, newest first.
+    They share an interest with the task or, if `query.competence` is set, have that skill.
     """
     check_word(session, "competence", query.competence)
     statement = select_open_tasks(tree, query.unit).where(

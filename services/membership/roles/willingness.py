@@ -1,4 +1,4 @@
-"""Members who agreed to be considered for tasks or elected offices."""
+"""Members who agreed to be asked to take small voluntary tasks, or to stand for elected office."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
@@ -30,10 +30,7 @@ ConsentingMember = Row[UUID, str, list[str], list[str]]
 
 
 class TaskConsent(Base):
-    """A member's consent to be considered for tasks or elected offices.
-
-    A member without a row has not consented.
-    """
+    """A member's consent to be asked about voluntary tasks or elected offices. No row means no."""
 
     __tablename__ = "willingness"
 
@@ -45,7 +42,7 @@ class TaskConsent(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class WillingnessRequest:
-    """Whether a member is willing to be considered for tasks and for elected offices."""
+    """Whether a member may be asked to take small voluntary tasks, and to stand for election."""
 
     tasks: bool
     offices: bool
@@ -59,7 +56,7 @@ class WillingnessResponse(WillingnessRequest):
 
 @dataclass(frozen=True, kw_only=True)
 class WillingQuery(UnitPageQuery):
-    """Filters for willing members. `tasks` and `offices` select by what they agreed to."""
+    """Filters for members who may be asked to take voluntary `tasks` or elected `offices`."""
 
     tasks: QueryFlag | None = None
     offices: QueryFlag | None = None
@@ -69,11 +66,11 @@ class WillingQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class WillingMember:
-    """A member who agreed to be considered for tasks, elected offices or both.
+    """A member who agreed to be considered for voluntary tasks, elected offices or both.
 
-    `held_roles` counts the roles and tasks that they hold in the listed units. The name requires
-    the `X-Purpose` header and the `membership:names` scope. `membership:nominations` adds the
-    `contact` of members who agreed to elected offices.
+    `held_roles` counts their current roles and tasks in the requested unit and below it. `name`
+    requires the `X-Purpose` header and the `membership:names` scope. The scope
+    `membership:nominations` adds the `contact` of members who agreed to elected offices.
     """
 
     member_id: UUID
@@ -89,10 +86,7 @@ class WillingMember:
 
 
 def set_consent(session: Session, member: Member, request: WillingnessRequest) -> TaskConsent:
-    """Store the member's consent, replacing any earlier one.
-
-    The member must be locked.
-    """
+    """Store whether a member may be asked about tasks and elected offices. Lock `member` first."""
     if member.status != "member":
         raise Conflict("not_current_member", "Only present members can agree to tasks and offices.")
     member.check_no_code_name()
@@ -105,10 +99,10 @@ def set_consent(session: Session, member: Member, request: WillingnessRequest) -
 def consenting_members(
     session: Session, tree: Tree, units: Collection[str], agreed: InstrumentedAttribute[bool]
 ) -> Sequence[ConsentingMember]:
-    """Return the consenting members in these units' subtrees, most recently joined first.
+    """Return the members in these units' subtrees who gave a consent, most recently joined first.
 
-    The `agreed` argument is the consent column to check: `TaskConsent.tasks` or
-    `TaskConsent.offices`.
+    `agreed` selects the consent: `TaskConsent.tasks` (to be asked about voluntary tasks) or
+    `TaskConsent.offices` (to be asked to stand for election).
     """
     query = (
         select(Member.id, Member.unit, Member.interests, Member.competences)

@@ -1,1 +1,1 @@
-"""Welcoming new members: call lists, phone calls, mentors, and the steps to a first task."""
+"""Welcoming new members: call lists, phone calls, mentors, and the progress of their onboarding."""

@@ -88,11 +88,11 @@ class CallListQuery(UnitPageQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class CallCounts:
-    """The number of people on each call list.
+    """The number of people on each of the lists of people to phone.
 
-    `newcomers` wait for the welcome call, and `prospects` wait to be called. `offers` are other new
-    members who must be offered training, and `fees` are other members whose fee has expired. `all`
-    is the sum of those four lists.
+    `newcomers` await a welcome call, and `prospects` are non-members who await a call. `offers` are
+    further new members who must be offered training, and `fees` are further members whose fee has
+    expired. Nobody is on two of these four lists, and `all` is their sum.
 
     `leaving` members said that they want to leave. `done` people were called or offered training in
     the last 30 days, and need no call now. `requests` are the prospects from the public form whom
@@ -111,9 +111,9 @@ class CallCounts:
 
 @dataclass(frozen=True, kw_only=True)
 class LatestCall:
-    """The latest call to a person. For a prospect, `id` is the record of asking them to join.
+    """The latest phone call to a member, or the latest time that a prospect was asked to join.
 
-    `caller_name` needs `X-Purpose`, and is null if the caller was a system or has been erased.
+    `caller_name` needs the `X-Purpose` header, and is null if the caller was a system or is erased.
     """
 
     id: UUID
@@ -124,7 +124,7 @@ class LatestCall:
 
 @dataclass(frozen=True, kw_only=True)
 class FirstTask:
-    """The local task that a member has held longest. `id` is their role's id, not the task's."""
+    """The volunteer task that a member has held longest. `id` is the id of their role in it."""
 
     id: UUID
     unit: UnitCode
@@ -190,7 +190,7 @@ class PersonToCall:
 
 @dataclass(frozen=True, kw_only=True)
 class FoundPeople:
-    """Up to 50 members and 50 prospects. If `truncated` is true, narrow the search."""
+    """The result of a search: up to 50 members and 50 prospects. `truncated` means more matched."""
 
     items: list[PersonToCall]
     truncated: bool
@@ -241,7 +241,7 @@ def list_mentors(session: Session, units: Sequence[str]) -> Sequence[Row[UUID, s
 
 
 def awaits_welcome() -> ColumnElement[bool]:
-    """SQL condition: the member joined recently, accepts calls, and has not yet answered one."""
+    """SQL condition: the member is new, accepts calls, and has not yet answered a welcome call."""
     if not WELCOME_WITHIN:
         return false()
     since = clock.today() - timedelta(days=WELCOME_DAYS)
@@ -307,7 +307,7 @@ def _calls(next_call: ColumnElement[bool], *members: ColumnElement[bool]) -> Sta
 
 
 def _is_paused() -> ColumnElement[bool]:
-    """SQL condition: the prospect was called recently, and has not contacted the party since."""
+    """SQL condition: it is too soon to call the prospect again, unless they got in touch since."""
     today = clock.today()
     later, no_reply = (
         today - timedelta(days=DAYS_TO_NEXT_CALL[answer] or 0) for answer in ("later", "no_reply")
@@ -340,9 +340,9 @@ def _seconds(when: Any) -> ColumnElement[int]:
 
 
 def _awaits_offer() -> ColumnElement[bool]:
-    """SQL condition: the party must still offer the member training.
+    """SQL condition: the member is entitled to a course, and has not yet been offered it.
 
-    This also holds just after joining, before the training service has reported what is owed.
+    It also holds on the day of joining, until the training service reports the entitlements.
     """
     kinds = STEPS.keys() & PROGRAMME.obligations.keys()
     if not kinds:

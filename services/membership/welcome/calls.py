@@ -49,10 +49,7 @@ DAYS_TO_NEXT_CALL = {
     "no_reply": 2,
     "wants_to_leave": None,
 }
-"""Maps a member's answer to the number of days until the next call.
-
-Payments take a few days to be registered. Members who want to leave the party are not called again.
-"""
+"""Maps a phone call's outcome to the days until the next call, or None for no more calls."""
 
 
 ANSWERS = tuple(DAYS_TO_NEXT_CALL)
@@ -63,7 +60,7 @@ TALKED_ANSWERS = ("reached", "will_pay", "wants_to_leave")
 
 _OBLIGATION = PROGRAMME.obligations.get(WELCOME_CALL)
 WELCOME_WITHIN = timedelta(days=_OBLIGATION.within_days or 0 if _OBLIGATION else 0)
-"""The deadline for the welcome call after joining, or zero if the programme promises no call."""
+"""How soon after joining a member must be phoned, or zero if the party promises no such call."""
 
 
 class MemberCall(Acted, Replayable):
@@ -201,8 +198,8 @@ def reassign_calls(session: Session, from_id: UUID, into_id: UUID) -> None:
 def publish_welcomes(session: Session, *members: Member) -> Iterator[None]:
     """Publish MemberWelcomed and WelcomeVoided for the changes made in the `with` block.
 
-    Use it around every change to a member's calls or memberships, except erasure, which keeps the
-    counts. The caller must hold the row locks on the members.
+    Use it around every change to a member's phone calls or memberships, except erasure, which must
+    not change the statistics. The caller must hold the row locks on the members.
     """
     before = Counter(each for member in members for each in _welcomes(session, member))
     yield
@@ -242,7 +239,7 @@ def latest_calls(session: Session, member_ids: Collection[UUID]) -> dict[UUID, M
 
 
 def calls_since_joining(session: Session, member: Member) -> Sequence[MemberCall]:
-    """Return the calls of the member's latest membership, oldest first."""
+    """Return the phone calls to the member since they last joined the party, oldest first."""
     query = select(MemberCall).where(
         MemberCall.member_id == member.id,
         MemberCall.called_on >= member.joined_on,
@@ -264,7 +261,7 @@ def has_talked() -> ColumnElement[bool]:
 
 @cache  # Building an alias takes milliseconds, and every officer's page counts the calls.
 def is_latest_call() -> ColumnElement[bool]:
-    """SQL condition: the call is the member's latest since they joined or last paid."""
+    """SQL condition: the phone call is the latest to the member since they joined or last paid."""
     other = aliased(MemberCall)
     is_superseded = exists().where(
         other.member_id == MemberCall.member_id,

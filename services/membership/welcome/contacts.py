@@ -32,7 +32,8 @@ Relation = Literal["mentor", "mentee", "officer"]
 class ContactChoice(Base):
     """Which personal details a member shows to their mentor, mentees or local members.
 
-    A merge does not move the choice, so a mistaken merge exposes nobody's details.
+    When two member records are merged, the choice is not transferred. If they were in fact two
+    people, one person's choice would otherwise expose the other's details.
     """
 
     __tablename__ = "contact_choice"
@@ -99,7 +100,7 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
 def officers_to_ask(
     session: Session, vault: Vault, tree: Tree, units: Sequence[str]
 ) -> list[OwnContact]:
-    """Return the nearest welcome officers and chair in `units` who have chosen to be visible."""
+    """Return the welcome officers and chair who share their details, from the nearest unit."""
     query = select(HeldRole).where(
         HeldRole.unit.in_(units),
         HeldRole.role.in_(CONTACT_ROLES),

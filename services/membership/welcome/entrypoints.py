@@ -71,7 +71,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         query: call_lists.CallListQuery,
         headers: OptionalPurpose,
     ) -> Page[call_lists.PersonToCall]:
-        """List the people to call in a unit and its descendants, the most urgent first."""
+        """List who is due a call, such as a welcome call, in and below a unit, by urgency."""
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
         page = call_lists.list_people(session, tree, query)
         return Page(describe_people(view, tree, query.unit, page.items, "list"), page.next)
@@ -80,7 +80,7 @@ class WelcomeEntrypoints(EntrypointsBase):
     def get_call_counts(
         self, session: Session, tree: Tree, query: UnitQuery
     ) -> call_lists.CallCounts:
-        """Count the people on each call list. This reads no personal data."""
+        """Count the people on each list of people to phone. This reads no personal data."""
         return call_lists.count_people(session, tree, query.unit)
 
     @route("POST", "/call-list/search", CONTACTS_SCOPE, writes=False)
@@ -92,9 +92,9 @@ class WelcomeEntrypoints(EntrypointsBase):
         body: PersonSearchRequest,
         headers: RequiredPurpose,
     ) -> call_lists.FoundPeople:
-        """Search all members and prospects, and return the same details as a call list has.
+        """Search all members and prospects, and return the details needed to phone them.
 
-        Each result is recorded in the access log.
+        The results have the format of `GET /call-list`. Each is recorded in the access log.
         """
         unit = body.unit or self.caller.unit
         view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
@@ -149,7 +149,7 @@ class WelcomeEntrypoints(EntrypointsBase):
 
     @route("GET", "/members/<uuid:member_id>/journey", "membership:read")
     def get_journey(self, session: Session, member: Member) -> JourneyResponse:
-        """Show a member's onboarding progress, from joining the party to their first task."""
+        """Show a member's onboarding progress, from joining to their first volunteer task."""
         return describe_journey(session, member)
 
     @route("GET", "/path", "membership:read")

@@ -1,4 +1,4 @@
-"""Tracks a new member's progress from joining to their first task."""
+"""Tracks a new member's onboarding: welcome call, courses, first activity and voluntary task."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -103,7 +103,10 @@ COMPLETION_COLUMNS = {
 
 
 def is_new_member() -> ColumnElement[bool]:
-    """SQL condition: the member is new or owed a training offer. Outer-join `Journey` first."""
+    """SQL condition: the member joined in the last six months, or still awaits a course offer.
+
+    Nobody matches after OWED_MONTHS. The query must outer-join `Journey`.
+    """
     since = clock.add_months(clock.today(), -NEW_MEMBER_MONTHS)
     owed_since = clock.add_months(clock.today(), -OWED_MONTHS)
     return and_(
@@ -156,7 +159,7 @@ class AttendedData:
 
 @dataclass(frozen=True, kw_only=True)
 class Step:
-    """One training step. `due_on` is the deadline for offering the training."""
+    """The dates of one course in a member's onboarding. `due_on` is the deadline to offer it."""
 
     due_on: date | None
     offered_on: date | None
@@ -172,9 +175,9 @@ class Steps:
 
 @dataclass(frozen=True, kw_only=True)
 class WelcomeCall:
-    """The step of calling a new member. `due_on` is the programme's deadline.
+    """A new member's welcome call, which should be made by `due_on`.
 
-    `called_on` is the day of the first call, and `completed_on` that of the first conversation.
+    `called_on` is the day of the first attempt, and `completed_on` the day they first answered.
     """
 
     due_on: date
@@ -184,7 +187,7 @@ class WelcomeCall:
 
 @dataclass(frozen=True, kw_only=True)
 class JourneyResponse(Steps):
-    """A member's onboarding steps. If `has_unknown_past` is true, some may be unrecorded."""
+    """A member's onboarding steps. `has_unknown_past` means that some may predate our records."""
 
     member_id: UUID
     unit: UnitCode
@@ -362,9 +365,9 @@ def store_owed_training(session: Session, obligations: Sequence[Obligation]) -> 
 def store_first_days(
     session: Session, column: InstrumentedAttribute[date | None], days: Iterable[tuple[UUID, date]]
 ) -> None:
-    """Store each member's earliest date in the given `Journey` column.
+    """Store the earliest day, stored or given, on which each member took an onboarding step.
 
-    A date that is already stored is replaced only by an earlier date.
+    `column` is the step's date column, such as `Journey.first_activity_on`.
     """
     first_days: dict[UUID, date] = {}
     for member, day in days:
@@ -391,7 +394,7 @@ def erase_journey(session: Session, member_id: UUID) -> None:
 
 
 def erase_owed_training(session: Session, member_id: UUID, opened_on: date) -> None:
-    """Delete the training obligations created when the member joined on `opened_on`."""
+    """Delete the duties to offer a member training that arose from joining on `opened_on`."""
     of_membership = (OwedTraining.member_id == member_id) & (OwedTraining.opened_on == opened_on)
     session.execute(delete(OwedTraining).where(of_membership))
 
@@ -417,7 +420,7 @@ def merge_journeys(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 def courses_of(session: Session, member_id: UUID) -> list[tuple[str, str, int]]:
-    """Return (kind, day, count) for the member's completed courses, as `return_courses` needs."""
+    """Return (course kind, day, count) for a member's completions, so a merge can be undone."""
     done = CompletedTraining
     rows = session.scalars(select(done).where(done.member_id == member_id, done.kind.in_(STEPS)))
     return [(row.kind, str(row.completed_on), row.count) for row in rows]
@@ -426,7 +429,7 @@ def courses_of(session: Session, member_id: UUID) -> list[tuple[str, str, int]]:
 def return_courses(
     session: Session, member_id: UUID, into_id: UUID, courses: Iterable[tuple[str, str, int]]
 ) -> None:
-    """Move course completions back to the duplicate when a merge is undone.
+    """Undo a merge's move of course completions, from the survivor `into_id` to `member_id`.
 
     The training service moves its own records back, but publishes no events about that.
     """
@@ -439,7 +442,7 @@ def return_courses(
 
 
 def _lock_journeys(session: Session, members: Collection[UUID]) -> None:
-    """Lock the members' `Journey` rows until the commit, creating any that are missing."""
+    """Lock the members' onboarding progress rows until the commit, creating any missing rows."""
     upsert_all(session, Journey, [{"member_id": member} for member in members], "member_id")
 
 

@@ -28,9 +28,10 @@ class PathQuery(UnitQuery):
 
 @dataclass(frozen=True, kw_only=True)
 class PathSteps:
-    """How many people took each step from prospect to active member, among those new in one year.
+    """How many of one year's new people took each step from prospect to active member.
 
-    `prospects` includes all new members. Steps after `joined` count only within a year of joining.
+    `prospects` also counts new members who were never registered as prospects. The steps after
+    `joined` count only if taken within a year of joining.
     """
 
     prospects: int
@@ -73,7 +74,7 @@ def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathRes
 def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
     """Select the memberships that began in the unit that year, at most one for each person.
 
-    As on the goal board, somebody who left earlier in the same year is not a new member.
+    As in the recruitment goal, somebody who left and rejoined in the same year is not new.
     """
     first, last = date(year, 1, 1), date(year, 12, 31)
     counts = (Member.status != "merged") & ~Member.has_code_name
@@ -97,7 +98,7 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
 
 
 def _is_imported(membership: type[Member | PastMembership]) -> ColumnElement[bool]:
-    """SQL condition: the membership was imported, so its first steps were never recorded."""
+    """SQL condition: the membership was imported, so Samtal never saw the member being welcomed."""
     is_from_file = Member.imported_on.is_not(None) & (membership.joined_on <= Member.imported_on)
     is_inexact = membership.joined_precision != "day"
     return or_(membership.source == "import", is_from_file, is_inexact).label("imported")

@@ -20,7 +20,7 @@ MONTHS = (3, 6, 12, 18, 24, 36, 48, 60, 84, 120)
 """The lengths of membership, in months, at which a retention curve can have a point."""
 
 MIN_AT_RISK = 20
-"""The fewest members who must still be observed in a month for a retention curve to continue."""
+"""A retention curve ends where fewer members than this remain to base the estimate on."""
 
 Grouping = Literal["unit", "year", "source"]
 
@@ -28,7 +28,7 @@ Grouping = Literal["unit", "year", "source"]
 @dataclass(frozen=True, kw_only=True)
 class RetentionQuery(UnitQuery):
     by: Grouping = "unit"
-    """Whether to give one curve per child `unit`, or (party only) per `year` or `source`."""
+    """One curve per child `unit`, or (party only) per joining `year` or recruitment `source`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,9 +41,10 @@ class CurvePoint:
 
 @dataclass(frozen=True, kw_only=True)
 class Curve:
-    """One group's retention curve.
+    """The share of a group's members who are still members at various times after joining.
 
-    `name` is a unit's name, a year or a source. `members` is rounded down to tens.
+    `name` is the group's unit, joining year or recruitment source. `members` is the group's size,
+    rounded down to tens.
     """
 
     by: Literal["all", "unit", "year", "source"]
@@ -65,26 +66,26 @@ class RetentionResponse:
 
 @dataclass
 class LifeTable:
-    """Counts memberships by month of membership. The first month is 1."""
+    """Per month since joining, how many memberships enter the data, drop out of it, or end."""
 
     entries: Counter[int] = field(default_factory=Counter)
     exits: Counter[int] = field(default_factory=Counter)
     departures: Counter[int] = field(default_factory=Counter)
 
     def add(self, entry: int, end: int, *, has_left: bool, count: int = 1) -> None:
-        """Add memberships that were observed after month `entry`, up to and including `end`."""
+        """Add `count` memberships whose data covers months `entry + 1` to `end` after joining."""
         self.entries[entry] += count
         self.exits[end] += count
         self.departures[end] += count * has_left
 
     def step(self, after: int, until: int) -> Numbers:
-        """Return how many memberships were observed between the two months, and how many ended."""
+        """Return how many memberships have data in months `(after, until]`, and how many ended."""
         entered = sum(count for month, count in self.entries.items() if month < until)
         gone = sum(count for month, count in self.exits.items() if month <= after)
         return entered - gone, sum(self.departures[month] for month in range(after + 1, until + 1))
 
     def estimate(self, min_at_risk: int = MIN_AT_RISK) -> dict[int, float]:
-        """Return the share of members retained after each month, until too few are observed."""
+        """Return the share still members after each month, while `min_at_risk` members remain."""
         shares, share, at_risk = {}, 1.0, 0
         for month in range(1, MONTHS[-1] + 1):
             at_risk += self.entries[month - 1] - self.exits[month - 1]
@@ -127,7 +128,7 @@ def _curve(
 
 
 def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str, dict[int, float]]:
-    """Return each group's retention at `months`, without points that could reveal a member."""
+    """Return each group's retention at `months`, except where small counts reveal who left."""
     shares = {key: table.estimate() for key, table in groups.items()}
     published: dict[str, dict[int, float]] = {key: {} for key in groups}
     # Groups that are hidden so that a small group cannot be found by subtraction. They stay hidden
@@ -161,7 +162,7 @@ def _is_publishable(step: Numbers) -> bool:
 
 
 def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -> Sequence[Any]:
-    """Count all memberships by group, first and last month observed, and whether they ended."""
+    """Count memberships by group, first and last month with data, and whether the member left."""
     spells = _spells(by, as_of).c
     part = _sql_part(spells.part, tree, ROOT, tree.path(unit)) if by == "unit" else spells.part
     followed = (_position(as_of) - spells.joined) // 31
@@ -183,7 +184,7 @@ def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -
 def _tables(
     rows: Sequence[Any], tree: Tree, unit: str, by: Grouping
 ) -> tuple[LifeTable, dict[str, LifeTable]]:
-    """Return a life table for all memberships that began in the unit, and one for each group."""
+    """Sum the rows from `_count` into a LifeTable for the whole unit, and one per curve."""
     keys = {code: child for child in tree.children(unit) for code in tree.subtree(child)}
     keys[unit] = unit
     whole, groups = LifeTable(), defaultdict[str, LifeTable](LifeTable)
@@ -198,7 +199,7 @@ def _tables(
 
 
 def _spells(by: Grouping, as_of: date) -> CTE:
-    """Select each membership once. A member who rejoined has several."""
+    """Select one row per period of membership, so a member who rejoined has several rows."""
 
     def select_spells(
         spell: type[Member | PastMembership], began_in: Any, reason: Any, is_rejoin: Any
@@ -233,9 +234,10 @@ def _spells(by: Grouping, as_of: date) -> CTE:
 
 
 def _sql_part(began_in: Any, tree: Tree, unit: str, path: Collection[str]) -> Any:
-    """Build SQL that maps the unit `began_in` to the child of `unit` that contains it.
+    """Build SQL that maps the unit where a member joined to the child of `unit` containing it.
 
-    Children on `path` are split further, so that one scan gives the groups of every level.
+    A child that is in `path` is split into its own children in turn, so that one query counts the
+    members at every level of `path`.
     """
     if unit not in path:
         return unit

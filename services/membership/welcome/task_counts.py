@@ -1,4 +1,4 @@
-"""Counts the entries in the caller's lists of tasks, mentors and nominations."""
+"""Counts a unit's volunteer tasks, mentors and nominations for elected offices."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -17,7 +17,7 @@ from services.membership.welcome.mentorships import MentorshipsQuery, select_men
 
 @dataclass(frozen=True, kw_only=True)
 class TaskCounts:
-    """The length of each list of tasks, mentors and nominations.
+    """The length of each list of volunteer tasks, mentors and nominations for elected offices.
 
     `willing` counts the members who are open to tasks, and `candidates` those open to elected
     offices. `ending_mandates` counts the elected offices that end within twelve months.

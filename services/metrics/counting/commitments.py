@@ -1,4 +1,4 @@
-"""Counts fulfilled commitments.
+"""Counts the commitments (duties set by the party) that each unit has fulfilled.
 
 A yearly commitment counts until the end of its year. Other commitments never expire.
 """
@@ -22,9 +22,9 @@ COMMITMENTS = MeasureFamily("commitments.")
 
 
 class CountedCommitment(Base):
-    """The net change in the fulfilment of a unit's commitment on one day.
+    """The net change on one day in whether a unit has fulfilled a commitment (a duty).
 
-    Each fulfilment adds 1 to `count`, and each reopening subtracts 1.
+    Each fulfilment adds 1 to `count`, and each undone fulfilment subtracts 1.
     """
 
     __tablename__ = "counted_commitment"
@@ -38,9 +38,10 @@ class CountedCommitment(Base):
 def apply_commitments(
     session: Session, events: Sequence[Event[CommitmentData | ReopenedData]]
 ) -> list[Increment]:
-    """Store fulfilled and reopened commitments and return the counter increments.
+    """Store events about units' commitments (duties), and return the changes to the counters.
 
-    Commitments that are not in the programme are stored too. The caller must have locked the units.
+    Commitments that the party has not configured are stored too. The caller must have locked the
+    units.
     """
     counts: Counter[tuple[str, str, date]] = Counter()
     for event in events:
@@ -63,7 +64,7 @@ def apply_commitments(
 
 
 def recount_commitments(session: Session) -> list[Increment]:
-    """Return the increments that correct the counters after the programme's commitments changed.
+    """Return the counter corrections needed after the party redefined units' commitments (duties).
 
     The caller must have locked the units.
     """
@@ -98,13 +99,13 @@ def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment
 
 
 def open_commitments(session: Session, unit: str, unit_kind: str, day: date) -> list[str]:
-    """Return the keys of the unit's commitments that are unfulfilled on `day`."""
+    """Return the keys of the commitments (duties) that the unit has not fulfilled on `day`."""
     fulfilled = fulfilled_on_day(session, [unit], day)
     return [key for key in CATALOGUE if applies_to(key, unit_kind) and (unit, key) not in fulfilled]
 
 
 def fulfilled_on_day(session: Session, units: Collection[str], day: date) -> set[tuple[str, str]]:
-    """Return the unit and the key of each commitment that is fulfilled on `day`."""
+    """Return (unit, key) for each commitment (a unit's duty) that is fulfilled on `day`."""
     counts: dict[tuple[str, str], dict[date, int]] = defaultdict(dict)
     rows = select(CountedCommitment.__table__).where(CountedCommitment.unit.in_(units))
     for unit, key, changed_on, count in session.execute(rows):
@@ -119,11 +120,10 @@ def _is_fulfilled(key: str, counts: Mapping[date, int], day: date) -> bool:
 
 
 def _intervals(key: str, counts: Mapping[date, int]) -> Iterator[Interval]:
-    """Yield the date intervals during which the commitment is fulfilled.
+    """Yield the date intervals during which the commitment (a unit's duty) `key` is fulfilled.
 
-    The `counts` argument maps each day to fulfilments minus reopenings. The commitment is fulfilled
-    while the running total is positive. For a yearly commitment, the running total resets every
-    year.
+    `counts` maps each day to fulfilments minus undone fulfilments. The commitment is fulfilled
+    while the running total is positive. For a yearly commitment, the total resets every year.
     """
     days = sorted(counts)
     total, year = 0, 0

@@ -31,7 +31,7 @@ The measures of roles are stocks too. All others are flows, which start from zer
 """
 
 FIRST_TASK = "first_task."
-"""Prefix of the measures that form a histogram of days from joining to a first task."""
+"""Prefix of the counters `first_task.<n>`: members who first took a task n days after joining."""
 
 
 class DayCounter(Base):
@@ -185,10 +185,10 @@ class UnitHistory:
         return tuple(path)
 
     def spread(self, unit: str, day: date, amount: int, *, stock: bool) -> Iterator[Share]:
-        """Yield (unit, day, amount) for the unit and for each of its ancestors on that day.
+        """Yield the counter changes, as (unit, day, amount), for a unit and its ancestors on `day`.
 
-        Set `stock` if the measure is a running total. If the unit moves later, extra tuples then
-        transfer the amount from the old ancestors to the new ones.
+        Set `stock` if the measure is a running total. If the unit gets a new parent after `day`,
+        extra changes then transfer the amount from the old ancestors to the new ones.
         """
         path = self._fixed_path(unit) or self.path(unit, day)
         yield from ((ancestor, day, amount) for ancestor in path)

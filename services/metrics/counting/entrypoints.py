@@ -44,7 +44,10 @@ Method = TypeVar("Method")
 
 
 def subscribe_rules(rules: Mapping[str, Callable[..., object]]) -> Callable[[Method], Method]:
-    """Subscribe a method to each rule's event type, with the data class that the rule takes."""
+    """Return a decorator that subscribes a method to every event type in `rules`.
+
+    A rule is the function that counts one event type. Its type hints give the event's data class.
+    """
 
     def register(method: Method) -> Method:
         for event_type, rule in rules.items():

@@ -78,7 +78,7 @@ def policy_input_answered(event: Event[PolicyAnswerData]) -> Iterator[Increment]
 
 
 def task_started(event: Event[TaskData]) -> Iterator[Increment]:
-    """Add a member's first task to the histogram of days since joining."""
+    """Count a member's first voluntary task in a histogram of the days since they joined."""
     data = event.data
     if data.first and data.days_since_joined is not None:
         measure = FIRST_TASKS.of(str(data.days_since_joined))

@@ -48,9 +48,9 @@ def member_transferred(data: TransferredData) -> Iterator[Increment]:
 
 
 def member_merged(data: MergedData) -> Iterator[Increment]:
-    """Reverse the increments of a duplicate member who was merged into another member.
+    """Reverse the counter increments of a duplicate member who was merged into another.
 
-    The `prospects_joined` counter is left unchanged.
+    The count of prospects who became members (`prospects_joined`) is left unchanged.
     """
     yield from reversed_increments([*_membership_began(data), *_membership_changed(data)])
 
@@ -64,7 +64,7 @@ def membership_voided(data: VoidedMembershipData) -> Iterator[Increment]:
 
 
 def member_welcomed(data: WelcomeData) -> Iterator[Increment]:
-    """Count an on-time welcome call. It is dated on the joining day, as the calls due are."""
+    """Count an on-time welcome call under the joining day, where it was also counted as due."""
     yield Increment(data.unit, CALLS_ON_TIME, data.joined_on, 1)
 
 

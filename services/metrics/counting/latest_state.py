@@ -27,7 +27,7 @@ class LatestState(Base):
         raise NotImplementedError
 
     def increments(self, sign: int) -> Iterator[Increment]:
-        """Yield this state's counter increments. A `sign` of -1 reverses them."""
+        """Yield what this record adds to the counters. With a `sign` of -1, subtract it."""
         raise NotImplementedError
 
 
@@ -48,9 +48,9 @@ def apply_latest(
 def store_latest(
     session: Session, model: type[State], events: Sequence[Event[Any]]
 ) -> list[tuple[State | None, State]]:
-    """Store the latest state for each id and return the changes as (old, new) pairs.
+    """Store the newest version of each record (such as an activity) that the events describe.
 
-    `old` is None for a new id.
+    Returns an (old, new) pair for each record that changed. `old` is None for a new record.
     """
     newest: dict[UUID, State] = {}
     for event in events:

@@ -1,4 +1,4 @@
-"""Counts members with an elected office, and how many were offered leader education."""
+"""Counts members with an elected office, and how many of them were offered leadership training."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence

@@ -23,7 +23,7 @@ def claim_measure(name: str) -> Measure:
 
 
 class MeasureFamily:
-    """The measures that a rule writes under one prefix or suffix, such as `conversations.`."""
+    """The stored counters whose names share a prefix or suffix, such as `conversations.`."""
 
     def __init__(self, name: str) -> None:
         if name.endswith("."):

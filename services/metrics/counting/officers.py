@@ -65,9 +65,9 @@ def store_roles(
 
 
 def apply_officers(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
-    """Store the events about officers' roles and return the counter increments.
+    """Store the events about officers' roles, and return the changes to the filled-role counters.
 
-    Roles that are not in the programme are counted too, so that changing the programme needs no
+    Roles that the party has not configured are counted too, so that configuring one later needs no
     recount. The caller must have locked the units.
     """
     offices = [event for event in events if event.data.role not in BUILT_IN_ROLES]
@@ -84,7 +84,7 @@ def apply_officers(session: Session, events: Sequence[Event[RoleData]]) -> list[
 def units_with_officers(
     session: Session, units: UnitStates, roles: Collection[str] | None = None
 ) -> list[Increment]:
-    """Return the increments that count a unit while a role is filled. `roles` limits the roles."""
+    """Return counter changes: +1 on the day a unit fills a role, and -1 when it falls vacant."""
     intervals: dict[tuple[str, str], list[Interval]] = defaultdict(list)
     column = CountedRole.role
     is_counted = column.not_in(BUILT_IN_ROLES) if roles is None else column.in_(roles)

@@ -1,4 +1,4 @@
-"""Counts the answers to the member survey, per survey wave."""
+"""Counts the answers to the recurring member survey, separately for each wave (round) of it."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
@@ -21,9 +21,9 @@ ANSWERS, GOOD = MeasureFamily(".answers"), MeasureFamily(".good")
 
 
 class PanelCount(Base):
-    """The number of answers, and of positive answers, for a unit, goal and survey wave.
+    """The number of answers, and of positive ones, for a unit and goal in one survey round.
 
-    `shown` is false if the count is suppressed as too small.
+    `shown` is false if the count is hidden because so few answers could identify a member.
     """
 
     __tablename__ = "panel_count"
@@ -38,9 +38,9 @@ class PanelCount(Base):
 
 
 def apply_answers(session: Session, events: Sequence[Event[PanelData]]) -> None:
-    """Count survey answers for their unit and for the party.
+    """Add survey answers to the counts of the respondent's unit and of the whole party.
 
-    The answers are dated on the day that the survey wave closed.
+    The answers are dated on the day that their round of the survey (the wave) closed.
     """
     answers: dict[tuple[str, str, UUID, date], list[bool]] = defaultdict(list)
     for event in events:
@@ -83,10 +83,10 @@ def latest_answers(
 def first_shares(
     session: Session, units: Collection[str], until: date
 ) -> dict[tuple[str, str], float | None]:
-    """Return the fraction of positive answers in the first survey wave, by unit and goal.
+    """Return the fraction of positive answers in the survey's first round, by unit and goal.
 
-    These fractions are the baselines for later waves. A unit and goal are included only if they
-    have at least two published waves.
+    Later rounds (waves) are compared with these fractions. A unit and goal are included only if
+    they have at least two published rounds.
     """
     shares: dict[tuple[str, str], float | None] = {}
     with_second_wave = set()
@@ -120,7 +120,7 @@ def _grades(data: PanelData) -> Iterator[tuple[str, bool]]:
 def _suppress_small_counts(session: Session, waves: Collection[UUID]) -> None:
     """Hide counts with too few answers, and counts that would reveal them by subtraction.
 
-    Each answer is an event of its own, so a count can be small while a wave is still arriving.
+    Answers arrive as separate events, so a count can be too small until all of them have arrived.
     """
     query = select(PanelCount.wave_id, PanelCount.goal, PanelCount.unit, PanelCount.answers)
     cells: dict[tuple[UUID, str], dict[str, Numbers]] = defaultdict(dict)

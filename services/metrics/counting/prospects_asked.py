@@ -20,7 +20,10 @@ VOIDED = "membership.prospect_ask_voided.v1"
 
 
 class CountedAsk(Base):
-    """When a prospect was asked to join. `asks` has the net number of times for each "DAY UNIT"."""
+    """The occasions on which a prospect was asked to join the party.
+
+    `asks` maps "<day> <unit code>" to the number of occasions recorded minus the number voided.
+    """
 
     __tablename__ = "counted_ask"
 
@@ -29,7 +32,7 @@ class CountedAsk(Base):
     asks: Mapped[dict[str, int]] = mapped_column(JSON().with_variant(JSONB(), "postgresql"))
 
     def increments(self, amount: int) -> list[Increment]:
-        """Return an increment on the day when the prospect was first asked to join, if ever."""
+        """Return a counter change of `amount` on the day the prospect was first asked, if any."""
         first = min((key for key, count in self.asks.items() if count > 0), default=None)
         if first is None:
             return []
@@ -38,7 +41,7 @@ class CountedAsk(Base):
 
 
 def apply_asks(session: Session, events: Sequence[Event[AskData]]) -> list[Increment]:
-    """Store who was asked to join, and return the increments. Events may arrive in any order."""
+    """Store when prospects were asked to join, in any order. Returns the counter changes."""
     changes: dict[UUID, Counter[str]] = defaultdict(Counter)
     for event in events:
         data, change = event.data, -1 if event.type == VOIDED else 1

@@ -25,7 +25,7 @@ DECIDING_KINDS = [
 OF_DECISION_MEETINGS = frozenset(
     f"{name}.{kind}" for name in ("activities", "participants", "guests") for kind in DECIDING_KINDS
 )
-"""The measures of formal meetings, such as annual meetings. No goal or prefix includes them."""
+"""The counters of formal meetings, which goals and prefix queries (`activities.`) leave out."""
 
 
 def matches(measure: str, names: Collection[str]) -> bool:
@@ -67,9 +67,9 @@ def changes_after(
     day: date,
     last: date | None = None,
 ) -> list[tuple[str, str, int]]:
-    """Return how much each unit's measures change from `day` until `last`, or the year's end.
+    """Return (unit, measure, change) for the named counters, from `day` until `last`.
 
-    Changes on `day` itself are not included.
+    Changes on `day` itself are not included. `last` defaults to the end of that year.
     """
     parameters = {"units": units, "measures": sorted(measures), "day": day}
     rows = session.execute(_changes_after(), parameters | {"last": last or date(day.year, 12, 31)})
@@ -79,7 +79,7 @@ def changes_after(
 def year_sums(
     session: Session, units: Sequence[str], measures: Sequence[str], year: int
 ) -> dict[str, int]:
-    """Return each unit's sum for the year. Stocks are summed up to the year's end."""
+    """Return each unit's sum of these counters for the year, or a running total at its end."""
     in_year = YEAR.year <= year if STOCKS.issuperset(measures) else YEAR.year == year
     matching = or_(*(_match(measure) for measure in measures))
     query = select(YEAR.unit, func.sum(YEAR.value)).group_by(YEAR.unit)

@@ -1,4 +1,4 @@
-"""Stores totals that other services have already aggregated."""
+"""Stores totals that other services count and publish, such as a unit's volunteers in a year."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -12,7 +12,7 @@ from infra.events.event import Event
 from services.metrics.counting.schemas import SegmentData, YearData
 
 SEGMENTS = {name: name for name in ("young_recruited", "age_unknown_recruited")}
-"""Maps each figure on the goal board to the member segment that it counts."""
+"""Maps the name of a statistic to the group of members that it counts, such as young recruits."""
 
 UNION_SEGMENTS = {
     "union_active_recruited": "union_active_recruited",
@@ -33,7 +33,7 @@ class ReportedSegment(Base):
 
 
 class ReportedYear(Base):
-    """A unit's yearly totals of volunteers and workplaces reached, as reported on `day`."""
+    """A unit's yearly totals of volunteers and workplaces, from a campaign event on `day`."""
 
     __tablename__ = "reported_year"
 
@@ -74,9 +74,9 @@ def store_years(session: Session, events: Sequence[Event[YearData]]) -> None:
 
 
 def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:
-    """Return the number of members recruited in the year, per segment.
+    """Return the number of members recruited in the year per group, such as young members.
 
-    The numbers come from the latest report on or before the given day. A suppressed count is None.
+    They are the latest counts published by `day`. A count withheld for privacy is None.
     """
     in_period = ReportedSegment.day.between(date(year, 1, 1), min(day, date(year, 12, 31)))
     last_report = select(func.max(ReportedSegment.day)).where(in_period).scalar_subquery()
@@ -89,10 +89,10 @@ def segment_totals(session: Session, unit: str, year: int, day: date) -> dict[st
 
 
 def year_totals(session: Session, unit: str, year: int, day: date) -> dict[str, int | None]:
-    """Return the unit's volunteer and workplace totals for the year.
+    """Return the unit's numbers of volunteers and of workplaces reached in the year.
 
-    The totals come from the latest report on or before the given day. They are None if there is no
-    such report.
+    They are the latest that the campaign service had published by `day`, or None if it had not
+    published any.
     """
     reports = select(ReportedYear).where(
         ReportedYear.unit == unit, ReportedYear.year == year, ReportedYear.day <= day

@@ -157,7 +157,7 @@ class GoalReader:
         return measures
 
     def members(self, units: Sequence[str]) -> dict[str, int]:
-        """Return each unit's number of members at the end of the period."""
+        """Return each unit's number of members at the end of the reporting period."""
         measures = self._counted(units, MEMBERS)
         return {unit: max(0, measures[unit].get("members", 0)) for unit in units}
 
@@ -225,7 +225,7 @@ SUMMED_MEASURES = {
     "policy_inputs_received": ("policy_inputs.",),
     "policy_inputs_answered": ("policy_inputs_answered.",),
 }
-"""Maps each statistic on the goal board to the measures it sums. A trailing dot marks a prefix."""
+"""Maps each figure without a target to the counters it sums. `name.` means all `name.*`."""
 
 SPLIT_FIGURES = (
     "prospects",
@@ -274,7 +274,7 @@ def reported_figures(session: Session, node: Node, period: Period) -> dict[str, 
 
 
 def days_to_first_task(session: Session, unit: str, period: Period) -> float | None:
-    """Return the median number of days from joining the party to starting a first task.
+    """Return the median number of days from joining the party to a first volunteer task.
 
     Only first tasks started in the period count. Waits longer than a year are excluded, because
     those members joined before the system recorded tasks.

@@ -1,4 +1,4 @@
-"""A short-lived cache that keeps goal boards fast under many concurrent readers."""
+"""A short-lived cache for goal boards (dashboards of a unit's goals), which many read at once."""
 
 import time
 from collections.abc import Callable, Hashable
@@ -48,11 +48,11 @@ class CacheEntry:
 
 
 class BoardCache:
-    """Caches goal boards and their inputs by key.
+    """Caches goal boards (dashboards of a unit's goals) and their inputs, by key.
 
-    A database commit in this process invalidates all entries. Commits by event handlers are the
-    exception. Changes made by event handlers become visible when an entry is refreshed under its
-    CachePolicy, or after a call to `invalidate`.
+    A database commit in this process invalidates all entries, unless an event handler made it.
+    Changes made by event handlers become visible when an entry is refreshed under its CachePolicy,
+    or after a call to `invalidate`.
     """
 
     def __init__(self, database: Database) -> None:

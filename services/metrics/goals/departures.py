@@ -14,13 +14,13 @@ from infra.security.caller import Caller
 COUNTER = "left"
 
 ANY_UNIT = ("unit",)
-"""Lets a route accept any `unit`, since callers may read all units' goals except on departures."""
+"""Turns off a route's access check on `unit`. Only counts of members who left are restricted."""
 
 
 def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:
-    """Return whether the caller may read a goal's counter for a unit and its subtree.
+    """Return whether the caller may read the counter named `counts` for a unit.
 
-    The `path` argument holds the codes of the unit and its ancestors.
+    Only the count of members who left is restricted. `path` has the unit and its ancestors.
     """
     if counts != COUNTER:
         return True
@@ -30,12 +30,12 @@ def may_read(caller: Caller, counts: str, path: Collection[str]) -> bool:
 
 
 def may_compare(caller: Caller, counts: str) -> bool:
-    """Return whether the caller may compare this goal across units in the whole party."""
+    """Return whether the caller may compare the counter named `counts` across all units."""
     return may_read(caller, counts, [ROOT])
 
 
 def check_read(caller: Caller, counts: str, path: Collection[str]) -> None:
-    """Raise Forbidden unless the caller may read the goal for the unit at `path`."""
+    """Raise Forbidden unless the caller may read the counter `counts` for the unit at `path`."""
     if not may_read(caller, counts, path):
         raise based_on_copy(
             Forbidden(

@@ -185,9 +185,9 @@ class GoalEntrypoints(WithLag):
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
     ) -> TargetResponse:
-        """Assign a target to a unit.
+        """Assign a target to a unit. The caller needs access to the unit's parent.
 
-        With `local`, set the target that the unit chooses for itself instead.
+        With `local`, set the separate target that the unit chooses for itself instead.
         """
         goal, by = get_goal(key), self._author()
         reader = _year_reader(session, tree, year)
@@ -199,7 +199,10 @@ class GoalEntrypoints(WithLag):
     def withdraw_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:
-        """Withdraw a target. The programme's default target, if any, then applies."""
+        """Withdraw a unit's assigned target, so that the goal's default target, if any, applies.
+
+        With `local`, withdraw the target that the unit chose for itself instead.
+        """
         goal, local, by = get_goal(key), query.local, self._author()
         reader = _year_reader(session, tree, year)
         if not local:
@@ -241,9 +244,10 @@ class GoalEntrypoints(WithLag):
 
     @internal("metrics:mail")
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
-        """Get a unit's progress on the main goals that have a target.
+        """Get a unit's progress on its main goals, for the weekly suggestions to its officers.
 
-        The list is empty until the party has members and has set a target of its own.
+        Goals without a target are left out. The list is empty until the party has more than one
+        member and somebody has set a target.
         """
         today = clock.today()
         with self.database.read_only() as session:

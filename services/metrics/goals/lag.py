@@ -15,9 +15,9 @@ STALE_AFTER_SECONDS = 10.0
 
 @dataclass(frozen=True)
 class LagSummary:
-    """A subscription's overall lag.
+    """How far this service is behind in handling other services' events.
 
-    `behind_seconds` is None until every source has responded once.
+    `behind_seconds` is None until each of those services has responded once.
     """
 
     current: bool = False
@@ -25,7 +25,7 @@ class LagSummary:
 
 
 class LagWatch:
-    """Measures a subscription's lag and caches the latest result in `lag`."""
+    """Measures how far event handling is behind, and caches the latest result in `lag`."""
 
     def __init__(self, subscription: Subscription, feeds: Mapping[str, Feed]) -> None:
         self.lag = LagSummary()

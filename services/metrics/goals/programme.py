@@ -17,7 +17,7 @@ SUMS = frozenset({Kind.FLOW, Kind.CEILING})
 """Goal kinds whose value is summed over the year."""
 
 FROM_BASELINE = frozenset({Kind.CEILING, Kind.PANEL})
-"""Goal kinds whose target is derived from the baseline."""
+"""The kinds of goal whose target is derived from the goal's starting value (its baseline)."""
 
 PANEL_UNITS = ("party", "district")
 """Unit kinds that show survey results and reasons for leaving.
@@ -28,7 +28,7 @@ In smaller units, this data could identify a member.
 
 @dataclass(frozen=True, kw_only=True)
 class Goal(model.Goal):
-    """A goal from the programme, with the properties that are derived from its counter."""
+    """One of the party's goals, with properties derived from the statistic that it counts."""
 
     key: str
 
@@ -47,12 +47,12 @@ class Goal(model.Goal):
 
     @cached_property
     def part(self) -> str:
-        """The category that the goal counts, such as `door` in `conversations.door`, if any."""
+        """The category that the goal is limited to, or "": `door` for `conversations.door`."""
         return self.counts.partition(".")[2]
 
     @cached_property
     def measures(self) -> tuple[str, ...]:
-        """The names of the goal's measures. A name that ends with a dot is a prefix."""
+        """The names of the counters behind the goal's value. A final dot marks a name prefix."""
         if self.counter == "roles":
             return tuple(f"{self.counts}.{level}" for level in self.levels)
         if self.kind in SHARES:
@@ -69,7 +69,7 @@ class Goal(model.Goal):
 
     @cached_property
     def per_unit(self) -> Mapping[str, int]:
-        """For a goal that counts units: how much one district, branch etc. adds to its target."""
+        """How much each unit adds to the target, by kind: 1 per branch that must fill a role."""
         if self.counter == "commitments":
             return COMMITMENTS_OF_KIND
         levels = ("district", "branch") if self.counter == "conference" else self.levels
@@ -152,5 +152,5 @@ def get_goal(key: str) -> Goal:
 
 
 def leaving_ceiling(baseline: float) -> int:
-    """Return the target for departures: an upper limit 20 % below the baseline."""
+    """Return the most members who may leave in a year: 20 % fewer than the starting value."""
     return int(baseline * 4 // 5)

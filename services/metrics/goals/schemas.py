@@ -56,7 +56,10 @@ class GoalResponse:
     main: bool
     """Whether it is one of the programme's main goals."""
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
-    """The kind of goal: a yearly sum (`flow`, `ceiling`), a running total (`stock`) or a ratio."""
+    """`flow`: a yearly sum to reach. `ceiling`: a yearly sum to stay below.
+
+    `stock` is a running total, such as the number of members. The other kinds are ratios.
+    """
     value: Number
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
@@ -79,7 +82,7 @@ class GoalResponse:
     baseline: Number
     """The goal's value before the programme began."""
     split: CountsByName
-    """The value by category, such as the source of recruitment."""
+    """The goal's value by category, such as new members by how they were recruited."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -104,17 +107,17 @@ class Board(UnitResponse):
     counters: dict[str, Number]
     """Figures without a target, by name. Null means suppressed or unknown."""
     counter_splits: dict[str, CountsByName]
-    """Some of the figures in `counters`, each broken down by category."""
+    """Some of the figures in `counters`, each as a map from category to count."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class BoardResponse(Board):
-    """The goal board, with an indication of how up to date it is."""
+    """A unit's goals and figures for one year, with how up to date the numbers are."""
 
     current: bool
-    """False if events may have waited more than ten seconds to be counted."""
+    """Whether the numbers are up to date: false if counting may lag by over ten seconds."""
     behind_seconds: int | None
-    """The age of the oldest unhandled event. It is null just after startup."""
+    """The age of the oldest event not yet counted. Null just after the service starts."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -128,9 +131,9 @@ class OneGoalResponse(GoalResponse):
     as_of: date
     """The day that the figures apply to."""
     current: bool
-    """False if events may have waited more than ten seconds to be counted."""
+    """Whether the numbers are up to date: false if counting may lag by over ten seconds."""
     behind_seconds: int | None
-    """The age of the oldest unhandled event. It is null just after startup."""
+    """The age of the oldest event not yet counted. Null just after the service starts."""
     forecast: Number
     """For a yearly sum, the value at the year's end, by the method in `forecast_by`."""
     forecast_line: Number
@@ -172,12 +175,12 @@ class ChildResponse(MemberCount):
 
 @dataclass(frozen=True, kw_only=True)
 class RemainderResponse:
-    """The part of a unit's value and target that the listed sub-units do not account for."""
+    """In a goal's breakdown by sub-unit: the unit's value and target minus the sub-units'."""
 
     value: Number
-    """The goal's value for the part of the unit that is outside the listed sub-units."""
+    """The unit's value for the goal, excluding the sub-units in the breakdown."""
     target: Number
-    """The unit's target minus its listed sub-units' targets. Null for a ratio or no target."""
+    """The unit's target minus the sub-units' targets. Null for a ratio or without a target."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -193,10 +196,10 @@ class BreakdownResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OpenCommitment:
-    """An unfulfilled commitment.
+    """A commitment (a duty that the party's programme gives a unit) that is not yet fulfilled.
 
-    `fulfilled_by` describes the action that fulfils the commitment automatically. It is null if
-    fulfilment must be recorded manually.
+    `fulfilled_by` describes the action that fulfils the commitment automatically. It is null if an
+    officer must record the fulfilment.
     """
 
     key: str

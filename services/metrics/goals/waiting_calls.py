@@ -1,4 +1,4 @@
-"""Counts welcome calls that are not yet overdue, so that they do not lower the on-time share."""
+"""Counts welcome calls not yet made or overdue, to leave them out of the share made on time."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ DUE, ON_TIME, WAITING = (f"{WELCOME_CALL}.{name}" for name in ("due", "on_time",
 
 
 def count_waiting(session: Session, units: Sequence[str], first: date, last: date) -> Counter[str]:
-    """Count by unit the members who joined in the period and can still be welcomed on time."""
+    """Count by unit the period's new members whose welcome call is pending but not overdue."""
     waiting = Counter[str]()
     obligation = PROGRAMME.obligations.get(WELCOME_CALL)
     if obligation is None or obligation.within_days is None:

@@ -1,4 +1,4 @@
-"""The record of each rebuild, and its request and response."""
+"""The table, request and response of a rebuild, which recounts all statistics from the events."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -36,7 +36,7 @@ class Rebuild(Base):
 
 
 def begin(session: Session, rebuild_id: UUID) -> Rebuild:
-    """Record a new running rebuild. Earlier unfinished rebuilds are marked as failed.
+    """Record that a recount of all statistics has begun, and mark unfinished ones as failed.
 
     The caller must hold the rebuild lock.
     """
@@ -90,7 +90,7 @@ class SourceResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class RebuildResponse:
-    """The status of the latest rebuild. `state` is idle if none has been run."""
+    """The status of the latest recount of all statistics. `state` is idle if none has been run."""
 
     id: UUID | None
     state: Annotated[str, Word("idle", "running", "done", "failed")]

@@ -59,11 +59,11 @@ BATCH_PAUSE_SECONDS = 0.02
 
 BACKOFF_SECONDS = (0.5, 1.0, 2.0, 4.0, 8.0, 15.0, 30.0)
 MAX_ROUNDS = 20
-"""How many times a rebuild tries to catch up with new events before it pauses live handling."""
+"""The most passes over the feeds before a rebuild pauses live event handling to catch up."""
 
 
 class RebuildFailed(Exception):
-    """The live tables cannot be replaced. The message says why and what to do."""
+    """The counters could not be rebuilt from the events. The message says why and what to do."""
 
 
 @dataclass
@@ -78,7 +78,7 @@ class Source:
         return {"source": self.name, "position": self.position, "head": self.head}
 
     def check(self, page: Page) -> None:
-        """Record the feed's latest position. Raises RebuildFailed if its epoch has changed."""
+        """Note the feed's last position. Raises RebuildFailed if it was restored from backup."""
         if page.epoch != self.epoch:
             raise _new_epoch(self.name)
         self.head = page.head
@@ -86,9 +86,10 @@ class Source:
 
 @dataclass(frozen=True)
 class Plan:
-    """The input of a rebuild: the live subscription, its feeds and the models to rebuild.
+    """What is needed to rebuild the counters by replaying events.
 
-    The feeds are read in the given order.
+    `live` is the running event subscription, `feeds` are read in order, and `models` are the tables
+    to replace.
     """
 
     live: Subscription
@@ -97,7 +98,7 @@ class Plan:
 
 
 class RebuildJob:
-    """Runs one rebuild. The `check` callback can cancel the job by raising an exception."""
+    """Rebuilds the counters by replaying all events. `check` can cancel the job by raising."""
 
     def __init__(self, rebuild_id: UUID, plan: Plan, check: Callable[[], None]) -> None:
         self._id = rebuild_id

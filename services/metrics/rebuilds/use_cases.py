@@ -1,4 +1,4 @@
-"""Starts and stops a service's rebuilds, and reports their status."""
+"""Starts, stops and reports on rebuilds, which recompute the counters by replaying all events."""
 
 from collections.abc import Callable
 from functools import partial
@@ -20,7 +20,7 @@ log = structlog.get_logger(__name__)
 
 
 class Rebuilds:
-    """Manages the rebuilds of one database. `spawn` runs a job in a new thread."""
+    """Starts and stops rebuilds of the counters from events. `spawn` runs a job in a thread."""
 
     def __init__(
         self,

@@ -69,9 +69,10 @@ def write_annual_report(
 
 
 def first_year(session: Session) -> int:
-    """Return the first year with a target or reported data, or the installation year if earlier.
+    """Return the first year for which the party has any statistics.
 
-    Imported members' join dates do not count as data.
+    It is the earliest of the year in which Samtal was installed, the first year with a target, and
+    the first year with reported data. Imported members' join dates do not count as data.
     """
     measures = [*subtree.REPORTED_MEASURES.values(), f"{WELCOME_CALL}.due"]
     years = [
@@ -83,9 +84,10 @@ def first_year(session: Session) -> int:
 
 
 def _has_data(reader: GoalReader, unit: str) -> bool:
-    """Return whether the party used Samtal in the year, and the unit had anything to count.
+    """Return whether the party used Samtal in the report's year, and the unit has any figures.
 
-    Members and roles are no proof of use, because an import adds them to earlier years too.
+    A past year counts only if it has conversations, activities or courses. Members and roles do not
+    show that Samtal was in use, because an import adds them to earlier years too.
     """
     year, this_year = reader.period.year, reader.period.day.year
     if year > this_year:
@@ -155,10 +157,11 @@ def _part_names(goal: Goal) -> Mapping[str, Mapping[str, str]]:
 
 
 def _key_figures(unit_kind: str, year: int) -> list[Goal]:
-    """Return the goals that the report shows by month and by unit: members and the main goals.
+    """Return the goals that the report breaks down by month and by unit.
 
-    Survey goals are left out because they have no monthly values. Goals about members leaving are
-    left out because not every reader may see them.
+    These are the number of members and the goals marked `main`. Survey goals are left out because
+    they have no monthly values, and goals about members leaving because not every reader may see
+    them.
     """
     goals = goals_of(unit_kind, year)
     members = [goal for goal in goals if goal.counts == "members"][:1]

@@ -39,7 +39,7 @@ class ReportEntrypoints(WithLag):
 
     @route("GET", "/years", "metrics:read")
     def get_years(self, session: Session) -> schemas.YearsResponse:
-        """The first year in which the party has figures."""
+        """Get the first year for which the party has any statistics."""
         return schemas.YearsResponse(first=first_year(session))
 
     @route("POST", "/frozen-reports", "metrics:targets", max_body=MAX_FROZEN_REPORT_BYTES)

@@ -1,7 +1,7 @@
-"""The figures from other services in a frozen annual report: retention, trials and templates.
+"""Other services' figures for a frozen (final) annual report, such as member retention.
 
-The metrics service calls no other service, so the client reads these figures and sends them with
-the request to freeze. Only their format is validated, and the printed report says so.
+The metrics service calls no other service, so the client fetches these figures and sends them when
+it freezes the report. Only their format is validated, and the printed report says so.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from marshmallow.validate import Length, Range
 from infra.validation.fields import Count, Text
 
 MAX_MONTHS = 12
-"""The most distinct `months` across all retention curves, as each becomes a table column."""
+"""The limit on distinct `months` values in the retention curves, as each is a table column."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -38,7 +38,7 @@ class FrozenReportRequest:
     first_year: Annotated[int | None, Count(FIRST_YEAR, LAST_YEAR)] = None
     """The first year of a report that covers several years. It defaults to `year`."""
     lessons: Lessons | None = None
-    """Figures on retention, trials and templates, which the caller has read from other services."""
+    """Statistics that the caller supplies for the report, such as how many new members stay."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -113,7 +113,7 @@ class AnnualReportCoverage:
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentLevel:
-    """How many units of one level have a commitment, and how many have fulfilled it."""
+    """For one duty in the programme: how many units of a level have it, and have fulfilled it."""
 
     level: Annotated[str, Word("party", "district", "branch")]
     units: int
@@ -140,7 +140,8 @@ class AnnualReportMove(UnitResponse):
 class FrozenBy:
     """The roles of the person who saved a final annual report, and the name of their unit.
 
-    A system has no roles. The person is not named, because a saved report cannot be erased.
+    `roles` is empty if an external system saved the report. The person is not named, because a
+    saved report never changes, so the name could not be erased later.
     """
 
     roles: list[str]

@@ -1,4 +1,4 @@
-"""Finds, for the annual report, which sub-units reported work, moved or fulfilled commitments."""
+"""The annual report's facts about sub-units: which reported work, moved or fulfilled duties."""
 
 from collections import Counter
 from dataclasses import replace
@@ -22,7 +22,7 @@ REPORTED_MEASURES = {
 
 
 def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
-    """Return the tree without the moves and closings that came after `day`."""
+    """Return the unit tree, undoing changes of parent and closures of units made after `day`."""
     return Tree(
         replace(
             node,
@@ -36,7 +36,7 @@ def tree_on(tree: Tree, history: UnitHistory, day: date) -> Tree:
 def moves(
     tree: Tree, history: UnitHistory, unit: str, period: Period
 ) -> list[schemas.AnnualReportMove]:
-    """Return the year's moves of the unit, of its branches, and of units into or out of it."""
+    """Return the year's changes of parent for `unit`, its branches, and units moving in or out."""
     result = []
     for day, code in history.moves(date(period.year, 1, 1), period.as_of):
         old, new = history.path(code, day - timedelta(days=1)), history.path(code, day)
@@ -71,7 +71,10 @@ def coverage(reader: GoalReader, unit: str) -> schemas.AnnualReportCoverage:
 
 
 def commitments(reader: GoalReader, unit: str) -> list[schemas.AnnualReportCommitment]:
-    """Count the units that have fulfilled each commitment. Units without members are exempt."""
+    """For each commitment (a duty that the programme gives units), count who has fulfilled it.
+
+    A unit is left out if it has no members and has fulfilled no commitment.
+    """
     kinds = {node.code: node.kind for node in _open_units(reader.tree, unit) if node.kind in LEVELS}
     pairs = fulfilled_on_day(reader.session, kinds, reader.period.as_of)
     members, active = reader.members(list(kinds)), {code for code, _ in pairs}

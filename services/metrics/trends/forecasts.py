@@ -86,10 +86,10 @@ def _by_line(value: int, so_far: Sequence[int], total: int) -> Forecast:
 
 
 def _earlier_shares(goal: Goal, amounts: ByDay, year: int, part: float) -> list[float]:
-    """Return the fraction of its total that each comparable earlier year had reached by now.
+    """Return the fraction of its total that each earlier year had reached by this time of year.
 
-    `part` is the fraction of the year that has passed. Returns an empty list if any result is zero,
-    because the caller divides by the results.
+    `part` is the fraction of the year that has passed. Years with and without a target are not
+    compared. Returns an empty list if any result is zero, because the caller divides by them.
     """
     by_year: dict[int, dict[date, int]] = defaultdict(dict)
     for day, amount in amounts.items():

@@ -52,19 +52,19 @@ class PointResponse:
     label: str
     """The day, ISO week or month, such as `2026-W09`."""
     first: Annotated[date, Day(data_key="from")]
-    """The first day of the period that the point covers."""
+    """The first day of the period that this point in the time series covers."""
     last: Annotated[date, Day(data_key="to")]
-    """The last day of the period that the point covers."""
+    """The last day of the period that this point in the time series covers."""
     value: schemas.Number
-    """The goal's value for this point's period. For a running total, the value at its end."""
+    """The goal's value in this day, week or month. For a running total, the value at its end."""
     total: schemas.Number
-    """For a goal that is summed over the year, the total from 1 January to the point's last day."""
+    """For a goal that is summed over the year, the total from 1 January to this period's end."""
     due: int | None
     """If the goal is a share, its denominator, such as the number of welcome calls due."""
     on_time: int | None
     """If the goal is a share, its numerator, such as the number of welcome calls made on time."""
     expected: schemas.Number
-    """How much of the year's target should be reached by the point's last day."""
+    """How much of the year's target should be reached by the end of this day, week or month."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -83,7 +83,7 @@ def series_table(series: SeriesResponse) -> list[Sequence[Any]]:
 
 
 def check_counted(goal: Goal) -> None:
-    """Raise Invalid for a survey goal, which has results per wave but no daily counters."""
+    """Raise Invalid for a goal that is measured by surveys, as it has no daily values."""
     if goal.kind is Kind.PANEL:
         raise invalid("key", "This goal is measured by the panel. Use `GET /goals/{key}/waves`.")
 
@@ -153,7 +153,7 @@ class StepReader:
         return values
 
     def _calls_due(self) -> list[int | None]:
-        """Count the welcome calls due per time step, except those that may still come on time."""
+        """Count new members per time step, except those who can still get a timely welcome call."""
         return [
             (due or 0) - count_waiting(self.session, [self.unit], step.first, step.last)[self.unit]
             for step, due in zip(self.steps, self._sums(DUE), strict=True)

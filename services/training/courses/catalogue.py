@@ -72,7 +72,7 @@ class CourseRequest:
     required: Prerequisites = field(default_factory=list)
     """The ids of the courses that a member must complete first."""
     always_open: bool = False
-    """Whether members take the course at any time. Its only session then has the course's id."""
+    """Whether the course is self-paced. If so, it has one placeholder session with the same id."""
     link: Link | None = None
     """The URL where members take the course, if it is self-paced (`always_open`)."""
 

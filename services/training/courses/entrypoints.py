@@ -61,7 +61,7 @@ class CourseEntrypoints(Service):
     def change_course(
         self, session: Session, course: Course, body: catalogue.CourseChange
     ) -> catalogue.CourseResponse:
-        """Change a course's title, description or partners, or make it self-paced."""
+        """Change a course's title, description or co-organisers, or make it self-paced."""
         catalogue.change_course(session, course, body)
         return _course_responses(session, [course])[0]
 

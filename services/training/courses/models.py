@@ -106,7 +106,7 @@ class CourseSession(Replayable):
 
     @property
     def always_open(self) -> bool:
-        """Whether this is the placeholder session of a self-paced (always-open) course."""
+        """Whether this is the single, unscheduled session that stands for a self-paced course."""
         return self.id == self.course_id
 
     @property

@@ -244,9 +244,9 @@ def _is_within_reach(session: Session, reaches: Reaches, member_id: UUID) -> boo
 
 
 def _check_reach(reaches: Reaches, course_session: CourseSession, is_own: bool) -> None:
-    """Raise Forbidden unless the caller's token covers the course session's unit.
+    """Raise Forbidden unless the caller has access to the unit that holds the course session.
 
-    For a self-paced (always-open) course, a token that covers the member's unit is enough.
+    For a self-paced course, access to the participant's own unit (`is_own`) is enough.
     """
     if not (reaches(course_session.unit) or (course_session.always_open and is_own)):
         raise based_on_copy(
@@ -263,7 +263,8 @@ def _check_participant(
 ) -> None:
     """Check that the course session has begun and the member is enrolled in it.
 
-    If the caller has access to the member's unit (`is_own`), being eligible to enrol is enough.
+    A caller with access to the member's unit (`is_own`) may also record a member who never
+    enrolled, provided that the member would have been allowed to.
     """
     if not course_session.always_open:
         starts_on = course_session.starts_on

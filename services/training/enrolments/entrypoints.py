@@ -195,7 +195,7 @@ class EnrolmentEntrypoints(Service):
         completion_id: UUID,
         body: completions.CompletionVoidRequest,
     ) -> Completion:
-        """Void a mistaken course completion. The member may then be owed that training again."""
+        """Void a mistaken course completion. The party may then have to offer the course again."""
         reaches = partial(self.caller.reaches, tree)
         return completions.void_completion(session, reaches, completion_id)
 
@@ -340,7 +340,7 @@ class EnrolmentEntrypoints(Service):
         return False
 
     def _check_enroller(self, tree: Tree, course_session: CourseSession) -> None:
-        """Raise Forbidden unless the session is open, or the caller's token covers its unit."""
+        """Raise Forbidden unless the caller covers the session's unit, or it admits outsiders."""
         if not course_session.open:
             self.caller.must_reach(tree, course_session.unit)
 

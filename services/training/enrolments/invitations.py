@@ -82,7 +82,11 @@ def details_of(session: Session, tree: Tree, course_session: CourseSession) -> O
 def list_upcoming(
     session: Session, tree: Tree, query: UnitPageQuery, caller_unit: str
 ) -> Page[UpcomingSession]:
-    """Return the sessions of the unit, its ancestors and descendants, and open sessions nearby."""
+    """Return the upcoming course sessions that a unit's members can be invited to.
+
+    These are the sessions of the unit, its ancestors and descendants that the caller may access,
+    and sessions that are open to all units and held nearby, by the district or by the party.
+    """
     is_own = is_related(CourseSession.unit, tree, query.unit) & is_within(
         CourseSession.unit, tree, caller_unit
     )
@@ -93,7 +97,7 @@ def list_upcoming(
 
 
 def nearest_seats(session: Session, tree: Tree, unit: str) -> Seats | None:
-    """Return the nearest session of the basic course for members that has a free seat."""
+    """Return the closest session of the basic course for members that has a free seat, if any."""
     is_offered = is_open_around(tree, unit) | is_within(CourseSession.unit, tree, unit)
     statement = select_upcoming().where(is_offered, Course.kind == "member_education")
     sessions = session.scalars(statement.order_by(CourseSession.starts_on, CourseSession.id)).all()
@@ -114,7 +118,7 @@ def select_upcoming() -> Select[CourseSession]:
 
 
 def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
-    """Return a SQL filter for open sessions held near the unit, by its district or by the party."""
+    """SQL filter: sessions open to all units, and held nearby, in the district or by the party."""
     district = tree.path(unit)[-2:][0]
     is_near = func.coalesce(CourseSession.place, CourseSession.unit).in_(_distances(tree, unit))
     return CourseSession.open & (is_related(CourseSession.unit, tree, district) | is_near)
@@ -180,7 +184,7 @@ def ids_with_participants(session: Session, day: date) -> list[UUID]:
 
 
 def digital_introduction(session: Session, tree: Tree, unit: str) -> CourseSession | None:
-    """Return the self-paced introductory course's session, from the unit or nearest above."""
+    """Return the self-paced introductory course of the unit, or else of its nearest ancestor."""
     if INTRODUCTION not in PROGRAMME.obligations:
         return None
     path = tree.path(unit) if tree.get(unit) else [ROOT]

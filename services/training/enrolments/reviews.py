@@ -72,9 +72,9 @@ def grade_of_session(course_session: CourseSession) -> Grade:
 
 
 def grades_of_courses(session: Session, course_ids: Collection[UUID]) -> dict[UUID, Grade]:
-    """Return each course's mean rating, using only published ratings.
+    """Return the mean rating of each course that has published ratings.
 
-    Courses without published ratings are left out.
+    Ratings are published several at a time, so that the mean cannot reveal one person's rating.
     """
     query = (
         select(

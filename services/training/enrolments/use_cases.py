@@ -245,9 +245,9 @@ def cancel_session(session: Session, course_session: CourseSession, reason: str)
 def _offer_places(
     session: Session, course_session: CourseSession, enrolments: Sequence[Enrolment]
 ) -> None:
-    """Record training offers for enrolled members who are owed this kind of training.
+    """Record each seat as an offer of training, for members to whom the party owes such an offer.
 
-    Does not record offers if the course session has already ended.
+    Does nothing if the course session has already ended.
     """
     places = {
         each.member_id: each

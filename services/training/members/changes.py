@@ -49,10 +49,9 @@ class TransferredData(MemberData):
 def follow_memberships(session: Session, events: Sequence[Event[JoinedData | LeftData]]) -> None:
     """Update enrolments after members join or leave.
 
-    A member who leaves loses their course seats. They are restored if the departure was recorded
-    by mistake, but not if the member rejoins later.
-
-    The caller must hold the row locks on the members.
+    A member who leaves loses their course seats. The seats are restored if the departure was
+    recorded by mistake, but not if the member rejoins later. The caller must have locked the
+    members.
     """
     changes = store_departures(session, MemberDeparture, events)
     if changes.left:
@@ -64,7 +63,7 @@ def follow_memberships(session: Session, events: Sequence[Event[JoinedData | Lef
 
 
 def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) -> None:
-    """Free the course seats of members who left the party, and cancel training still owed them."""
+    """Free the course seats of members who left, and cancel the duty to offer them training."""
     causes = {departure.data.member_id: departure for departure in departures}
     lock_members(session, causes)
     store_revisions(session, departures)
@@ -92,7 +91,7 @@ def apply_departures(session: Session, departures: Sequence[Event[LeftData]]) ->
 
 
 def apply_transfers(session: Session, transfers: Sequence[Event[TransferredData]]) -> None:
-    """Move training obligations to the member's new unit."""
+    """When members change unit, move the duty to offer them training to the new unit."""
     causes = {transfer.data.member_id: transfer for transfer in transfers}
     lock_members(session, causes)
     store_revisions(session, transfers)

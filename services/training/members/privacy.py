@@ -72,7 +72,7 @@ SECTIONS = {
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
-    """Return the person's training offers, enrolments and completions, as history entries."""
+    """Return a history of the courses that a person was offered, enrolled in or completed."""
     offers = select(Offer.offered_on, Offer.kind).where(
         Offer.member_id.in_(ids), Offer.withdrawn_at.is_(None)
     )

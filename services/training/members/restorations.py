@@ -70,7 +70,7 @@ def delete_released_places(session: Session, members: Collection[UUID]) -> None:
 
 
 def erase_restorations(session: Session, members: Collection[UUID]) -> None:
-    """Delete the data kept for undoing these members' departures and merges, as it names them."""
+    """Delete what was kept for undoing these members' departures and merges, on their erasure."""
     delete_released_places(session, members)
     session.execute(delete(MovedRecord).where(MovedRecord.member_id.in_(members)))
 

@@ -24,10 +24,7 @@ def release_places(session: Session, members: Collection[UUID]) -> None:
 
 
 def erase_participants(session: Session, members: Collection[UUID]) -> None:
-    """Anonymise these members' enrolments.
-
-    The members are first withdrawn from course sessions that have not ended.
-    """
+    """Withdraw these members from unfinished course sessions, and anonymise their enrolments."""
     _withdraw(session, _lock_sessions(session, members), members, is_erased=True)
     enrolments = update(Enrolment).where(Enrolment.member_id.in_(members))
     session.execute(enrolments.values(member_id=None))

@@ -33,7 +33,7 @@ SQLITE_OVERDUE_BATCH_SIZE = 500
 
 @dataclass(frozen=True, kw_only=True)
 class OffersBatch(Batch):
-    """Up to 1,000 offers. Each item is validated separately."""
+    """Up to 1,000 records that a member was offered a course. Each is validated separately."""
 
     items: Annotated[list[Any], BatchItems(offers.OfferRequest)]
 
@@ -131,7 +131,7 @@ class ObligationEntrypoints(Service):
     def withdraw_member_offers(
         self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest
     ) -> Obligation:
-        """Withdraw the offers that fulfil a member's latest training obligation of one kind."""
+        """Withdraw the course offers that met the latest duty to offer a member that training."""
         reaches = partial(self.caller.reaches, tree)
         return offers.withdraw_offers(session, reaches, member_id, body.kind)
 

@@ -1,4 +1,4 @@
-"""Records a training offer for each course invitation that the mail service has sent."""
+"""Records each mailed course invitation as an offer of training, which the party owes members."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -28,10 +28,10 @@ class MailedOfferData:
 def store_mailed_offers(
     session: Session, events: Sequence[Event[MailedOfferData]], *, bounced: bool = False
 ) -> None:
-    """Store mailed course invitations as training offers, or withdraw them if they `bounced`.
+    """Record that members were offered a course by mail, or undo that if the mail `bounced`.
 
-    An offer is stored even if the member is not yet owed any training, because the `member_joined`
-    event may arrive later.
+    The party must offer new members certain courses. An offer is stored even if the member is not
+    yet known to be owed one, because the `member_joined` event may arrive later.
     """
     kinds = _owed_kinds(session, {event.data.session_id for event in events})
     events = [event for event in events if event.data.session_id in kinds]
@@ -54,7 +54,7 @@ def store_mailed_offers(
 
 
 def _owed_kinds(session: Session, session_ids: Collection[UUID]) -> dict[UUID, str]:
-    """Map each course session to its kind of training, if the party must offer that kind."""
+    """Map session ids to course kinds, for the kinds that the party must offer its members."""
     query = (
         select(CourseSession.id, Course.kind)
         .join(Course, Course.id == CourseSession.course_id)

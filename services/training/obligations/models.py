@@ -33,10 +33,10 @@ from services.training.obligations.records import completion_days, offer_days
 
 @dataclass(frozen=True, slots=True)
 class MemberState:
-    """The data needed to recompute one member's obligations.
+    """The data needed to recompute which training the party must offer one member.
 
-    `offer_days`, `mailed_days` and `completion_days` are keyed by kind of training. Offers are in
-    the order they were recorded, and completions are sorted by date.
+    `offer_days`, `mailed_days` and `completion_days` give, by kind of training, the days on which a
+    course was offered (in the order recorded), offered by mail, and completed (sorted by date).
     """
 
     merged: bool
@@ -99,7 +99,7 @@ class Obligation(Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     counted_in: Mapped[str | None] = mapped_column(String(64))
-    """The unit that the member had in the deadline's year, if they moved in a later year.
+    """The member's unit in the year that the training offer was due, if they moved in a later year.
 
     Events name this unit, so that a transfer or a merge does not change an earlier year's counts.
     """
@@ -186,7 +186,7 @@ class Obligation(Base):
         return min(recorded[:1] + self._days(member, member.mailed_days), default=None)
 
     def _days(self, member: MemberState, by_kind: Mapping[str, Sequence[date]]) -> list[date]:
-        """Return the dates in `by_kind` for this kind of training, during the membership."""
+        """Return the dates in `by_kind` for this kind of training that fall in the membership."""
         if self._is_void(member):
             return []
         end = self._membership_end(member)

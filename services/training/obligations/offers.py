@@ -56,7 +56,7 @@ class OfferRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class OfferResponse(OfferRequest):
-    """A training offer. `kind` is the course's kind. A mailed offer has no `obligation_id`."""
+    """An offer of a course to a member. `obligation_id` is null if the offer was made by e-mail."""
 
     kind: Annotated[str, Word(*OBLIGATION_KINDS)]
     obligation_id: UUID | None
@@ -75,9 +75,9 @@ class KindWithdrawalRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class KindWithdrawalResponse(KindWithdrawalRequest):
-    """An obligation to offer a member training, after the offers were withdrawn.
+    """The party's duty to offer a member a course, as it stands after withdrawing the offers made.
 
-    `offered_on` is null unless the member has completed a course that fulfils the obligation.
+    `offered_on` is null, unless the member has completed such a course, which counts as an offer.
     """
 
     offered_on: date | None
@@ -211,7 +211,7 @@ def _sessions_with_kinds(session: Session, ids: Collection[UUID]) -> OfferedSess
 
 
 def _check_session(request: OfferRequest, offered: OfferedSessions, reaches: Reaches) -> str:
-    """Check that the member could take the session on the day of the offer. Returns its kind."""
+    """Check that the offered course session was available that day. Returns the kind of course."""
     check_not_future("offered_on", request.offered_on)
     if request.session_id not in offered:
         raise invalid("session_id", "There is no such session. Use one from /upcoming-sessions.")

@@ -18,11 +18,11 @@ EVENT_FIELDS = ("member_id", "unit", "kind", "opened_on", "due_on", "status", "v
 
 
 def mark_overdue(session: Session, today: date, limit: int) -> int:
-    """Mark up to `limit` training obligations as overdue if due before `today`. Return how many.
+    """Mark up to `limit` obligations to offer a member training as overdue. Return how many.
 
-    An erased member's obligation is cancelled instead, because nobody can make the offer.
-    Cancelling it at the erasure would have revealed the member's branch, whose figures would change
-    that day.
+    An erased member's obligation is cancelled instead, because nobody can offer them a course. It
+    is not cancelled at the erasure, because one branch's figures would then change on that day and
+    reveal which branch the member was in.
     """
     selected = (
         select(TABLE.c.id)

@@ -53,7 +53,10 @@ HAS_LEFT = exists().where(
     | ((Obligation.kind != LEADERS) & (MemberDeparture.left_on > Obligation.opened_on)),
 )
 IS_ERASED = exists().where(KnownMember.member_id == Obligation.member_id, KnownMember.is_erased)
-"""SQL that matches erased members' training obligations. Lists hide them, as they name a unit."""
+"""SQL condition: the training obligation is for a member whose personal data has been erased.
+
+Lists leave these obligations out, because they would reveal the erased member's unit.
+"""
 
 IS_AT_STAGE = {
     "owed": Obligation.status.in_(OPEN_STATUSES),

@@ -36,7 +36,7 @@ class Offer(Replayable):
     withdrawn_at: Mapped[datetime | None] = mapped_column(Instant)
 
     def created_by(self, request: object) -> bool:
-        """Whether `request` has the values that the offer was created with."""
+        """Whether `request` has the values that this offer of a course was created with."""
         return all(getattr(self, name) == getattr(request, name) for name in REQUEST_FIELDS)
 
 
@@ -59,7 +59,7 @@ class Completion(Replayable):
 
 
 class MovedRecord(Base):
-    """A training offer, completion or enrolment that a merge moved from one member to another."""
+    """A course offer, completion or enrolment that moved when two member records were merged."""
 
     __tablename__ = "moved_record"
 
@@ -128,7 +128,7 @@ def _count_for(members: Collection[UUID]) -> tuple[ColumnElement[bool], ...]:
 
 
 def store_records(session: Session, current_ids: Mapping[UUID, UUID], *models: Any) -> None:
-    """Record which member owns each row of these tables, so that a merge can be undone."""
+    """Save who owns each row of `models` before members are merged, so the merge can be undone."""
     for model in models:
         query = select(model.id.label("record_id"), model.member_id)
         merged = [member for member, current in current_ids.items() if member != current]

@@ -35,7 +35,7 @@ class ObligationResponse:
     completed_on: date | None
     """The day on which the member first completed a course of this kind."""
     on_time: bool | None
-    """Whether the offer was made by the deadline, or null without an offer."""
+    """Whether the member was offered the training by the deadline. Null if not yet offered."""
     status: Annotated[str, Word(*STATUSES)]
     """`open` or `overdue` until training is offered, then `met` or `met_late`; or `cancelled`."""
     version: Annotated[int, Count(1)]
@@ -52,7 +52,7 @@ class SummaryQuery(UnitQuery):
 @dataclass(frozen=True, kw_only=True)
 class ObligationsExportQuery(SummaryQuery):
     stage: Annotated[str | None, Word("owed", "offered")] = None
-    """`owed` selects members awaiting an offer, and `offered` those yet to take the course."""
+    """`owed`: members not yet offered a course. `offered`: offered one, but yet to take it."""
     status: Annotated[str | None, Word(*STATUSES)] = None
     """Only obligations with this status."""
 
@@ -84,7 +84,7 @@ class SummaryResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class OpeningRequest:
-    """A request that existing members must also be offered the online introductory course.
+    """A request to extend the duty to offer the online introduction course to existing members.
 
     `most` is the maximum number of members to include. Null means no limit.
     """

@@ -1,4 +1,4 @@
-"""Opens training obligations, and recomputes them from their members' current state."""
+"""Creates the party's obligations to offer members training, and keeps their status up to date."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -54,7 +54,7 @@ Causes = Mapping[UUID, Event[object] | None]
 
 
 def recompute_members(session: Session, causes: Causes) -> None:
-    """Recompute all obligations of these members, and publish what changed."""
+    """Recompute the obligations to offer these members training, and publish what changed."""
     # Lock before reading the members' state, so that changes committed during the wait are seen.
     obligations = lock_obligations(session, causes)
     recompute_obligations(
@@ -124,10 +124,10 @@ def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]
 
 
 def _renew_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
-    """Apply corrected `member_joined` events to existing training obligations.
+    """Apply corrected `member_joined` events to the obligations to offer those members training.
 
-    If an obligation has the same membership dates as the corrected event, it is updated to the
-    event's revision. Obligations that still have an older revision afterwards are cancelled.
+    Each correction has a higher `revision` number. An obligation gets that number if it has the
+    same membership dates as the event. Obligations left with a lower number are cancelled.
     """
     causes = {start.data.member_id: start for start in starts}
     obligations = lock_obligations(session, causes)

@@ -29,12 +29,12 @@ from services.campaign.known_members import lock_merges, signed_in_member
 class LeaderEntrypoints(Service):
     @route("GET", "/me/leader-offer", "me")
     def get_own_offer(self, session: Session) -> leaders.OwnOffer:
-        """Show the caller's offer to lead activities, and whether they may make an offer."""
+        """Show whether the caller has volunteered to lead activities, and whether they may."""
         return leaders.get_offer(session, signed_in_member(session, self.caller).id)
 
     @route("PUT", "/me/leader-offer", "me")
     def set_own_offer(self, session: Session, body: leaders.OwnOfferRequest) -> leaders.OwnOffer:
-        """Make or withdraw an offer to lead activities. Only public office holders can offer."""
+        """Volunteer to lead activities, or withdraw. Only public office holders can volunteer."""
         member_id = self._lock_member(session)
         leaders.set_offer(session, member_id, body)
         return leaders.get_offer(session, member_id)
@@ -69,14 +69,14 @@ class LeaderEntrypoints(Service):
 
     @internal("person:export")
     def internal_list_leaders(self, body: LeadersRequest) -> Leaders:
-        """List the leaders of the given activities, if the reader may see their names."""
+        """List the activities' leaders, omitting those whom the person asking may not see."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return Leaders(items=leaders.list_leaders(session, tree, body))
 
     @internal("person:export")
     def internal_list_leader_offers(self, body: OffersRequest) -> Offers:
-        """List the offers to lead activities about a topic."""
+        """List the members who have volunteered to lead activities about a topic."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return Offers(items=leaders.list_offers(session, body.topic))

@@ -30,7 +30,7 @@ SHEET_PERIOD = timedelta(days=7)
 
 @dataclass(frozen=True, kw_only=True)
 class LeaderAnswerRequest:
-    """A member's answer when asked to lead an activity. `series` also answers for later dates."""
+    """A member's answer when asked to lead an activity. `series` applies it to later repeats."""
 
     accepts: bool
     is_public: bool = False
@@ -156,7 +156,7 @@ def get_sheet(session: Session, request: SheetRequest) -> Sheet:
 def report_sheet(
     session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
 ) -> Activity:
-    """Record the attendance that a leader reports, keeping attendees not on the leader's list."""
+    """Record who came, as the leader reports. Attendees missing from the leader's list are kept."""
     activity = _get_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
         raise Conflict(

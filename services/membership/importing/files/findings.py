@@ -33,7 +33,7 @@ class Finding:
 
 
 def ask(answers: Mapping[str, str], question: Finding) -> Finding:
-    """Return the question with its answer filled in. The default answer is the first choice."""
+    """Return the question with the uploader's answer from `answers`, or else its first choice."""
     answer = answers.get(question.key)
     proposed = question.choices[0]
     return Finding(

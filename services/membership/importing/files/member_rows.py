@@ -64,12 +64,12 @@ class MemberRows:
         self._people = People()
         self._claims: dict[tuple[str, str | None], set[str]] = defaultdict(set)
         self._last_rows: dict[str, tuple[int, str]] = {}
-        """For each personal number, the number and joining date of the last row that has it."""
+        """Maps each national id number to the row number and joining date of its last row."""
         self._days, holders = self._survey()
         self._count_claims(holders)
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
-        """Validate each row, and yield it as a dict with its values, findings and new units."""
+        """Validate each row, and yield a dict of its values, warnings and any unit to create."""
         for row in self._records():
             content: dict[str, Any] = {"texts": row.texts, "fields": [], "problem": None}
             try:
@@ -103,7 +103,7 @@ class MemberRows:
             yield row
 
     def _survey(self) -> tuple[Days, list[Row]]:
-        """Scan the file's units and dates. Returns a date parser and the rows that list roles."""
+        """Pre-scan the file. Returns a parser for its date format, and the rows that list roles."""
         dated = [header for header, field in self._plain if field in DATE_FIELDS]
         pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
         for row in self._records():

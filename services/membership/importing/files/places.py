@@ -36,7 +36,8 @@ FEW_ASSOCIATIONS = 20
 class Place(NamedTuple):
     """The unit that an imported row was resolved to.
 
-    `is_guess` means that a misspelt name was corrected, and `is_lost` that a name was ignored.
+    `is_guess` means that a misspelt unit name was corrected. `is_lost` means that the row names a
+    unit which could not be identified, so that name was ignored.
     """
 
     unit: str | None
@@ -81,7 +82,7 @@ class Places:
                 self._places[pair] = rejection
 
     def of(self, unit: str, association: str) -> Place:
-        """Return the unit that a row's cells name. Raises Rejected if outside the import's unit."""
+        """Return the unit that a row names. Raises Rejected if the import may not use that unit."""
         place = self._places[unit, association]
         if isinstance(place, Rejected):
             raise place.with_traceback(None)

@@ -1,6 +1,7 @@
-"""Removes the rows of people with protected personal details from an uploaded file.
+"""Removes people with a protected identity (for example, under threat) from an uploaded file.
 
-The cleaned copy replaces the upload, so reading the file with other settings cannot restore them.
+The cleaned copy replaces the upload, so their rows cannot reappear if the file is read again with
+other import settings.
 """
 
 import gzip
@@ -22,7 +23,7 @@ NOT_MARKED = ("", "-", "0", "n", "nej", "no", "falskt", "false")
 MARKING_TEXT = re.compile(
     r"skyddade? (identitet|personuppgift|folkbokföring|adress)|sekretessmark|protected identity"
 )
-"""Texts that some registers write in place of a protected person's postal address."""
+"""Texts that some member registers write in place of the address of a protected identity."""
 
 DROPPED = (
     "The person has protected personal details, so the row was dropped. Their branch keeps the "
@@ -30,7 +31,7 @@ DROPPED = (
 )
 
 PLACEHOLDER = ["-"]
-"""The row that replaces a protected person's row, so that the preview can report the removal."""
+"""Replaces the row of a person with a protected identity, so the import can report the removal."""
 
 
 def screened_copy(sheets: list[Sheet], is_header: IsHeader, encoding: str | None) -> str | None:

@@ -14,7 +14,7 @@ from services.membership.importing.files.spellings import ROLES, WORDS, fold_wor
 from services.membership.importing.files.unit_names import is_misspelling
 
 TITLE = "elected_office"
-"""The role given to a member whose title is not recognised. It grants no permissions."""
+"""The role used for an unrecognised title in an imported file. It grants no permissions."""
 
 MAX_TITLE_CHARACTERS = 60
 MAX_ROLES = 10

@@ -94,7 +94,7 @@ class UnitNames:
         return {unit["code"]: unit["name"] for unit in units if unit["open"]}
 
     def similar(self, text: str, within: str | None) -> tuple[str | None, list[str]]:
-        """Return the code of the unit that a misspelt name probably means, and other candidates."""
+        """Return (likeliest code, other candidates) for a misspelt name in the unit `within`."""
         scores = self._similar(text, within)
         codes = list(scores)
         sure = [code for code in codes if scores[code] >= SURE_LIKENESS]
@@ -103,7 +103,7 @@ class UnitNames:
         return likely, [code for code in codes if code != likely]
 
     def _branch_at_start(self, text: str, within: str | None) -> str | None:
-        """Return the branch whose name begins the text, ignoring the unknown words after it."""
+        """Return the code of the branch named by the text's first words, ignoring the rest."""
         words = text.split()
         for end in reversed(range(1, len(words))):
             with suppress(ValueError):
@@ -213,7 +213,7 @@ def _fold(text: str) -> str:
 
 
 def _stem(folded: str, kind: str) -> str:
-    """Strip affixes such as "kommun" and the genitive s from a unit name."""
+    """Strip a unit name of affixes such as "kommun" (municipality), and of a genitive s."""
     name = AFFIXES[kind].sub("", folded) if kind in AFFIXES else folded
     return SHORT_FORMS.get(name, name).removesuffix("s")
 

@@ -71,7 +71,10 @@ def is_rejoin(member: Member, row: RegisterRow) -> bool:
 def check_applicable(
     member: Member, personal: PersonalData, row: RegisterRow, *, is_identified: bool
 ) -> None:
-    """Check that the imported row may update the member, or raise Rejected or Invalid."""
+    """Check that the imported row may update the member, or raise Rejected or Invalid.
+
+    Pass `is_identified` if the row is already known to describe this person, to skip that check.
+    """
     if row.id not in (None, member.id):
         text = "This person is registered with another id. Correct or remove the id."
         raise Rejected("other_person", "id", text)

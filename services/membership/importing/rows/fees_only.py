@@ -1,7 +1,8 @@
 """Imports a treasurer's file, which changes only fees and fills in missing member numbers.
 
-Rows are never matched by contact details or personal number, which a treasurer may not search.
-Former members and other units' members are rejected with the same message as unknown people.
+A treasurer may not search by contact details or national id number, so rows are never matched by
+those. Former members and other units' members are rejected like unknown people, so that the error
+does not reveal their membership.
 """
 
 from collections.abc import Sequence
@@ -49,7 +50,10 @@ class FeesImport(RegisterImport):
         ]
 
     def _find_by_name(self, row: RegisterRow) -> Member | None:
-        """Find a member who has no member number by name, plus unit or joining date, if unique."""
+        """Search the members who lack a member number for the one with the row's name.
+
+        The row's unit must match too, or else its joining date. Returns None unless one matches.
+        """
         if not row.name:
             return None
         query = select(Member).where(

@@ -17,7 +17,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 SETUP = "samtal setup"
-"""The `recruited_by` value that marks the first chair, until an imported row matches them."""
+"""The `recruited_by` of the chair whom `samtal setup` created, until an import matches them."""
 
 
 SAME_SOUNDS = (

@@ -44,7 +44,7 @@ class Ambiguous(Conflict):
 
 
 class Lookup:
-    """Caches the blind indexes of a batch of rows, and the members who match those indexes."""
+    """Caches the keyed hashes of imported rows' identifying details, and the matching members."""
 
     def __init__(self, session: Session, vault: Vault, rows: Sequence[RegisterRow]) -> None:
         self.people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
@@ -148,7 +148,7 @@ def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
 
 
 def _find_renamed(session: Session, people: Sequence[Indexes]) -> dict[bytes | None, list[Match]]:
-    """Find members who have no member number by the name and e-mail address they used to have."""
+    """Match rows to members' former name and e-mail address, if they lack a member number."""
     blind_indexes = [
         blind_index.hex() for indexes in people if (blind_index := indexes[FORMER_IDENTITY])
     ]

@@ -47,14 +47,17 @@ class NewMembers:
         return outcomes
 
     def preview(self, requests: Requests, holders: Collection[int]) -> Outcomes:
-        """Return what `store` would do. The caller must roll the transaction back afterwards."""
+        """Return each row's outcome as if its member were created. The caller must roll back.
+
+        `holders` has the keys of the rows that also give the member a role.
+        """
         outcomes = self._accept_strangers({n: requests[n] for n in requests if n not in holders})
         rules, others = self._judge({n: requests[n] for n in requests if n not in outcomes})
         insert_ignore(self.session, Member, [member for _, member in rules.accepted])
         return outcomes | others
 
     def _accept_strangers(self, requests: Requests) -> Outcomes:
-        """Preview, without writing anything, the rows that resemble no record in the register."""
+        """Preview rows that cannot be duplicates as new members. This shortcut writes nothing."""
         if self.lookup is None:
             return {}
         people, ids = self.lookup.people, {}

@@ -38,7 +38,7 @@ class RowRoles:
     revealed: set[UUID]
 
     def start(self, member: Member, row: RegisterRow) -> Iterator[Finding]:
-        """Give the member any roles in the row that they lack, and yield a remark on each role."""
+        """Give the member the row's roles that they lack, and yield import notes on those roles."""
         query = select(HeldRole).where(HeldRole.member_id == member.id)
         earlier = self.session.scalars(query).all()
         for row_role in dict.fromkeys(row.roles or ()):

@@ -82,7 +82,10 @@ class StaleCells:
     def _current_membership(
         self, member: Member, row: RegisterRow, replaced: Replaced
     ) -> dict[str, Any]:
-        """Return the register's unit and membership dates where the imported row's are outdated."""
+        """Return current values to replace the imported row's outdated unit and membership dates.
+
+        A value is outdated if it is in `replaced`, which has each field's earlier values in Samtal.
+        """
         cells: dict[str, Any] = {}
         former_units = replaced.get("unit", ())
         if any(self.tree.within(unit, row.unit or "") for unit in former_units):

@@ -74,7 +74,7 @@ class RegisterImport:
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended."""
     revealed: set[UUID] = field(default_factory=set)
-    """The ids of members whose existence a row's error reveals. They go in the access log."""
+    """The members whose existence an error message reveals to the importer, for the access log."""
 
     people: list[Indexes] = field(default_factory=list)
     """The blind indexes of each row that was passed to `store`, in order."""
@@ -152,7 +152,7 @@ class RegisterImport:
         return outcomes | self._join(again)
 
     def _with_departure(self, n: int, row: RegisterRow, member: Member | None) -> RegisterRow:
-        """Fill in a missing leaving date or reason in the row, from the register if possible."""
+        """Fill in row `n`'s missing leaving date or reason, from the stored member if possible."""
         if not (row.left_on or row.reason or row.has_left):
             return row
         left_on, reason = row.left_on, row.reason
@@ -174,7 +174,7 @@ class RegisterImport:
     def _without_faults(
         self, n: int, row: RegisterRow, problem: Problem, member: Member | None = None
     ) -> RegisterRow | None:
-        """Return the row without the cells that caused `problem`, or None to reject the row."""
+        """Return row `n` without the cells that caused `problem`, or None to reject the row."""
         if isinstance(problem, Rejected | Duplicate | Erased):
             return None
         named = {name.partition(".")[0] for name in problem.errors}
@@ -231,8 +231,8 @@ class RegisterImport:
     def _is_own_branch(self, member: Member, row: RegisterRow) -> bool:
         """Return whether the row's unit is the branch that the member already belongs to.
 
-        The national register records only branches, not the associations inside them. A row that
-        names the member's branch must therefore not move the member out of their association.
+        Files from the party's national register name only branches, not the associations inside
+        them. Such a row must therefore not move the member out of their association.
         """
         unit = self.tree.get(row.unit or "")
         return (
@@ -240,7 +240,7 @@ class RegisterImport:
         )
 
     def _differences(self, member: Member, row: RegisterRow) -> list[str]:
-        """Return the fields that the row would change. Raises a Problem if it is not allowed."""
+        """Return the fields that the row would change. Raises a Problem for a forbidden change."""
         if member.status == "erased":
             text = "This member was erased. Remove the row. A new join needs a new id."
             raise Rejected("removed", "id", text)
@@ -262,7 +262,7 @@ class RegisterImport:
         return fields
 
     def _check_not_erased(self, member: Member, row: RegisterRow) -> None:
-        """Raise Erased if the row's joining date reaches back into a membership that was erased."""
+        """Raise Erased if the row backdates joining into an earlier membership that was erased."""
         if last_day(row.joined_on) < member.joined_on:
             erased = ErasedPeople(self.session, [identifying_indexes(member)])
             if erased.includes(self.tree, member, first_day(row.joined_on)):

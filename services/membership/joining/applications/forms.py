@@ -64,9 +64,10 @@ SIGN_IN_GRACE = timedelta(minutes=5)
 def submit_form(
     session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
 ) -> bool:
-    """Store a joining form. Returns False if too many mails were sent to mail another code.
+    """Store a membership application. Return whether a confirmation code is mailed for it.
 
-    The call is idempotent, and never looks at the member register.
+    No code is mailed if the mailbox has reached its daily limit. The call is idempotent, and never
+    looks at the member register.
     """
     details = Details(
         name=request.name,
@@ -147,8 +148,9 @@ def has_sender(
 def erase_applications(session: Session, person: Member | Prospect) -> None:
     """Erase the personal data in the joining forms that have the person's e-mail and first name.
 
-    The name must match because relatives share e-mail addresses. Forms sent to other units are
-    kept, because an officer could otherwise cancel anybody's form by erasing a fake member.
+    The name must match because relatives share e-mail addresses. Forms outside the caller's units
+    are kept. An officer could otherwise cancel anybody's application by registering a fake member
+    with the applicant's details, and then erasing that member.
     """
     forms = update(Application).where(has_sender(person))
     if top := caller_unit():
@@ -171,7 +173,7 @@ def lock_by_token(session: Session, token: str) -> Application | None:
 
 
 def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -> None:
-    """Raise TooManyRequests if the client has too many unconfirmed forms in a day."""
+    """Raise TooManyRequests if this IP address has too many unconfirmed forms in a day."""
     is_open = Application.status == "unconfirmed"
     is_full = (
         _count_recent_forms(session, is_open & (Application.unit == unit))

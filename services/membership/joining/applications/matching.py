@@ -46,7 +46,8 @@ def find_member(
 ) -> KnownMember | None:
     """Return the member who has the applicant's e-mail address and best matches their name.
 
-    A record from an unrelated unit could be fake, so it never marks the applicant as a member.
+    The result's `relation` is never `member` for a record entered by an unrelated unit's officer,
+    because a fake record could otherwise stop the applicant from joining.
     """
     details = details_of(vault, application)
     query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
@@ -73,9 +74,9 @@ def find_member(
 def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list[Prospect]:
     """Lock and return the prospect records that describe the applicant, earliest first.
 
-    A record matches by e-mail address, or by first name and the token of an earlier interest form.
-    That form must be the record's only source, because anybody who knows a prospect's details can
-    add a form to their record.
+    A record matches by e-mail address. It also matches if it has the applicant's first name and the
+    applicant holds the token of the interest form that created it. That form must be the record's
+    only source, because anybody who knows a prospect's details can add a form to their record.
     """
     email_index = blind_index_of_email(vault, details)
     is_same = Prospect.email_index == email_index

@@ -22,7 +22,7 @@ RETENTION = {
     "joined": timedelta(days=1),
     "declined": timedelta(days=7),
 }
-"""How long an application is kept, by status. The minimum is a day, for the daily rate limits."""
+"""How long an application is kept, by status. At least a day, as daily rate limits count them."""
 
 
 class Details(TypedDict):

@@ -58,7 +58,7 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
 def list_waiting(
     session: Session, tree: Tree, vault: Vault | None, query: UnitPageQuery
 ) -> ApplicationsResponse:
-    """Return a page of waiting applications, oldest first. Personal details need a `vault`."""
+    """List undecided applications to join, oldest first. Without `vault`, omit who applied."""
     where = (
         Application.status == "waiting",
         is_within(Application.unit, tree, query.unit),

@@ -63,7 +63,8 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> PetitionResponse:
         """Change a petition.
 
-        The wording is fixed once somebody has signed. A closed petition accepts only `paper`.
+        The wording is fixed once somebody has signed. On a closed petition, only `paper` (the
+        number of signatures collected on paper) can be changed.
         """
         use_cases.change_petition(session, tree, petition, body)
         return describe_petition(tree, petition)
@@ -125,7 +126,7 @@ class PetitionEntrypoints(EntrypointsBase):
 
     @route("POST", "/signatures/confirm", None, max_body=MAX_BODY)
     def confirm_signature(self, vault: Vault, body: schemas.SignatureCodeRequest) -> NoContent:
-        """Confirm a signature with any code mailed for this petition in the last 30 minutes."""
+        """Confirm a signature with any code mailed to the signer for it in the last 30 minutes."""
         # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
             is_right = signing.has_right_code(session, vault, body)

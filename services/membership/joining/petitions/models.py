@@ -59,7 +59,7 @@ class Petition(Replayable):
 
 
 class SignerData(TypedDict):
-    """A signer's personal details, stored encrypted. `via` is removed once they have confirmed."""
+    """A signer's details, stored encrypted. `via` is a recruiter's token, kept until confirmed."""
 
     name: str
     email: str
@@ -69,11 +69,12 @@ class SignerData(TypedDict):
 
 
 class Signature(MailedCode):
-    """A signature on a petition. For goals, it is credited to `signed_on` and unit `counted_in`.
+    """A signature on a petition. Goals count it on the day `signed_on`, in unit `counted_in`.
 
-    `personal` holds the encrypted SignerData. `token_digest` and `link_digest` are hashes of the
-    tokens in the signer's browser and mail. `mailbox_index` limits each mailbox to one signature.
-    Export and erasure find the row by `email_index` and `first_name_index`.
+    `personal` holds the encrypted SignerData. `token_digest` and `link_digest` are hashes of two
+    tokens: one in the signer's browser, and one in a link mailed to them. `mailbox_index` is a hash
+    that limits each mailbox to one signature. Exporting or erasing a person's data finds the row by
+    the hashes `email_index` and `first_name_index`.
     """
 
     __tablename__ = "signature"
@@ -104,7 +105,8 @@ class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
 class SignaturesCounted(MembershipFact, subject="unit/{unit}"):
     """The number of petition signatures that a unit collected on one day went up or down.
 
-    The event names no petition, because that could reveal what a new prospect has signed.
+    The event names no petition. A signer can become a prospect at the same moment, so a subscriber
+    could otherwise tell what that person signed.
     """
 
     unit: UnitCode

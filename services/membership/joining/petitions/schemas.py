@@ -71,9 +71,10 @@ class OpenPetitions:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureRequest:
-    """A request to sign a petition, in the `revision` that the signer has read.
+    """A request to sign a petition. `revision` is the version of the petition that was shown.
 
-    The page generates `token`. With `may_contact`, a confirmed signer also becomes a prospect.
+    `token` is a secret that the browser generates to identify the signature. With `may_contact`,
+    the signer also becomes a prospect after confirming the signature.
     """
 
     token: LinkToken
@@ -88,7 +89,7 @@ class SignatureRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureCodeRequest:
-    """Confirms a signature with the mailed `code`. `token` is the one sent with the signature."""
+    """Confirms a signature with the mailed `code`. `token` is from the request to sign."""
 
     token: LinkToken
     code: TypedCode

@@ -91,7 +91,8 @@ def delete_expired_signatures(session: Session) -> bool:
 def erase_signatures(session: Session, person: Member | Prospect) -> None:
     """Delete a person's signatures on the petitions of the caller's units.
 
-    The totals stay the same, or an officer could learn who has signed by erasing a fake member.
+    Signature counts are not reduced. Otherwise an officer could register a fake member with
+    someone's name and e-mail address, erase it, and see from the count whether that person signed.
     """
     is_reached = is_within(Petition.unit, load_tree(session), caller_unit() or ROOT)
     is_theirs = has_sender(person, Signature)
@@ -102,7 +103,7 @@ def erase_signatures(session: Session, person: Member | Prospect) -> None:
 def export_signatures(
     session: Session, vault: Vault, person: Member | Prospect, *, is_own: bool = False
 ) -> list[Mapping[str, object]]:
-    """Return the signatures with the person's e-mail address and first name, for their export."""
+    """Return a person's petition signatures for a data export, matched by e-mail and first name."""
     tree, top = load_tree(session), None if is_own else caller_unit()
     author = person.identified_by if isinstance(person, Member) else None
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
@@ -117,7 +118,8 @@ def export_signatures(
 def withdraw_all_but(session: Session, kept: set[UUID], known_until: datetime) -> int:
     """After a restore from backup, delete the signatures that were withdrawn since the backup.
 
-    These are the signatures sent by `known_until` that are not in `kept`. Returns their number.
+    `kept` has the ids of the signatures that still existed at `known_until`. All other signatures
+    made by then are deleted, and their number is returned.
     """
     # Delete expired signatures first, because they must remain in the counts.
     while delete_expired_signatures(session):

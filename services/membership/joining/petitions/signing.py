@@ -1,4 +1,7 @@
-"""Signing a petition with a mailed code. No response or limit reveals who has already signed."""
+"""Signing a petition, which the signer confirms with a code that is mailed to them.
+
+Responses and rate limits never reveal whether an e-mail address has already signed.
+"""
 
 from uuid import UUID
 
@@ -94,14 +97,14 @@ def _find_form(session: Session, token: str) -> Signature | None:
 
 
 def _link_token(vault: Vault, petition_id: UUID, email: str) -> str:
-    """Return the token for a signer's link. It is the same in every mail about one petition."""
+    """Return the token for the link to a signer's own signature. It is the same in every mail."""
     return vault.index("signature.link", f"{petition_id} {email.casefold()}").hex()[:32]
 
 
 def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest) -> bool:
-    """Return whether the mailed code is right, or the form is already confirmed.
+    """Return whether the mailed code is right, or the signature is already confirmed.
 
-    The caller must commit even if it is wrong, so that the failed attempt is counted.
+    The caller must commit even if the code is wrong, so that the failed attempt is counted.
     """
     form = _find_form(session, request.token)
     if form is None or form.signed_on:
@@ -151,7 +154,7 @@ def count_signature(session: Session, petition: Petition, row: Signature, change
 
 
 def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLetter]:
-    """Return the details needed to mail signers. Forms whose code has expired are skipped."""
+    """Return what is needed to mail these signers, except unconfirmed ones whose code expired."""
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(Signature.id.in_(ids), IS_SIGNED | Signature.is_open())
     letters = []

@@ -54,7 +54,8 @@ def prospect_ids_of(session: Session, member_ids: Collection[UUID]) -> list[UUID
 def without_members(session: Session, prospect_ids: Collection[UUID]) -> list[UUID]:
     """Return the prospect ids that are not also a member's id.
 
-    Callers choose ids, so they could give a prospect a member's id to read or erase that member.
+    API clients choose a new prospect's id. Without this filter, a client could reuse a member's id,
+    and then read or erase that member's data by exporting or erasing the prospect.
     """
     members = session.scalars(select(Member.id).where(Member.id.in_(prospect_ids)))
     return sorted(set(prospect_ids) - set(members))

@@ -86,9 +86,9 @@ def delete_same_person(session: Session, member_id: UUID, reaches: Reaches) -> N
 
 
 def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
-    """Return the prospect records from before the member joined.
+    """Return the records from a member's time as a prospect, for their personal data export.
 
-    These records contain no encrypted data, because it is erased on joining.
+    The records have no name or contact details, because those are erased when a prospect joins.
     """
     rows: list[Mapping[str, object]] = []
     for prospect in session.scalars(select(Prospect).where(Prospect.member_id == member_id)).all():

@@ -43,9 +43,9 @@ class ProspectRequest:
     email: Email | None = None
     """The e-mail address."""
     phone: Phone | None = None
-    """The telephone number. It is national unless it has a country code."""
+    """The telephone number. Without a country code, it is a number in the party's country."""
     union: UnionRequest | None = None
-    """The person's trade union, which needs their consent."""
+    """The person's trade union membership, which may be stored only with their consent."""
     birth_year: BirthYearRequest | None = None
     """The year of birth, which needs its own consent."""
 
@@ -81,7 +81,7 @@ class ProspectResponse:
     joined_on: date | None
     """The first day of the membership."""
     wish: Annotated[str | None, Word(*WISHES)]
-    """The most that the prospect asked for on the public form: `know_more`, `come` or `join`."""
+    """The prospect's strongest choice on the public form: `know_more` < `come` < `join`."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -107,13 +107,13 @@ class ChangedProspect(ProspectResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class Wish:
-    """A choice that a person made on the public page, and the day it was last submitted."""
+    """What a person asked for on the public form (to know more, come or join), and when."""
 
     wish: Annotated[str, Word(*WISHES)]
     """What the person asked for."""
     activity_id: UUID | None
     sent_on: date
-    """The day on which the person last submitted this wish."""
+    """The day on which the person last made this choice on the public form."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -121,7 +121,7 @@ class ListedProspect(ProspectResponse):
     """A prospect in a list."""
 
     wishes: list[Wish]
-    """Everything that the prospect asked for on the public form, with `join` first."""
+    """The prospect's choices on the public form, such as `know_more`, with `join` first."""
     contact: ContactResponse = UNSET
     """Contact details. They need `X-Purpose` and the scope `membership:contacts`."""
 

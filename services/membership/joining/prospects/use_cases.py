@@ -52,13 +52,12 @@ def register_prospect(
     match: bool = True,
     recruiter: str | None = None,
 ) -> tuple[Prospect, bool]:
-    """Register a prospect. Returns (prospect, created).
+    """Register a prospect (somebody interested in joining). Returns (prospect, created).
 
-    If `match` is true and the unit has an open prospect for the same person, that prospect is
-    reused.
+    If `match` is true and the unit is already following up the same person, that record is reused.
 
-    The `wish` argument is given only for requests from the public form. These requests never reuse
-    a prospect, because anyone can enter another person's phone number in the form.
+    `wish` is what the person asked for on the public form, and is otherwise None. Requests from
+    that form never reuse a prospect, because anyone can enter another person's phone number in it.
     """
     requested = _new_prospect(request, vault)
     requested.wish, requested.invited_by = wish, recruiter
@@ -136,7 +135,7 @@ def _personal_part(request: ProspectRequest) -> ProspectData:
 
 
 def find_same_person(session: Session, vault: Vault, requested: Prospect) -> Prospect | None:
-    """Lock and return the unit's open prospect with the same e-mail or phone, if any.
+    """Lock and return the unit's undecided prospect with the same e-mail or phone, if any.
 
     Relatives can share contact details, so a prospect with a different first name is not a match.
     """
@@ -256,10 +255,9 @@ def inherit_recruiters(session: Session, members: Collection[Member]) -> None:
 
 
 def mark_joined(session: Session, members: Collection[UUID]) -> None:
-    """Mark the prospect records of these new members as joined.
+    """Mark the prospect records of these new members as joined, and erase their personal data.
 
-    The personal data in those records is erased. Declined and deleted prospects are also marked as
-    joined.
+    This also applies to a prospect who had earlier declined to join, or had been deleted.
     """
     became_members = select(Member.prospect_id).where(Member.id.in_(members))
     joins = session.execute(became_members.add_columns(Member.id))
@@ -285,7 +283,7 @@ def mark_joined(session: Session, members: Collection[UUID]) -> None:
 
 
 def link_prospects(session: Session, prospects: Collection[Prospect], member: Member) -> None:
-    """Mark additional prospect records of a new member as joined. They must be locked."""
+    """Mark as joined a new member's prospect records beyond the first. The caller locks them."""
     copy_bounces(session, {each.id: member.id for each in prospects})
     for model in (InterestToken, ProspectNameWord):
         session.execute(delete(model).where(model.prospect_id.in_([each.id for each in prospects])))

@@ -82,7 +82,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_list_senders(self, body: SendersRequest) -> Senders:
-        """List the units whose mailings this member may read, if they were sent to all members."""
+        """List a member's unit and its ancestors, whose mailings to all members they may read."""
         with self.database.read_only() as session:
             return list_senders(session, self.authorise_unit(session, ROOT), body.member_id)
 
@@ -97,7 +97,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
-        """Read the e-mail address that a change replaced, so that a notice can be sent to it."""
+        """Read a member's previous e-mail address, to notify it that the address was changed."""
         vault = self.open_vault()
         with self.database.transaction() as session:
             tree = self.authorise_unit(session, ROOT)
@@ -107,7 +107,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
-        """Count each unit's vacancies, and its people who wait for a call, a course or a task."""
+        """Count each unit's vacant roles, and people awaiting a call, course or volunteer task."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return count_people(session, tree, body)
@@ -121,7 +121,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:identify")
     def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
-        """Find the members who have an e-mail address. This decrypts nothing."""
+        """Find the members whose e-mail address is the given one. This decrypts nothing."""
         vault = self.open_vault()
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)

@@ -46,7 +46,10 @@ class LettersResponse:
 def read_addressees(
     session: Session, vault: Vault, ids: Collection[UUID], reaches: Reaches
 ) -> dict[UUID, PersonalData]:
-    """Decrypt the current members in the caller's units. The route must log the access."""
+    """Return the personal data of those `ids` who are current members in the caller's units.
+
+    The calling route must record the access in the access log.
+    """
     query = select(Member.id, Member.unit, Member.personal).where(Member.is_current())
     return {
         member.id: vault.decrypt(member.personal)

@@ -1,6 +1,6 @@
-"""Finds e-mail addresses for the mail and access services, and stores bounces and consents.
+"""Finds e-mail addresses for the mail and access services, and stores bounces and opt-outs.
 
-Events about erased and unknown people are ignored.
+A bounce or opt-out is ignored if the person is erased or unknown.
 """
 
 from collections import defaultdict
@@ -55,13 +55,13 @@ REPORTING = "Reporting a change of address"
 MAX_OWNERS = 8
 """The most members who can share an e-mail address and still sign in with it.
 
-Each unit's records are counted separately, so that one unit cannot lock out another's members.
+The limit applies per registering unit, so a unit cannot lock others out by adding fake members.
 """
 
 MAX_HOUSEHOLD = 50
 """The most members at one e-mail address who count as a household.
 
-An address that more members share is a placeholder, and one click must not unsubscribe them all.
+Above this, the address is taken for a placeholder, whose unsubscribe link must not affect them all.
 """
 
 
@@ -259,7 +259,8 @@ def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:
 def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -> Identities:
     """Return what the access service needs to sign in these members. Former members are omitted.
 
-    Nothing is logged, because an entry would tell a member that another shares their address.
+    The read is not written to the access log. Members see that log, so an entry caused by somebody
+    else's sign-in would reveal that another member has the same e-mail address.
     """
     query = select(Member.id, Member.email_index, Member.personal, Member.unit, Member.confirmed_at)
     query = query.where(Member.status == "member")
@@ -283,7 +284,7 @@ def get_identities(session: Session, vault: Vault, request: IdentitiesRequest) -
 
 
 def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
-    """Flag the e-mail addresses that bounced, unless they were replaced or unflagged afterwards."""
+    """Flag e-mail addresses that bounced, unless replaced or cleared since the bounces began."""
     for bounce in sorted(bounces, key=lambda each: each.person_id):
         if owner := _lock_owner(session, bounce.person_id, bounce.address_id):
             row = session.get(BouncedAddress, (owner.id, owner.email_index))
@@ -303,7 +304,8 @@ def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]
 def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -> None:
     """Erase the prospects who withdrew their consent, unless their e-mail address has changed.
 
-    Otherwise an officer could erase any prospect with a link from a mail sent to the officer.
+    Without that exception, an officer could give a prospect the officer's own address, get a mail
+    with the withdrawal link, and use the link to erase the prospect later.
     """
     for each in sorted(withdrawals, key=lambda each: each.prospect_id):
         owner = _lock_owner(session, each.prospect_id, each.address_id)

@@ -1,4 +1,4 @@
-"""Counts the people in a unit who are waiting for a call, a course or a task."""
+"""Counts a unit's people who await a phone call, the offer of a course, or a volunteer task."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
@@ -82,7 +82,10 @@ def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
 
 
 def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, Any]]:
-    """Return a query for each kind of waiting person. Each selects (unit, count, earliest date)."""
+    """Return queries for the people who await a phone call, a course offer or a volunteer task.
+
+    Each query selects (unit, count, earliest date).
+    """
 
     def members(day: Any) -> Select[str, int, Any]:
         return (

@@ -25,7 +25,7 @@ from services.membership.member_details.member import (
 from services.membership.member_details.vault import PersonalData, Vault
 
 PLAIN_FIELDS = ("unit", "joined_on", "left_on", "paid_until")
-"""The member fields whose old values are stored as plain text instead of as hashes."""
+"""The fields whose value before a change is stored as plain text. Other old values are hashed."""
 
 FORMER_IDENTITY = "name_email_index"
 RETIRED_NUMBERS = "retired_numbers"
@@ -39,8 +39,9 @@ class UnsentChange(Base):
     """An old value of a member's field, which was changed in Samtal but not yet in the fee system.
 
     `former` is the old value's keyed hash, or the value itself for PLAIN_FIELDS. `status` is `sent`
-    once an officer has downloaded the change. It is `assumed` if a later import has the member but
-    lacks the field: the change is then no longer listed, but imports cannot undo it.
+    once an officer has downloaded the change. It is `assumed` (to have arrived) if a later file
+    from the fee system has the member but lacks the field. Officers then no longer see the change,
+    but an import still cannot bring back the old value.
     """
 
     __tablename__ = "unsent_change"
@@ -109,7 +110,7 @@ def note_details(
 
 @contextmanager
 def note_membership(session: Session, member: Member) -> Iterator[None]:
-    """Record changes to a member's unit and dates in the `with` block, to tell the fee system."""
+    """Record how the `with` block changes a member's unit and dates, for the party's fee system."""
     before = {name: getattr(member, name) for name in PLAIN_FIELDS}
     yield
     formers = {
@@ -124,7 +125,7 @@ def note_membership(session: Session, member: Member) -> Iterator[None]:
 def note_merge(
     session: Session, vault: Vault, member_id: UUID, into_id: UUID, retired_number: str | None
 ) -> None:
-    """Record the member numbers that go out of use in a merge, to tell the fee system later."""
+    """Record the member numbers dropped when duplicates are merged, for the party's fee system."""
     formers = _retired_ids(session, member_id)
     if retired_number:
         content = vault.encrypt(RetiredNumberContent(member_number=retired_number))

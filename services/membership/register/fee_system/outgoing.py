@@ -55,7 +55,7 @@ class FeeSystemChange:
     is_new: bool
     """Whether the fee system lacks the member."""
     changed: list[Annotated[str, Word(*ALL_FIELDS)]]
-    """The fields that have changed in Samtal. `left_on` also changes when a member returns."""
+    """The fields that have changed in Samtal. `left_on` is also listed if a member has rejoined."""
     name: str
     """The person's full name."""
     unit: UnitCode
@@ -64,7 +64,7 @@ class FeeSystemChange:
     paid_until: date | None
     """The last day that the membership fee covers."""
     retired_numbers: list[str]
-    """The numbers of duplicates that were merged into this member. They are no longer in use."""
+    """The member numbers, no longer in use, of duplicates that were merged into this member."""
     email: str | None = None
     """The e-mail address."""
     phone: str | None = None
@@ -78,7 +78,7 @@ class FeeSystemChange:
     birth_date: str | None = None
     """The date of birth, as exact as it is known."""
     personal_number: str | None = None
-    """The personal number, if the programme has such numbers."""
+    """The national identity number, if the party records such numbers."""
     left_on: date | None = None
     """The day on which the member left."""
     reason: Annotated[str | None, Word(*DEPARTURE_REASONS)] = None
@@ -126,7 +126,10 @@ def check_size(session: Session, tree: Tree, unit: str, scopes: Collection[str])
 def send_changes(
     session: Session, tree: Tree, vault: Vault, query: FeeSystemQuery, scopes: Collection[str]
 ) -> Page[FeeSystemChange]:
-    """Return a page of changes for the fee system, and mark them as sent. Callers log access."""
+    """Return a page of changes for the external fee system, and mark them as sent.
+
+    `scopes` decides which fields are included. The caller must write the members' access logs.
+    """
     fields = fields_for(scopes)
     statement = select(Member).where(_is_lacking(tree, query, fields))
     members = page(session, statement, (Member.id,), query, ascending=True)

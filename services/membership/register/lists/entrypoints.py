@@ -218,11 +218,11 @@ class ListEntrypoints(EntrypointsBase):
     def list_fee_system_changes(
         self, tree: Tree, vault: Vault, query: FeeSystemQuery, headers: RequiredPurpose
     ) -> Page[outgoing.FeeSystemChange]:
-        """List the new members and changes that the party's fee system does not know about yet.
+        """List the new members and changes that the system that collects fees does not have yet.
 
-        A new member is listed until they have a member number, and a change until it appears in an
-        imported file. The request needs `membership:personal`, and is audited and reported to a
-        chair.
+        A new member is listed until they have a member number, and a change until it appears in a
+        file imported from that system. The request needs `membership:personal`, and is audited and
+        reported to a chair.
         """
         self.caller.require(PERSONAL_SCOPE)
         self.caller.require_confirmation()
@@ -279,7 +279,7 @@ class ListEntrypoints(EntrypointsBase):
         return body
 
     def _log_listed(self, ids: Iterable[UUID], purpose: str, what: str) -> None:
-        """Log the access in short transactions after reading, so that writers are not blocked."""
+        """Write to the listed people's access logs, in short transactions that block no writers."""
         for chunk in in_chunks(ids, ENTRIES_PER_TRANSACTION):
             with self.database.transaction() as session:
                 who = self.caller.subject

@@ -43,7 +43,7 @@ class FeeCounts:
 
     `unpaid` members have a fee that has expired, and `never_paid` members have no payment.
     `unknown` members were imported without fee data. `missing` members were absent from the latest
-    complete import. `lacking` members are absent from the fee system, or outdated in it.
+    complete import. `lacking` members have data that the party's external fee system still lacks.
     """
 
     unpaid: int
@@ -96,7 +96,7 @@ def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str])
 
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:
-    """Return a page of members and their fees, by name in a branch and otherwise newest first."""
+    """List members and their fees: by name for a local unit, otherwise newest member first."""
     is_listed = _owes_fees(tree, query.unit) & _lists().get(query.fee_list or "", true())
     if query.member_id:
         is_listed &= Member.id == query.member_id
@@ -125,7 +125,7 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
 
 
 def set_fee(session: Session, vault: Vault, member: Member, fee: Fee) -> None:
-    """Record a member's payment, which also marks them as verified for good. Lock them first."""
+    """Record a fee payment, which also confirms a member who joined online. Lock them first."""
     if member.status != "member":
         raise Conflict(
             "not_current_member", "The membership has ended. The person must join again first."

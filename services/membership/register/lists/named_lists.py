@@ -95,12 +95,12 @@ class MemberListQuery(MemberListSelection, Paging):
 
 @dataclass(frozen=True, kw_only=True)
 class MemberListCounts:
-    """The number of members on each list.
+    """The number of members on each predefined list.
 
-    `new` members joined in the last six months. `never_came` members have no recorded attendance,
-    and exclude those who were imported after their first six months. `unpaid` members have a
-    recorded fee that has expired. `wants_task` members agreed to be asked about tasks, and
-    `has_task` members hold any role now. Only `left` has former members.
+    `new` members joined in the last six months. `never_came` members have attended no activity;
+    this omits those imported over six months after joining, whose past is unknown. `unpaid` members
+    have a recorded fee that has expired. `wants_task` members agreed to be asked about voluntary
+    tasks, and `has_task` members hold any role now. Only `left` has former members.
     """
 
     all: int
@@ -127,7 +127,7 @@ class ListedDetails:
 
 @dataclass(frozen=True, kw_only=True)
 class ListedMember:
-    """A member in a list. `next_step` is their next onboarding step, or `fee` if it is overdue."""
+    """A member in a list. `next_step` is `fee` if unpaid, or else their next onboarding step."""
 
     id: UUID
     name: str
@@ -141,14 +141,14 @@ class ListedMember:
 
 @dataclass(frozen=True, kw_only=True)
 class FoundListedMembers:
-    """Up to 50 members, current ones first. If `truncated` is true, narrow the search."""
+    """A search's first 50 members, current before former. `truncated` means that more match."""
 
     items: list[ListedMember]
     truncated: bool
 
 
 def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
-    """Return each member list's SQL condition. The caller must also exclude former members."""
+    """Map list names, such as `unpaid`, to SQL conditions, which do not exclude former members."""
     today = clock.today()
     return {
         "all": true(),
@@ -175,7 +175,10 @@ def is_on_list(name: str) -> ColumnElement[bool]:
 def has_words(
     session: Session, interest: str | None, competence: str | None
 ) -> ColumnElement[bool]:
-    """SQL condition: the member has the interest and competence. Unknown words raise Invalid."""
+    """SQL condition: the member has the given interest and competence (None matches anybody).
+
+    Raises Invalid if either is missing from the party's list of interests and competences.
+    """
     has_interest = has_word(session, Member.interests, "interest", interest)
     return has_interest & has_word(session, Member.competences, "competence", competence)
 
@@ -247,10 +250,10 @@ def _name_keys(
 def _key_of_cursor(
     session: Session, tree: Tree, vault: Vault, unit: str, cursor: str
 ) -> tuple[str, UUID]:
-    """Return the sort key of the member whose id is the cursor.
+    """Return the (name, id) sort key of the member whose id is the page cursor.
 
-    The member may have left the list since, but must be in `unit`, or the cursor could reveal where
-    another unit's member falls in the alphabet.
+    The member need not be on the list any more, but must belong to `unit`. Otherwise a caller could
+    pass the id of another unit's member, and learn where that name falls in the alphabet.
     """
     if HEX_ID.match(cursor):
         is_seen = is_within(Member.unit, tree, unit)
@@ -262,7 +265,7 @@ def _key_of_cursor(
 def describe_members(
     session: Session, tree: Tree, vault: Vault, ids: Sequence[UUID], *, with_details: bool
 ) -> list[ListedMember]:
-    """Describe the members in the order of `ids`. The route checks access and logs it."""
+    """Return list entries for `ids`, in order. The caller must authorise and log the access."""
     flags = has_bounced(Member.id, Member.email_index), refuses_calls(Member.id)
     query = select(Member, _next_step(), *flags).outerjoin(Journey, Journey.member_id == Member.id)
     query = query.where(Member.id.in_(ids))
@@ -289,7 +292,7 @@ def describe_members(
 
 
 def _next_step() -> Case[str | None]:
-    """Build SQL for the member's next step: an expired fee, or their next onboarding step."""
+    """Build SQL for a member's next step: paying an expired fee, or else an onboarding step."""
     owed = {
         "welcome_call": ((Member.joined_precision == "day") & ~has_talked(), "welcome_call"),
         "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),
@@ -310,7 +313,7 @@ def _next_step() -> Case[str | None]:
 def export_rows(
     session: Session, tree: Tree, vault: Vault, selection: MemberListSelection
 ) -> dict[UUID, list[Any]]:
-    """Return the rows of a member list's export, by name. Raises Invalid if there are too many."""
+    """Return a list's export rows by member id, sorted by name. Raises Invalid for too many."""
     query = select(Member.id, Member.personal, *OTHER_COLUMNS.values()).where(
         passes_filters(session, tree, selection), is_on_list(selection.member_list)
     )

@@ -170,7 +170,7 @@ def describe_prospect_profile(
 def _read_contacts(
     view: MemberView, tree: Tree, caller: Caller, person: Member | Prospect
 ) -> PersonToCall | None:
-    """Log the access, and return the person's call list entry if the caller may see contacts."""
+    """Log the access, and return the details for phoning the person, if the caller may see them."""
     if CONTACTS_SCOPE not in caller.scopes:
         view.log([person.id], "read")
         return None

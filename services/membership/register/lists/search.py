@@ -1,7 +1,8 @@
 """Searches members and prospects by name, phone, e-mail address or number.
 
 A search returns at most MAX_FOUND + 1 results, and the extra one signals that there are more. No
-total is returned, as it would reveal facts about people without an entry in their access logs.
+total is returned, because it would reveal facts about people who are not shown, and whose access
+logs therefore do not record the search.
 """
 
 from collections.abc import Collection
@@ -68,7 +69,7 @@ class SearchRequest(PersonSearchRequest):
     """Search criteria. A member must match all of the given fields."""
 
     personal_number: PersonalNumber | None = None
-    """The personal number, if the programme has such numbers."""
+    """The national identity number, if the organisation is configured to use such numbers."""
     member_number: Annotated[str | None, Text(high=40)] = None
     """The member's number in another register."""
 
@@ -78,7 +79,7 @@ class FoundMember(ShownMemberResponse):
     """A member with contact details."""
 
     contact: ContactResponse
-    """Contact details. They need `X-Purpose` and the scope `membership:contacts`."""
+    """Contact details, given only with the header `X-Purpose` and scope `membership:contacts`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,1 +1,1 @@
-"""What a member does on their own pages: details, tasks and leaving."""
+"""Self-service for members: editing their details, taking volunteer tasks and leaving the party."""

@@ -31,7 +31,7 @@ OWN_FIELDS: Final = (
 
 @dataclass(frozen=True, kw_only=True)
 class MeResponse:
-    """The signed-in member's details. If `email_bounced`, they get only codes and security mail."""
+    """The signed-in member's details. If `email_bounced`, only essential mail is sent."""
 
     id: UUID
     name: str | None
@@ -87,7 +87,7 @@ class LeftResponse:
 def acting_for_self(session: Session) -> Iterator[Member]:
     """Lock the signed-in member, and run the `with` block without any officer permissions.
 
-    This keeps an error message from revealing a member of another unit.
+    Otherwise an error, such as one about a duplicate, could reveal a member of another unit.
     """
     member = get_own_member(session, lock=True)
     with context.working_on(replace(context.current(), unit=member.unit, scopes=("me",))):

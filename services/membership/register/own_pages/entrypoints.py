@@ -44,13 +44,13 @@ from services.membership.roles.willingness import TaskConsent, WillingnessReques
 from services.membership.welcome import contacts
 
 OWN_CHANGE = TEXTS["purposes"]["own_change"]
-"""The purpose that is logged when a member's own edit is refused for matching another member."""
+"""The purpose in the access log when a member's edit is refused as duplicating another member."""
 
 
 class OwnPageEntrypoints(EntrypointsBase):
     @route("GET", "/me", "me")
     def get_me(self, session: Session, tree: Tree, vault: Vault) -> details.MeResponse:
-        """Read the details of the member who has signed in. This is not logged."""
+        """Read the signed-in member's own details. This adds no entry to their access log."""
         return describe_self(session, vault, tree, get_own_member(session))
 
     @route("PATCH", "/me", "me")
@@ -122,7 +122,7 @@ class OwnPageEntrypoints(EntrypointsBase):
 
     @route("GET", "/me/willingness", "me")
     def get_my_willingness(self, session: Session) -> tasks.OwnWillingness:
-        """Read whether the signed-in member is willing to take tasks and elected offices."""
+        """Read whether the signed-in member is open to volunteer tasks and to elected offices."""
         consent = session.get(TaskConsent, get_own_member(session).id)
         if consent is None:
             return tasks.OwnWillingness(tasks=False, offices=False)
@@ -132,7 +132,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     def set_my_willingness(
         self, session: Session, body: tasks.OwnWillingness
     ) -> tasks.OwnWillingness:
-        """Agree to be asked about tasks and elected offices, or withdraw that consent."""
+        """Agree to be asked about volunteer tasks and elected offices, or withdraw that consent."""
         with acting_for_self(session) as member:
             stored = session.get(TaskConsent, member.id)
             if stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices):
@@ -142,14 +142,14 @@ class OwnPageEntrypoints(EntrypointsBase):
 
     @route("GET", "/me/tasks", "me")
     def get_my_tasks(self, session: Session, tree: Tree, vault: Vault) -> tasks.OwnTasks:
-        """List the tasks that the member who has signed in holds, and those they can take."""
+        """List the volunteer tasks, such as making coffee, that the member holds or can take."""
         return tasks.list_tasks(session, vault, tree, get_own_member(session))
 
     @route("POST", "/me/tasks", "me")
     def take_task(
         self, session: Session, tree: Tree, vault: Vault, body: tasks.TakeTaskRequest
     ) -> tasks.OwnTasks:
-        """Take an unassigned task, starting today. Responds with 409 if it is already taken."""
+        """Take a vacant volunteer task from today. Responds with 409 if it is already taken."""
         with acting_for_self(session) as member:
             tasks.take_task(session, tree, member, body.task_id)
             return tasks.list_tasks(session, vault, tree, member)
@@ -158,7 +158,7 @@ class OwnPageEntrypoints(EntrypointsBase):
     def end_my_task(
         self, session: Session, vault: Vault, role_id: UUID, body: details.EmptyRequest
     ) -> tasks.OwnTasks:
-        """Hand a task back, so that it is open again."""
+        """Give up one of the signed-in member's volunteer tasks, so that others can take it."""
         with acting_for_self(session) as member:
             tasks.hand_back(session, member, role_id)
             return tasks.list_tasks(session, vault, self.unit_tree(session), member)

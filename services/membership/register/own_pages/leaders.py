@@ -54,7 +54,7 @@ class NamedLeader:
 
 @dataclass(frozen=True, kw_only=True)
 class OffersQuery(Paging):
-    """Filters for politicians who offer to lead activities. `district` is their home district."""
+    """Filters the politicians who are willing to lead activities, by home district and topic."""
 
     district: UnitCode = ROOT
     topic: VocabularyText | None = None
@@ -69,7 +69,7 @@ class NamedOffer(Offer):
 
 @dataclass(frozen=True, kw_only=True)
 class NamedEntry(SheetEntry):
-    """A person on an attendance sheet. `name` is null for the leader and people in other units."""
+    """An attendee. `name` is null for the activity's leader and for people in other units."""
 
     name: str | None
 
@@ -95,7 +95,7 @@ def _titles(session: Session, member_id: UUID) -> list[str]:
 def name_leaders(
     view: MemberView, vault: Vault, reaches: Reaches, leaders: Collection[Leader]
 ) -> list[NamedLeader]:
-    """Return activity leaders' names. Access is logged for those who have not agreed to lead."""
+    """Return activity leaders' names, and log the access to those who have yet to accept."""
     session, named, asked = view.session, [], set()
     for leader in leaders:
         member, titles = session.get(Member, leader.member_id), _titles(session, leader.member_id)

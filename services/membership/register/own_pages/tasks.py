@@ -1,4 +1,4 @@
-"""The tasks that a member takes and hands back without an officer."""
+"""Lets members take and hand back volunteer tasks, such as making coffee, without an officer."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -37,7 +37,7 @@ class OwnWillingness:
 
 @dataclass(frozen=True, kw_only=True)
 class OfferedTask:
-    """An unassigned task. `is_match` is true if it suits one of the member's interests."""
+    """A volunteer task that nobody holds. `is_match` says if it suits the member's interests."""
 
     id: UUID
     title: str
@@ -49,7 +49,7 @@ class OfferedTask:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnTask:
-    """A task that the member holds. `id` identifies the member's role, and `task_id` the task."""
+    """A volunteer task that the member holds. It is stored as a role, whose id is `id`."""
 
     id: UUID
     task_id: UUID | None
@@ -62,10 +62,10 @@ class OwnTask:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnTasks:
-    """The tasks that the member holds, and the unassigned tasks they can take, best match first.
+    """The member's volunteer tasks, and the free tasks they can take, best suited first.
 
     `officers` says whom to ask about the tasks of each unit. `roles` lists all the member's roles,
-    so that the page can show their guides.
+    so that the page can show the guide to each role.
     """
 
     held: list[OwnTask]
@@ -110,7 +110,7 @@ def list_tasks(session: Session, vault: Vault, tree: Tree, member: Member) -> Ow
 
 
 def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> None:
-    """Give the member the task, unless they have it. Raises Conflict if somebody else has it."""
+    """Give the member a volunteer task. Raises Conflict if another member holds it."""
     task = session.get(LocalTask, task_id)
     if task is None or task.withdrawn or task.unit not in _units_of(tree, member):
         raise NotFound("`task_id` is no task of your units. Choose one of your open tasks.")
@@ -126,7 +126,7 @@ def take_task(session: Session, tree: Tree, member: Member, task_id: UUID) -> No
 
 
 def hand_back(session: Session, member: Member, role_id: UUID) -> None:
-    """End the member's task. A task taken today is voided instead, so statistics ignore it."""
+    """End a member's volunteer task. If taken today, void it so that statistics ignore it."""
     query = select(HeldRole).filter_by(id=role_id, member_id=member.id, role=ROLE)
     held_role = session.scalar(query.with_for_update())
     if held_role is None:

@@ -31,10 +31,10 @@ SEGMENT_PARTS = {
     "women": 2,
     **dict.fromkeys(("", "age_known", "age_unknown", "gender_known", "gender_unknown"), 1),
 }
-"""How many categories each segment, such as `young`, divides the members into.
+"""The number of categories counted for each segment (a group of members, such as `young`).
 
-Category 0 holds the members in the segment. Nobody states that they are in no union, so the last
-category of the union segments means "unknown".
+Category 0 is the members in the segment, and the others hold the rest. For the union segments, the
+last category means "unknown", because the register never records that someone has no union.
 """
 
 
@@ -96,7 +96,7 @@ class Tally:
                     self._parts[cell, member.unit, part] += 1
 
     def numbers(self, tree: Tree) -> NumbersByCell:
-        """Return the member counts by cell and district."""
+        """Return the counts by district for each cell, such as "young, and recruited this year"."""
         counts: Counter[tuple[Cell, str, int]] = Counter()
         for (cell, unit, part), count in self._parts.items():
             counts[cell, tree.path(unit)[-2], part] += count
@@ -109,9 +109,9 @@ class Tally:
         return numbers
 
     def _parts_of(self, personal: PersonalData) -> dict[str, int]:
-        """Return the person's category index for each segment (see SEGMENT_PARTS).
+        """Return the person's category in each segment (a group such as young or union members).
 
-        Index 0 means that the person belongs to the segment.
+        Category 0 means that the person belongs to the segment. See SEGMENT_PARTS.
         """
         union = personal["union"]
         is_official = union is not None and union["official"]
@@ -178,9 +178,9 @@ def members_to_count(session: Session, today: date) -> int | None:
 
 
 def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) -> bool:
-    """Update the published counts, and publish their events.
+    """Store a counting run's numbers of young and union members, and publish them as events.
 
-    Returns False if another run has started in the meantime.
+    Returns False, and stores nothing, if another run has started since this one.
     """
     state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
     if state.run != run:
@@ -204,7 +204,7 @@ def finish_run(session: Session, run: int, today: date, numbers: NumbersByCell) 
 
 
 def abandon_run(session: Session, run: int) -> None:
-    """Give up a run of the counting job, so that another replica can start one immediately."""
+    """Give up a run of the daily member count, so that another replica can start one at once."""
     state = session.get_one(SegmentRun, RUN_ID, with_for_update=True)
     if state.run == run:
         state.begun_at = None

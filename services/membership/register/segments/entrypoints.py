@@ -26,7 +26,7 @@ PAGE_MEMBERS = 200
 
 
 PAUSE_SECONDS = 0.1
-"""The pause between pages of members. Decrypting blocks the process, so requests run in pauses."""
+"""The pause after decrypting each page of members, which lets the process serve requests."""
 
 
 class StoppingProvider(DependencyProvider):
@@ -37,9 +37,9 @@ class StoppingProvider(DependencyProvider):
 
 
 class StandstillProvider(DependencyProvider):
-    """Provides `self.stands_still(members)`, which detects a stable member count.
+    """Provides `self.stands_still(members)`, which tells whether the number of members has settled.
 
-    That function returns True if it gets the same count as in the previous call.
+    That function returns True if `members` is the same number as in the previous call.
     """
 
     def setup(self) -> None:
@@ -86,7 +86,7 @@ class SegmentEntrypoints(EntrypointsBase):
         return False
 
     def _run_count(self, run: int, tally: Tally) -> Iterator[None]:
-        """Count all segments, yielding after each step so that a shutdown can interrupt."""
+        """Count young and union members, yielding after each step so a shutdown can interrupt."""
         started = time.monotonic()
         yield from self._count_members(tally)
         with self.database.transaction() as session:

@@ -27,24 +27,24 @@ CATEGORIES = {
     "age_unknown": ("age_unknown", 0),
     "union_unknown": ("union_active", 1),
 }
-"""Maps each published count to the segment and the category index that it is taken from."""
+"""Maps each published statistic to its source: (member segment, index in its tuple of counts)."""
 
 SEGMENTS = (*CATEGORIES, *(f"{name}_recruited" for name in CATEGORIES))
 
 BASES = {"young": "age_known", "women": "gender_known", "union_active": "", "union_official": ""}
-"""Maps each sensitive segment to the group that it is a share of. An empty name means everybody."""
+"""Maps each segment, such as young members, to its percentage's denominator ("" is everybody)."""
 
 UNKNOWNS = ("age_unknown", "gender_unknown")
-"""The counts of members whose age or gender is unknown. They are not sensitive, so not delayed."""
+"""The counts of members of unknown age or gender. They reveal nothing, so are updated at once."""
 
 Segment = Annotated[str, Word(*SEGMENTS)]
 
 MIN_MEMBERS = 500
-"""The minimum number of members for a district's counts to be published separately."""
+"""The fewest members that a district needs to get its own statistics, such as on young members."""
 
 
 MIN_MOVES = 10
-"""The minimum net change in the member count before published counts are updated."""
+"""The net number of members who must join or leave before the published statistics are updated."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,22 +74,21 @@ class Cell(NamedTuple):
 
     @property
     def base(self) -> "Cell | None":
-        """The group that this count is a share of, such as `age_known` for `young`, or None."""
+        """The denominator for this count, such as `age_known` for `young`, or None."""
         return Cell(self.population, BASES[self.segment]) if self.segment in BASES else None
 
 
 NumbersByCell = Mapping[Cell, Mapping[str, Numbers]]
-"""Tuples of member counts, keyed by Cell and then by district.
+"""Tuples of member counts, keyed by Cell (such as young members recruited this year) and district.
 
-The first count is the number of members in the segment. The other counts cover the members outside
-the segment.
+The first count is the members in the segment. The others count the members who are outside it.
 """
 
 
 class PublishedNumbers(Base):
-    """One district's contribution to the published counts.
+    """One district's member counts for a segment, such as young members, as last published.
 
-    The `alone` column is true if the district's counts are published separately. The API never
+    If `alone` is false, the counts are published only as part of the party's total. The API never
     returns these rows directly.
     """
 
@@ -103,7 +102,7 @@ class PublishedNumbers(Base):
 
 
 class Publication:
-    """All published segment counts.
+    """The published statistics on segments of the membership, such as young members.
 
     Large districts are published separately. The others are included only in the party total.
     """
@@ -130,9 +129,9 @@ class Publication:
         ]
 
     def sums(self, unit: str, *cells: Cell) -> Numbers:
-        """Return the sum of these cells' counts for the party or a district.
+        """Add up the member counts that are stored under the keys `cells`, for one unit.
 
-        Returns an empty tuple if the counts are not published for that unit.
+        Returns an empty tuple unless the unit is the party or a separately published district.
         """
         if unit not in {ROOT, *self._alone}:
             return ()
@@ -144,7 +143,7 @@ class Publication:
         )
 
     def counts(self) -> list[tuple[str, str, int]]:
-        """Return each published count as (unit, segment, count)."""
+        """Return the statistics to publish, such as ("skane", "young", 120)."""
         counts = []
         for unit in (ROOT, *sorted(self._alone)):
             for segment in SEGMENTS:
@@ -158,16 +157,16 @@ class Publication:
         return counts
 
     def begin_year(self) -> None:
-        """Start a new year by moving the "recruited" counts to the "earlier" population."""
+        """At the new year, add the counts of last year's recruits to those of earlier members."""
         for cell in [cell for cell in self._numbers if cell.population == "recruited"]:
             earlier = self._numbers[Cell("earlier", cell.segment)]
             for district, numbers in self._numbers.pop(cell).items():
                 earlier[district] = total([numbers, earlier.get(district, (0,) * len(numbers))])
 
     def update(self, current: NumbersByCell) -> None:
-        """Update the published counts to the current values.
+        """Update the published statistics on member segments to the counts in `current`.
 
-        A count keeps its old value if the difference could reveal facts about an individual.
+        A count keeps its old value if the change could reveal, for example, one new member's age.
         """
         self._separate_districts(current)
         for cell, numbers in current.items():
@@ -178,7 +177,10 @@ class Publication:
                     self._update_splits(group, cell, current)
 
     def _update_splits(self, group: str, everybody: Cell, current: NumbersByCell) -> None:
-        """Update the published size of the group `everybody`, and of its parts such as `young`."""
+        """Update a published total (`everybody`) and its segments, such as young members.
+
+        `group` is a district's code, or ROOT for all districts that are not published separately.
+        """
         before = sum(total(self._of_group(group, self._numbers[everybody]).values()))
         now = sum(total(self._of_group(group, current[everybody]).values()))
         # Callers can already see how many members joined, left or lack a value, so the timing of
@@ -194,10 +196,9 @@ class Publication:
                 self._numbers[cell] = {d: n for d, n in published.items() if d not in old} | new
 
     def _of_group(self, group: str, numbers: Mapping[str, Numbers]) -> dict[str, Numbers]:
-        """Return the counts of the districts whose numbers are published as one sum.
+        """Select from `numbers` the districts that are published together as `group`.
 
-        The `group` argument is the code of a separately published district. ROOT selects all
-        districts that are not published separately.
+        `group` is a district's code, or ROOT for all districts that are not published separately.
         """
         return {
             district: each
@@ -206,7 +207,7 @@ class Publication:
         }
 
     def _separate_districts(self, current: NumbersByCell) -> None:
-        """Choose the districts to publish separately, largest first.
+        """Choose the districts that get statistics of their own, largest first.
 
         A district must be large enough to protect its members' privacy. So must the remaining
         districts taken together, because their total can be found by subtraction.
@@ -222,7 +223,7 @@ class Publication:
                 pool.remove(district)
 
     def _can_stand(self, districts: set[str], sizes: Counter[str]) -> bool:
-        """Return whether these districts are large enough to be published as their own group."""
+        """Return whether statistics for just these districts would hide every individual."""
         published = [
             total(each for district, each in numbers.items() if district in districts)
             for cell, numbers in self._numbers.items()
@@ -233,12 +234,11 @@ class Publication:
 
 
 def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> bool:
-    """Return whether the published counts can be updated without exposing an individual.
+    """Return whether published member statistics can be updated without exposing an individual.
 
-    The counts must all rise, or all fall, by at least MIN_PEOPLE. A smaller difference could reveal
-    the segment of a member who joined or left.
-
-    The `moves` argument is the net change in the number of members since the last update attempt.
+    The counts must all rise, or all fall, by at least MIN_PEOPLE. A smaller difference could
+    reveal, for example, that a known new member is in a trade union. `moves` is the net change in
+    the number of members since an update was last attempted.
     """
     if not current or min(current) < MIN_PEOPLE:
         return False
@@ -252,9 +252,9 @@ def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> b
 
 
 def share_of_holders(session: Session, unit: str, segment: str) -> float | None:
-    """Return the fraction of elected officials who are in the segment, to one decimal.
+    """Return the fraction of elected officials who are in a segment, such as `young`.
 
-    Returns None if the figure is not published for the unit.
+    It is rounded to one decimal, and is None if the figure is not published for the unit.
     """
     numbers = _numbers_of_holders(session, unit, segment)
     return round(numbers[0] / sum(numbers), 1) if numbers else None
@@ -274,9 +274,9 @@ def _numbers_of_holders(session: Session, unit: str, segment: str) -> Numbers:
 def office_holders(session: Session, tree: Tree, unit: str) -> Holders:
     """Count the members who hold elected offices in a unit and its sub-units.
 
-    The result also gives the fractions of young members, union members and women. These fractions
-    come from the latest published segment counts. They group officials by the unit of their
-    membership, not by the unit of their office.
+    The result also gives the fractions of them who are young, union members and women. These come
+    from the published statistics, which count an official in the unit where they are a member, even
+    if their office is in another unit.
     """
     query = select_elected(tree, unit).with_only_columns(func.count(distinct(HeldRole.member_id)))
     return Holders(

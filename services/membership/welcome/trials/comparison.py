@@ -1,4 +1,4 @@
-"""Compares two shares, with method 10 of Newcombe (Statistics in Medicine 17, 1998)."""
+"""Compares two proportions, with method 10 of Newcombe (Statistics in Medicine 17, 1998)."""
 
 from dataclasses import dataclass
 from math import hypot, sqrt
@@ -10,7 +10,7 @@ Z = NormalDist().inv_cdf(0.975)
 
 @dataclass(frozen=True, kw_only=True)
 class Difference:
-    """The first share minus the second, with its 95 % interval."""
+    """The difference between two groups' success rates, with its 95 % confidence interval."""
 
     value: float
     low: float
@@ -32,7 +32,7 @@ def compare_shares(first: tuple[int, int], second: tuple[int, int]) -> Differenc
 
 
 def _wilson(count: int, people: int) -> tuple[float, float, float]:
-    """Return the share, and its distances to the lower and upper ends of Wilson's interval."""
+    """Return `count / people`, and its distances to both ends of the Wilson score interval."""
     share = count / people
     centre = (count + Z**2 / 2) / (people + Z**2)
     margin = Z * sqrt(count * (1 - share) + Z**2 / 4) / (people + Z**2)

@@ -1,4 +1,4 @@
-"""Counts each trial arm's members and outcomes from the register's data. No event is published."""
+"""Counts the members and outcomes in each arm of an A/B trial of how new members are welcomed."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -25,7 +25,7 @@ Person = Row[*tuple[Any, ...]]
 
 
 def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False) -> list[Group]:
-    """Count each member in their assigned trial arm, even if its instruction was not followed."""
+    """Count each trial arm's members and outcomes by assignment, whatever treatment they got."""
     outcome = _has_outcome(trial.outcome) if with_outcomes else false()
     people = _read_people(session, outcome, RandomAssignment.trial_id == trial.id)
     stored = select(RandomAssignment.arm, *(getattr(RandomAssignment, name) for name in FLAGS))
@@ -49,7 +49,7 @@ def count_groups(session: Session, trial: Trial, *, with_outcomes: bool = False)
 
 
 def note_payments(session: Session) -> None:
-    """In trials that measure payment, mark the members who paid during their observation period."""
+    """In trials whose outcome is paying the fee, mark the members who paid in time."""
     is_new = (
         Trial.outcome == "paid",
         ~RandomAssignment.has_outcome,
@@ -66,8 +66,8 @@ def note_payments(session: Session) -> None:
 def erase_random_assignments(session: Session, member_id: UUID) -> None:
     """Anonymise an erased member's place in a trial, but keep them in their trial arm's counts.
 
-    Dropping them would favour an arm that makes people leave. Call this before their calls, courses
-    and tasks are erased.
+    Dropping them would favour an arm that makes people leave. Call this before the member's calls,
+    courses and roles are erased, because their outcome is computed from those.
     """
     is_own = Member.id == member_id
     assignments = session.execute(
@@ -134,9 +134,9 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
 
 
 def _in_time(member_id: Any, day: Any, *rules: ColumnElement[bool]) -> ColumnElement[bool]:
-    """SQL condition: the member has a row whose `day` falls while the trial observes them.
+    """SQL condition: the member has a row whose `day` is in their trial observation period.
 
-    Observation starts at enrolment, so correcting the joining date cannot move it.
+    The period starts on enrolment in the trial, so correcting the joining date cannot move it.
     """
     return exists().where(
         member_id == Member.id,

@@ -35,7 +35,7 @@ class TrialEntrypoints(EntrypointsBase):
 
     @route("GET", "/trials", "membership:read")
     def list_trials(self, session: Session, query: Paging) -> Page[TrialResponse]:
-        """List the party's trials, newest first. Officers of every unit may read them."""
+        """List the randomised trials of ways to welcome members, newest first, to any officer."""
         trials = page(session, select(Trial), (Trial.started_at, Trial.id), query)
         return Page([describe_trial(session, trial) for trial in trials.items], trials.next)
 
@@ -43,24 +43,24 @@ class TrialEntrypoints(EntrypointsBase):
         "POST", "/trials/<uuid:trial_id>/stop", "membership:appoint", checks_itself=("trial_id",)
     )
     def stop_trial(self, session: Session, trial_id: UUID, body: EmptyRequest) -> TrialResponse:
-        """Stop a trial permanently. It is still listed, but never gets a result."""
+        """Stop a randomised trial permanently. It is still listed, but never gets a result."""
         self.authorise_unit(session, ROOT)
         return describe_trial(session, use_cases.stop_trial(session, trial_id))
 
     @route("GET", "/joining-rate", "membership:appoint")
     def get_joining_rate(self, session: Session) -> JoiningRate:
-        """Count the party's recent new members, to tell how long a trial would take."""
+        """Count recent new members, to estimate how long a randomised trial would take to fill."""
         self.authorise_unit(session, ROOT)
         return random_assignments.measure_joining_rate(session)
 
     @route("GET", "/me/trials", "me")
     def list_my_trials(self, session: Session) -> Page[OwnTrial]:
-        """List the running trial that the signed-in member is enrolled in, if any."""
+        """List the running trial of welcome methods that includes the signed-in member, if any."""
         return Page(random_assignments.list_own_trials(session, get_own_member(session).id), None)
 
     @route("POST", "/me/trials/opt-out", "me")
     def opt_out_of_trials(self, session: Session, body: EmptyRequest) -> EmptyRequest:
-        """Opt the signed-in member out of their trial permanently. Only they can do this."""
+        """Let the signed-in member opt out of randomised trials of welcome methods for good."""
         with acting_for_self(session) as member:
             random_assignments.opt_out(session, member.id)
         return body

@@ -34,10 +34,11 @@ class Trial(Replayable):
 
 
 class RandomAssignment(Base):
-    """Records which trial arm a member was randomly assigned to. It is deleted when the trial ends.
+    """The arm of an A/B test that a member was randomly assigned to. Deleted when the test ends.
 
-    The boolean columns keep the results of a member who is erased. `has_outcome` is also set when a
-    member pays, since payments have no date to look up later. A merge does not move the row.
+    The boolean columns keep the member's results if the member is erased. `has_outcome` is also set
+    when a member pays their fee, because the payment's date cannot be looked up later. If two
+    members are merged, the row keeps its original `member_id`.
     """
 
     __tablename__ = "random_assignment"

@@ -1,4 +1,4 @@
-"""Enrols new members in a trial by random assignment, and looks up each member's trial arm."""
+"""Randomly assigns new members to the two arms of a trial (an A/B test of ways to welcome them)."""
 
 import secrets
 from collections.abc import Collection, Mapping, Sequence
@@ -16,13 +16,13 @@ from services.membership.welcome.trials.models import RandomAssignment, Trial
 from services.membership.welcome.trials.schemas import JoiningRate, OwnTrial, TrialArm
 
 WELCOME_PERIOD = timedelta(days=30)
-"""The longest delay between joining and being registered that still lets a member enter a trial."""
+"""A member who is registered longer than this after joining is left out of welcome A/B tests."""
 
 MIN_RATE_DAYS, MAX_RATE_DAYS = 14, 90
 
 
 def enrol_in_trial(session: Session, members: Sequence[Member]) -> None:
-    """Enrol newly created members in the current trial. The caller must hold `lock_identities`.
+    """Enrol new members in the running A/B test of welcomes. The caller holds `lock_identities`.
 
     Each member's trial arm is an independent coin toss, so that nobody can predict it.
     """
@@ -70,7 +70,7 @@ def measure_joining_rate(session: Session) -> JoiningRate:
 
 
 def select_assignments(*columns: Any) -> Select[*tuple[Any, ...]]:
-    """Select random assignments, earliest first, each joined to its `Member` after any merges."""
+    """Select assignments to trial arms, earliest first, joined to `Member` after any merges."""
     chain = select(RandomAssignment.id, RandomAssignment.member_id).cte("chain", recursive=True)
     step = select(chain.c.id, Member.merged_into).join_from(
         chain, Member, Member.id == chain.c.member_id
@@ -85,7 +85,7 @@ def select_assignments(*columns: Any) -> Select[*tuple[Any, ...]]:
 
 
 def arms_of(session: Session, member_ids: Collection[UUID]) -> dict[UUID, TrialArm]:
-    """Return the trial arm of each member whose observation period is still running."""
+    """Return the arm (variant of the welcome) of each member whom a trial is still observing."""
     return {
         member_id: TrialArm(**trial.arms[assignment.arm])
         for member_id, assignment, trial in reversed(_counted_assignments(session, member_ids))
@@ -94,7 +94,7 @@ def arms_of(session: Session, member_ids: Collection[UUID]) -> dict[UUID, TrialA
 
 
 def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
-    """Return the member's running trials. A member has several only after a merge."""
+    """Return the running welcome trials that the member is in. Only a merge can give several."""
     return [
         from_attributes(
             OwnTrial,
@@ -110,7 +110,11 @@ def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
 def _counted_assignments(
     session: Session, member_ids: Collection[UUID]
 ) -> list[tuple[UUID, RandomAssignment, Trial]]:
-    """Return one assignment per member and trial. Of several, an opt-out or the first is used."""
+    """Return each member's assignment to an arm, one per trial.
+
+    A member who was merged from duplicates can have several in one trial. One that was opted out of
+    is then used, or else the earliest.
+    """
     counted: dict[tuple[UUID, UUID], tuple[UUID, RandomAssignment, Trial]] = {}
     query = select_assignments(Member.id, RandomAssignment, Trial).where(Member.id.in_(member_ids))
     for member_id, assignment, trial in session.execute(query):
@@ -121,7 +125,7 @@ def _counted_assignments(
 
 
 def opt_out(session: Session, member_id: UUID) -> None:
-    """Opt the member out of trials for good. They then get only the ordinary welcome."""
+    """Take the member out of A/B tests of the welcome for good. They get the ordinary welcome."""
     ids = session.scalars(
         select_assignments(RandomAssignment.id).where(Member.id == member_id)
     ).all()

@@ -28,7 +28,7 @@ class TrialArm:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialRequest:
-    """A request to start a trial that enrols `size` members and observes each for `days` days."""
+    """Starts an A/B test of two welcomes on `size` new members, each observed for `days` days."""
 
     id: NewId = field(default_factory=new_id)
     name: str
@@ -47,11 +47,12 @@ class TrialRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class Group:
-    """The number of members in one trial arm, and what happened to them.
+    """The number of members in one arm of an A/B test of welcomes, and what happened to them.
 
-    `counted` is the number who have not opted out, including erased members. `called`, `reached`
-    and `with_address` are subsets of them. `erased` is null while the trial runs, since it would
-    reveal who left. `with_outcome` is null unless the trial has a result.
+    `counted` is the number who have not opted out, including erased members. Of these, `called`
+    were phoned, `reached` answered and `with_address` have an e-mail address. `erased` is null
+    while the trial runs, since it would reveal who left. `with_outcome` counts those who did what
+    the trial measures, such as attending an activity, and is null unless the trial has a result.
     """
 
     enrolled: int
@@ -66,9 +67,10 @@ class Group:
 
 @dataclass(frozen=True, kw_only=True)
 class TrialResponse:
-    """A trial, with each arm's counts in `groups`. `ends_on` is null while it still enrols members.
+    """A trial (an A/B test of two ways to welcome members), with each arm's counts in `groups`.
 
-    `difference` compares the arms. It needs a finished trial with at least five people in each arm.
+    `ends_on` is null while it still enrols members. `difference` compares the arms, and needs a
+    finished trial with at least five people in each arm.
     """
 
     id: UUID
@@ -87,7 +89,7 @@ class TrialResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class JoiningRate:
-    """How many members a trial could have enrolled in the last `days` days."""
+    """How many members joined in the last `days` days and were eligible for a welcome A/B test."""
 
     joiners: int
     days: int
@@ -95,7 +97,7 @@ class JoiningRate:
 
 @dataclass(frozen=True, kw_only=True)
 class OwnTrial:
-    """A running trial, and the name of the trial arm that the member was assigned to."""
+    """A running A/B test of welcomes, as a member in it sees it. `arm` names their variant."""
 
     name: str
     arm: str

@@ -1,4 +1,7 @@
-"""Starts, ends and describes trials. Changes take `lock_identities`, as enrolling a member does."""
+"""Starts, ends and describes trials, which are A/B tests of ways to welcome new members.
+
+Every change calls `lock_identities`, so that no member is enrolled while a trial is changing.
+"""
 
 from dataclasses import asdict, replace
 from uuid import UUID
@@ -22,7 +25,7 @@ from services.membership.welcome.trials.schemas import Group, TrialArm, TrialReq
 
 
 def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
-    """Start a trial, whose plan cannot be changed afterwards. Returns (trial, created)."""
+    """Start an A/B test, whose settings cannot be changed afterwards. Returns (trial, created)."""
 
     def check() -> None:
         if request.outcome == "did_introduction" and not PROGRAMME.introduction:
@@ -45,7 +48,7 @@ def start_trial(session: Session, request: TrialRequest) -> tuple[Trial, bool]:
 
 
 def stop_trial(session: Session, trial_id: UUID) -> Trial:
-    """End a trial early. It gets no result, so that nobody can stop at a lucky moment."""
+    """End an A/B test early. It gets no result, so that nobody can stop it when it looks good."""
     lock_identities(session)
     trial = get_row(session, Trial, trial_id, lock=True)
     if trial.status != "stopped":
@@ -59,7 +62,7 @@ def stop_trial(session: Session, trial_id: UUID) -> Trial:
 
 
 def advance_trials(session: Session) -> None:
-    """Note new payments, and freeze the result of each trial that has reached its planned end."""
+    """Record fee payments in running A/B tests, and finalise the tests that have ended."""
     if session.scalar(select(Trial.id).where(Trial.status.in_(RUNNING)).limit(1)) is None:
         return
     lock_identities(session)

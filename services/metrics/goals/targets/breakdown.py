@@ -28,10 +28,10 @@ class TargetBrokenDown(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
 def give_target(
     reader: GoalReader, goal: Goal, unit: str, request: schemas.TargetRequest, *, by: str
 ) -> schemas.TargetResponse:
-    """Assign a target to a unit, or set the unit's local target.
+    """Assign a target to a unit, or with `request.local`, store one that the unit set itself.
 
-    Raises Conflict if the child units' targets would add up to more than the parent's target. This
-    check is skipped if `force` is true or if the target is being lowered.
+    Raises Conflict if the targets assigned to the unit and its siblings would exceed their parent's
+    target. This check is skipped if `force` is true or if the target is being lowered.
     """
     year, value, local = reader.period.year, request.target, request.local
     reader.tree.check_active_on(unit, date(year, 1, 1))
@@ -44,7 +44,7 @@ def give_target(
 
 
 def change_targets(reader: GoalReader, unit: str, body: schemas.TargetsChange, *, by: str) -> None:
-    """Set or withdraw a unit's targets, local targets and baselines for several goals."""
+    """Set or withdraw a unit's assigned targets, self-set targets and baselines, for many goals."""
     for index, change in enumerate(body.goals):
         goal = GOALS[change.key]
         for name, value in (("target", change.target), ("local_target", change.local_target)):
@@ -65,7 +65,7 @@ def change_targets(reader: GoalReader, unit: str, body: schemas.TargetsChange, *
 def withdraw_target(
     reader: GoalReader, goal: Goal, unit: str, *, local: bool, by: str
 ) -> schemas.TargetResponse:
-    """Withdraw a unit's target and return the target that now applies instead."""
+    """Withdraw a unit's assigned target, or its self-set one if `local`. Return any fallback."""
     year, values = reader.period.year, {unit: None}
     use_cases.set_targets(reader.session, goal, year, values, local=local, how="withdrawn", by=by)
     target = None if local else reader.targets([unit], goal).target(goal, unit)
@@ -159,7 +159,7 @@ def _check_parts(
 
 
 def _check_sum(current: schemas.BreakDownResponse, parts: Mapping[str, float], field: str) -> int:
-    """Return the target minus the sum of `parts`. Raises Conflict if that is negative."""
+    """Return what is left of a target after the sub-units' `parts`. Raises Conflict if negative."""
     if current.target is None:
         raise Conflict("no_target", "The unit has no target in that year. Set one first.")
     rest = int(current.target - sum(parts.values()))

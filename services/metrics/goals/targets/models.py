@@ -38,7 +38,7 @@ class Target(Base):
 
 
 class Baseline(Base):
-    """A goal's value before the programme, and the source of the figure."""
+    """A goal's starting value in a unit, from before work on the goal began, and its source."""
 
     __tablename__ = "baseline"
 
@@ -138,9 +138,9 @@ class EffectiveTargets:
         return self._year_before.get(goal.key, {}).get(unit) or None, "year_before"
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
-        """Return the goal's baseline, which is its value before the programme began.
+        """Return the goal's baseline: its value before the party began to work on the goal.
 
-        For survey goals, the default is the result of the first survey wave.
+        For goals measured by the member survey, the default is the first survey's result.
         """
         return self._baseline(goal, unit)[0]
 

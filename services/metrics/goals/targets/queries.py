@@ -1,4 +1,4 @@
-"""Reads a unit's targets, their history, and the member counts by which targets are divided."""
+"""Reads a unit's targets, their history, and the member counts used to split them among units."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -69,7 +69,7 @@ def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse
 
 
 def is_set_up(reader: GoalReader) -> bool:
-    """Return whether the party has more than one member, and has set a target."""
+    """Return whether Samtal is in use: the party has several members, and some target is set."""
     has_targets = reader.session.scalar(select(exists().select_from(Target)))
     return bool(has_targets) and count_members(reader, [ROOT])[ROOT] > 1
 

@@ -42,7 +42,7 @@ class TargetRequest:
     local: bool = False
     """Whether the unit chooses this target for itself."""
     force: bool = False
-    """Allow a target that exceeds the unassigned part of the parent's target."""
+    """Allow the target even if the child units' targets then add up to more than their parent's."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -59,7 +59,10 @@ class PartRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class BreakDownRequest:
-    """A request to divide a target among child units. Units not in `fixed` share the remainder."""
+    """A request to divide a unit's target among its child units, in proportion to `by`.
+
+    Units in `fixed` get the amounts given there, and the others share the remainder.
+    """
 
     by: Annotated[str, Word(*BREAKDOWN_KEYS)]
     fixed: Annotated[list[PartRequest], Length(max=MAX_PARTS)] = field(default_factory=list)
@@ -113,7 +116,7 @@ class ChangedGoals:
 class TargetsChange:
     goals: Annotated[list[GoalChange], Length(max=len(GOALS))]
     force: bool = False
-    """Allow targets that exceed the unassigned part of the parent's targets."""
+    """Allow targets even if the child units' targets then add up to more than their parent's."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -124,7 +127,7 @@ class TargetResponse:
     target: Number
     """The target that applies now, if any."""
     local: bool
-    """Whether this is the target that the unit chooses for itself."""
+    """Whether the unit chose this target for itself, rather than being assigned it from above."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -152,7 +155,7 @@ class BreakDownResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ChangeResponse(UnitResponse):
-    """A changed target or baseline. `changed_by` is `officer:<unit>:<session>` or a system."""
+    """A changed target or baseline. `changed_by` is `officer:<unit>:<session>` or a client."""
 
     number: int
     goal: str
@@ -177,11 +180,11 @@ class ListedTarget:
 
     key: str
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
-    """The kind of goal: a yearly sum (`flow`, `ceiling`), a running total (`stock`) or a ratio."""
+    """`flow` and `ceiling` are yearly sums, `stock` is a running total, and the rest are ratios."""
     target: Number
     """The target that applies, if any."""
     target_from: Annotated[str | None, Word(*ORIGINS)]
-    """Where the target comes from: `set` if it was assigned, or else the source of the default."""
+    """`set` if the target was assigned, or else the basis of its default, such as `year_before`."""
     local_target: Number
     """The target that the unit has set for itself."""
     baseline: Number

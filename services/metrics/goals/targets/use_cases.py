@@ -1,4 +1,4 @@
-"""Sets targets and baselines, and records every change."""
+"""Sets units' targets and baselines (starting values) for goals, and records every change."""
 
 from collections.abc import Mapping
 
@@ -38,7 +38,10 @@ def set_targets(
     how: str,
     by: str,
 ) -> None:
-    """Set the targets of several units. None withdraws a target."""
+    """Set a goal's targets from `values`, which maps units to a number, or to None to withdraw.
+
+    `local` means that a unit sets its own target. `how` and `by` are recorded in the history.
+    """
     lock_targets(session)
     now = clock.now()
     query = select(Target).where(
@@ -72,7 +75,7 @@ def set_targets(
 def set_baseline(
     session: Session, goal: Goal, unit: str, request: BaselineRequest | None, *, by: str
 ) -> None:
-    """Set a unit's baseline for a goal. None withdraws it, so that the default applies."""
+    """Set a unit's baseline (starting value) for a goal. None restores the default baseline."""
     lock_targets(session)
     now, stored = clock.now(), session.get(Baseline, (goal.key, unit))
     previous, previous_source = (stored.value, stored.source) if stored else (None, None)

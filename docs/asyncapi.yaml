@@ -4297,7 +4297,7 @@ components:
     access.tokens_revoked.v1:
       name: access.tokens_revoked.v1
       title: tokens_revoked
-      summary: A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
+      summary: A member's tokens were revoked, as their e-mail address, role or passkeys became invalid.
       contentType: application/json
       payload:
         allOf:
@@ -4745,7 +4745,7 @@ components:
     campaign.consultation_closed.v1:
       name: campaign.consultation_closed.v1
       title: consultation_closed
-      summary: A consultation has closed. `results` covers the whole party and each district.
+      summary: A consultation (a poll of members) has closed. `results` covers the party and each district.
       contentType: application/json
       payload:
         allOf:
@@ -5097,7 +5097,7 @@ components:
     campaign.seat_released.v1:
       name: campaign.seat_released.v1
       title: seat_released
-      summary: A member or prospect lost their seat in an upcoming activity, unless they were erased.
+      summary: A member or prospect lost their seat in an upcoming activity. Not published on erasure.
       contentType: application/json
       payload:
         allOf:
@@ -5667,7 +5667,7 @@ components:
     membership.commitment_fulfilled.v1:
       name: membership.commitment_fulfilled.v1
       title: commitment_fulfilled
-      summary: A unit fulfilled a commitment of the programme.
+      summary: A unit fulfilled a commitment, which is a duty that the party's programme gives it.
       contentType: application/json
       payload:
         allOf:
@@ -5704,7 +5704,7 @@ components:
     membership.commitment_reopened.v1:
       name: membership.commitment_reopened.v1
       title: commitment_reopened
-      summary: A commitment that was fulfilled is no longer fulfilled.
+      summary: A unit's commitment (a duty set by the party) was fulfilled, but no longer is.
       contentType: application/json
       payload:
         allOf:
@@ -6483,7 +6483,7 @@ components:
     membership.prospect_linked.v1:
       name: membership.prospect_linked.v1
       title: prospect_linked
-      summary: A prospect is the same person as a new member, who inherits their sign-ups and choices.
+      summary: A prospect is the same person as a new member, who inherits their sign-ups and mail choices.
       contentType: application/json
       payload:
         allOf:
@@ -6819,7 +6819,7 @@ components:
     membership.role_ended.v1:
       name: membership.role_ended.v1
       title: role_ended
-      summary: A member's role or task ended.
+      summary: A member's role in a unit, such as treasurer, or volunteer task, such as mentor, ended.
       contentType: application/json
       payload:
         allOf:
@@ -6862,7 +6862,7 @@ components:
     membership.role_started.v1:
       name: membership.role_started.v1
       title: role_started
-      summary: A member started a role or a task in a unit.
+      summary: A member started a role in a unit, such as treasurer, or a volunteer task, such as mentor.
       contentType: application/json
       payload:
         allOf:
@@ -8015,9 +8015,10 @@ components:
       - unit
     access.tokens_revoked.v1:
       title: access.tokens_revoked.v1
-      description: A member's tokens were revoked, because they lost an e-mail address, a role or passkeys.
-        Links that the member created as an officer were revoked too, except in `kept_units` and below.
-        If `includes_own` is true, so were the member's calendar URLs and the links mailed to them.
+      description: A member's tokens were revoked, as their e-mail address, role or passkeys became invalid.
+        Secret links that they created as an officer, such as for door-knocking, were revoked too, except
+        in `kept_units` and below. If `includes_own` is true, so were the member's calendar URLs and the
+        links mailed to them.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8517,9 +8518,10 @@ components:
       - held_on
     campaign.consultation_closed.v1:
       title: campaign.consultation_closed.v1
-      description: A consultation has closed. `results` covers the whole party and each district. Units
-        with fewer than 5 answers are left out. If subtracting from the party's totals would reveal their
-        results, the smallest of the other units is left out too.
+      description: A consultation (a poll of members) has closed. `results` covers the party and each
+        district. To keep the ballot secret, units with fewer than 5 answers are left out. If their results
+        could be worked out by subtracting the others from the party's, the smallest other unit is left
+        out too.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -8854,7 +8856,7 @@ components:
       - signup_id
     campaign.seat_released.v1:
       title: campaign.seat_released.v1
-      description: A member or prospect lost their seat in an upcoming activity, unless they were erased.
+      description: A member or prospect lost their seat in an upcoming activity. Not published on erasure.
         `seat_changes` is the number of sign-up events for the activity so far, including this event.
       x-subject: activity/{activity_id}
       type: object
@@ -9068,7 +9070,7 @@ components:
     mail.address_bounced.v1:
       title: mail.address_bounced.v1
       description: Mail to a member or prospect bounced on three occasions in a row, the first at `since`.
-        `address_id` tells membership which e-mail address it was, and means nothing to others.
+        `address_id` is an opaque id of the e-mail address, which only the membership service can use.
       x-subject: person/{person_id}
       type: object
       properties:
@@ -9238,7 +9240,7 @@ components:
       - application_id
     membership.commitment_fulfilled.v1:
       title: membership.commitment_fulfilled.v1
-      description: A unit fulfilled a commitment of the programme.
+      description: A unit fulfilled a commitment, which is a duty that the party's programme gives it.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -9267,10 +9269,11 @@ components:
       - fulfilled_on
     membership.commitment_reopened.v1:
       title: membership.commitment_reopened.v1
-      description: A commitment that was fulfilled is no longer fulfilled. Either the event that fulfilled
-        the commitment was undone, or the required role became vacant on `reopened_on`. Each reopening
-        cancels one `commitment_fulfilled` event. To get the state on a given day, count the fulfilments
-        up to that day and subtract the reopenings. For a yearly commitment, count only that year's events.
+      description: A unit's commitment (a duty set by the party) was fulfilled, but no longer is. Either
+        the event that fulfilled the commitment was undone, or the required role became vacant on `reopened_on`.
+        Each reopening cancels one `commitment_fulfilled` event. To get the state on a given day, count
+        the fulfilments up to that day and subtract the reopenings. For a yearly commitment, count only
+        that year's events.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -9881,10 +9884,9 @@ components:
       title: membership.panel_answered.v1
       description: A member answered the member survey. The event reveals neither the member nor the day.
         Answers are published when the survey round closes, in groups of at least 10 per question. `unit`
-        is normally the member's district. It is the whole party if the district has too few answers,
-        or if the member was registered with a unit-scoped token. Grades range from 1 (not at all) to
-        5 (very much). `rewarding` is only asked of members who took part in a local activity in the last
-        30 days.
+        is normally the member's district. It is the whole party if the district had so few invitations
+        or answers that a member could be identified. Grades range from 1 (not at all) to 5 (very much).
+        `rewarding` is only asked of members who took part in a local activity in the last 30 days.
       x-subject: panel_wave/{wave_id}
       type: object
       properties:
@@ -10034,9 +10036,9 @@ components:
       - prospect_id
     membership.prospect_linked.v1:
       title: membership.prospect_linked.v1
-      description: A prospect is the same person as a new member, who inherits their sign-ups and choices.
-        One person can have several prospect records. This event is published for each of them, except
-        the record that `member_joined` names.
+      description: A prospect is the same person as a new member, who inherits their sign-ups and mail
+        choices. One person can have several prospect records. This event is published for each of them,
+        except the record that `member_joined` names.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -10247,8 +10249,8 @@ components:
       - partner_ids
     membership.role_ended.v1:
       title: membership.role_ended.v1
-      description: A member's role or task ended. `first` and `days_since_joined` have the same values
-        as in the start event.
+      description: A member's role in a unit, such as treasurer, or volunteer task, such as mentor, ended.
+        `first` (their first role) and `days_since_joined` repeat the values in `role_started`.
       x-subject: role/{role_id}
       type: object
       properties:
@@ -10305,12 +10307,12 @@ components:
       - first
     membership.role_started.v1:
       title: membership.role_started.v1
-      description: A member started a role or a task in a unit. `first` is true for the member's first
-        role. `days_since_joined` counts from the member's latest join date, and is omitted if they were
-        imported or the date is unknown. `uninvited` is true if the member gets no invitation to sign
-        in, because the role was imported or their e-mail address is shared. `veteran` is true for an
-        imported role that may be over six months old, so nobody knows whether the member was trained
-        for it.
+      description: A member started a role in a unit, such as treasurer, or a volunteer task, such as
+        mentor. `first` is true for the member's first role. `days_since_joined` counts from the member's
+        latest join date, and is omitted if they were imported or the date is unknown. `uninvited` is
+        true if the member gets no invitation to sign in, because the role was imported or their e-mail
+        address is shared. `veteran` is true for an imported role that may be over six months old, so
+        nobody knows whether the member was trained for it.
       x-subject: role/{role_id}
       type: object
       properties:
@@ -10371,9 +10373,9 @@ components:
       - first
     membership.role_voided.v1:
       title: membership.role_voided.v1
-      description: The earlier events about a member's role were wrong. Subscribers should undo its start
-        and end events. If the role was corrected rather than removed, new events with this `revision`
-        follow. `veteran` is as in the start event.
+      description: The earlier events about a member's role were wrong. Subscribers should undo its `role_started`
+        and `role_ended` events. If the role was corrected rather than removed, new events with this `revision`
+        follow. `veteran` marks an imported role that may be over six months old, as in `role_started`.
       x-subject: role/{role_id}
       type: object
       properties:
@@ -10493,7 +10495,8 @@ components:
     membership.signatures_counted.v1:
       title: membership.signatures_counted.v1
       description: The number of petition signatures that a unit collected on one day went up or down.
-        The event names no petition, because that could reveal what a new prospect has signed.
+        The event names no petition. A signer can become a prospect at the same moment, so a subscriber
+        could otherwise tell what that person signed.
       x-subject: unit/{unit}
       type: object
       properties:

@@ -10,6 +10,7 @@ import orjson
 import requests
 
 from infra.database import Database
+from infra.errors import Forbidden
 from infra.events import feed_table
 from infra.events.event import routing_key
 from infra.events.feed_table import Entry, Page
@@ -108,6 +109,28 @@ def render(page: Page) -> bytes:
     items = b",".join(entry.body for entry in page.entries)
     others = {"next": page.next, "head": page.head, "epoch": page.epoch, "pending": page.pending}
     return b'{"items":[' + items + b"]," + orjson.dumps(others)[1:]
+
+
+def select_names(
+    source: str, granted_types: Collection[str] | None, names: Collection[str] | None = None
+) -> Collection[str] | None:
+    """Return the routing keys by which to filter the feed of `source`, or None for no filter.
+
+    `granted_types` are the event types that the caller's token grants, and None grants all. `names`
+    are the routing keys that the caller asked for, if any. Raises Forbidden if one of these names
+    is not granted, or if no event of `source` is granted.
+    """
+    if granted_types is None:
+        return names
+    granted = {routing_key(each) for each in granted_types if each.startswith(f"{source}.")}
+    if not granted:
+        raise Forbidden(f"The token grants no event of {source}. Ask the operator for access.")
+    if not granted.issuperset(names or ()):
+        raise Forbidden(
+            "`names` has an event that the token does not grant. Leave out `names`, or choose "
+            f"from: {', '.join(sorted(granted))}."
+        )
+    return names or granted
 
 
 def lines(

@@ -1,6 +1,6 @@
 """Who makes a request, according to its token."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -9,7 +9,6 @@ from uuid import UUID
 from infra import clock
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, based_on_copy
-from infra.events.event import routing_key
 
 NO_UNIT = ""
 """The `unit` value of a token that gives access only to a member's own pages."""
@@ -137,24 +136,6 @@ class Caller:
         """Raise Forbidden if the token is for a single record whose id is not in the URL path."""
         if self.resource is not None and self.resource not in map(str, path_values):
             raise Forbidden("The token is for something else. Use another token.")
-
-    def select_events(self, source: str, names: Collection[str] | None) -> Collection[str] | None:
-        """Return the routing keys by which to filter the feed of `source`, or None for no filter.
-
-        `names` are the routing keys that the caller asked for, if any. Raises Forbidden if one of
-        them was not granted, or if no event of `source` was granted.
-        """
-        if self.events is None:
-            return names
-        granted = {routing_key(each) for each in self.events if each.startswith(f"{source}.")}
-        if not granted:
-            raise Forbidden(f"The token grants no event of {source}. Ask the operator for access.")
-        if not granted.issuperset(names or ()):
-            raise Forbidden(
-                "`names` has an event that the token does not grant. Leave out `names`, or choose "
-                f"from: {', '.join(sorted(granted))}."
-            )
-        return names or granted
 
     def reaches(self, tree: Tree, unit: str) -> bool:
         """Whether the caller's token covers `unit`."""

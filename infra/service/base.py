@@ -187,7 +187,7 @@ class Service(DeadLetters, UnitAccess):
 
         The list contains only the event types that the token grants.
         """
-        names = self.caller.select_events(self.name, query.names)
+        names = feed.select_names(self.name, self.caller.events, query.names)
         after = self._start_position(query)
         with self.database.read_only() as session:
             page = feed_table.read(session, after, query.limit, names)
@@ -196,11 +196,14 @@ class Service(DeadLetters, UnitAccess):
     @route("GET", "/events.jsonl", "events:read", public=True)
     def export_event_lines(self, query: FeedQuery) -> Raw:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
-        names = self.caller.select_events(self.name, None)
+        names = feed.select_names(self.name, self.caller.events)
         start = self._start_position(query), feed.END_OF_FEED
-        return Raw.streamed(
-            lambda rest: feed.lines(self.database, *(rest or start), names), "application/x-ndjson"
-        )
+
+        def read(rest: tuple[int, int] | None) -> tuple[bytes, tuple[int, int] | None]:
+            after, end = rest or start
+            return feed.lines(self.database, after, end, names)
+
+        return Raw.streamed(read, "application/x-ndjson")
 
     def _start_position(self, query: FeedQuery) -> int:
         if self.caller.unit != ROOT:

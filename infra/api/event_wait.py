@@ -22,10 +22,11 @@ BEHIND = "The service has not received the latest changes from {}. Try again in 
 
 
 class EventWait:
-    """Lets one request wait, at most once, for another service's events to be handled.
+    """Lets a request wait for another service's events. Each request waits at most once.
 
-    `progress_in(service)` returns the object to wait on, or None if the request must not wait.
-    `pause` lets other large requests run during the wait, and `invalidate_caches` runs afterwards.
+    `progress_in(service)` returns that service's FeedProgress, or None if the request must not
+    wait. `pause` frees the slot that a large request holds, and `invalidate_caches` runs after the
+    wait.
     """
 
     def __init__(

@@ -73,7 +73,7 @@ class PolicyInput(Replayable):
         self.taken_up_at = self.taken_up_at or clock.now()
 
     def pass_to(self, unit: str) -> None:
-        """Make another unit responsible for the answer, and reset the status to `received`."""
+        """Make another unit responsible for answering the proposal, and reset its status."""
         if self.answered_on is not None:
             raise Conflict(
                 "proposal_answered", "The input is answered. Submit a new one to the other unit."

@@ -198,7 +198,7 @@ class MemberPatch:
     gender: Gender | None = UNSET
     """The gender that the member chose to state."""
     union: UnionRequest | None = UNSET
-    """The person's trade union, which needs their consent."""
+    """The person's trade union. Recording the union requires the person's consent."""
     affiliations: Affiliations = UNSET
     """The affiliated organisations that the member belongs to, such as the youth league."""
     interests: VocabularyWords = UNSET

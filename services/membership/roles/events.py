@@ -16,7 +16,7 @@ SPHERES = ("party", "off_board", "public")
 """The kinds of elected office: on the unit's board, off the board (an auditor), or public."""
 
 Role = Annotated[str, Text(1, 40, metadata={"examples": [ELECTED_OFFICE, "mentor"]})]
-"""The name of a stored role. The party's current programme may no longer define that role."""
+"""The name of a stored role. The party's configuration may no longer define that role."""
 
 Sphere = Annotated[str, Word(*SPHERES)]
 

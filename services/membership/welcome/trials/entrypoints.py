@@ -55,7 +55,7 @@ class TrialEntrypoints(EntrypointsBase):
 
     @route("GET", "/me/trials", "me")
     def list_my_trials(self, session: Session) -> Page[OwnTrial]:
-        """List the running trial of welcome methods that includes the signed-in member, if any."""
+        """List the signed-in member's running trials, which compare ways to welcome members."""
         return Page(random_assignments.list_own_trials(session, get_own_member(session).id), None)
 
     @route("POST", "/me/trials/opt-out", "me")

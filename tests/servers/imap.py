@@ -8,7 +8,7 @@ import ssl
 import sys
 from argparse import Namespace
 
-from proxyprotocol.reader import ProxyProtocolReader
+from proxyprotocol.sock import SocketInfo
 from pymap.backend.dict import DictBackend
 from pymap.imap import IMAPServer
 from pysasl.hashing import Cleartext
@@ -25,8 +25,13 @@ async def serve(port: int) -> None:
     config.apply_context()
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     context.load_cert_chain("certificate.pem", "key.pem")
-    reader = ProxyProtocolReader(config.proxy_protocol)
-    accept = reader.get_callback(IMAPServer(backend.login, config))
+    imap = IMAPServer(backend.login, config)
+
+    # proxyprotocol's own callback keeps no reference to its task, so the garbage collector would
+    # close idle connections.
+    async def accept(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        await imap(reader, writer, SocketInfo.get(writer, None))
+
     server = await asyncio.start_server(accept, "127.0.0.1", port, ssl=context)
     await server.serve_forever()
 

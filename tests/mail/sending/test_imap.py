@@ -76,8 +76,7 @@ def folder(imap_server: tuple[int, Path], monkeypatch: pytest.MonkeyPatch) -> It
     monkeypatch.setenv("SSL_CERT_FILE", str(imap_server[1]))
     folder = Folder(imap_server[0])
     yield folder
-    # The server can close the connection before its answer to LOGOUT has arrived.
-    folder.imap.shutdown()
+    folder.imap.logout()
 
 
 def run_job(database: Database, server: MailServer) -> bool:

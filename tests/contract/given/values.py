@@ -51,6 +51,7 @@ LESSONS = {
 }
 INSTEAD: dict[str, Any] = {
     "doors_by_floor": [1, 3, 2],
+    "events": ["campaign.conversation_logged.v1"],
     **PERSONAL,
     "street": "Provgatan 1",
     "postal_code": "211 19",

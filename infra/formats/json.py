@@ -1,11 +1,14 @@
 """JSON with orjson."""
 
 import json
+import re
 from typing import Any
 
 import orjson
 
 from infra.errors import Malformed
+
+SURROGATE_PREFIX = re.compile(rb"\\u[dD][89a-fA-F]")
 
 
 def dumps(value: Any) -> bytes:
@@ -28,10 +31,9 @@ def loads(body: bytes) -> Any:
     # orjson rejects unpaired surrogates, which are legal JSON. Parse again so validation can name
     # the field.
     try:
-        return json.loads(body, parse_constant=_refuse_constant)
+        # orjson still checks everything else, because the standard library also accepts NaN and,
+        # from Python 3.14, very deep nesting.
+        orjson.loads(SURROGATE_PREFIX.sub(rb"\\u00", body))
+        return json.loads(body)
     except (ValueError, RecursionError) as error:
         raise Malformed("The body is not JSON.") from error
-
-
-def _refuse_constant(name: str) -> None:
-    raise ValueError(f"{name} is not JSON")

@@ -86,8 +86,15 @@ def list_obligations(session: Session, tree: Tree, query: ObligationsQuery) -> P
         # Skip kinds that the programme no longer requires, whose obligations are still stored.
         Obligation.kind.in_(OBLIGATION_KINDS),
         ~IS_ERASED,
-        *matches(Obligation, query, "kind", "status"),
+        *matches(Obligation, query, "kind"),
     )
+    if query.status is not None:
+        # Newer SQLite versions would read the whole party's obligations through the index of
+        # statuses. Appending "" rules that index out, so that a branch's own index is used.
+        units = filter(None, map(tree.get, tree.path(query.unit)))
+        is_local = any(unit.kind == "branch" for unit in units)
+        status = Obligation.status + "" if is_local else Obligation.status
+        obligations = obligations.where(status == query.status)
     if query.stage is not None:
         obligations = obligations.where(IS_AT_STAGE[query.stage])
     return page(session, obligations, DUE_ORDER, query, ascending=True)

@@ -16,7 +16,6 @@ from tests.support.process import PROJECT
 
 REASONS = {
     "Prometheus polls it.": ["GET /prometheus"],
-    "An uptime monitor polls it.": ["access GET /health"],
     "Callers read the reference there.": ["GET /docs", "GET /docs/{}", "GET /openapi.json"],
     "A calendar program subscribes to it.": [
         "mail GET /me/calendar.ics",

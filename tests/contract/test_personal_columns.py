@@ -18,6 +18,7 @@ from sqlalchemy import (
     JSON,
     Column,
     Date,
+    LargeBinary,
     String,
     Table,
     Uuid,
@@ -162,22 +163,14 @@ SECTIONS: Mapping[str, Mapping[str, Section]] = {
 
 FILLERS: Mapping[type, object] = {
     bool: False,
-    bytes: VAULT.encrypt(
-        {
-            "member": {},
-            "texts": [],
-            "values": {},
-            "fields": [],
-            "problem": None,
-            "member_number": "1",
-        }
-    ),
+    bytes: VAULT.encrypt({"member": {}, "member_number": "1"}),
     date: date(2020, 1, 1),
     datetime: datetime(2020, 1, 1, tzinfo=UTC),
     float: 1.0,
     int: 1,
     str: "member_education",
 }
+IMPORTED_ROW = VAULT.encrypt({"texts": [], "values": {}, "fields": [], "problem": None})
 TRIAL = {"outcome": "attended", "arms": [{"name": "Mentor"}, {"name": "Fika"}]}
 
 
@@ -197,8 +190,8 @@ def row_of(table: Table, **values: object) -> dict[str, object]:
             row[column.name] = THING
         elif column.name == "joined_precision":
             row[column.name] = "day"
-        elif table.name == "member" and column.name == "personal":
-            row[column.name] = VAULT.encrypt({"member_number": "1"})
+        elif table.name == "import_row" and isinstance(column.type, LargeBinary):
+            row[column.name] = IMPORTED_ROW
         elif table.name == "trial" and column.name in TRIAL:
             row[column.name] = TRIAL[column.name]
         elif column.computed is None and (not column.nullable or isinstance(column.type, Date)):

@@ -68,7 +68,6 @@ class Config:
     log_level: str
     log_format: str
     replica: str
-    prospect_days: int
     young_age: int
     traces: str | None
     webhook_networks: tuple[str, ...]
@@ -160,7 +159,6 @@ def _read(env: Env, decrypts: bool) -> Config:
         log_level=env.str("SAMTAL_LOG_LEVEL", "INFO", validate=OneOf(LEVELS)),
         log_format=env.str("SAMTAL_LOG_FORMAT", "auto", validate=OneOf(("auto", "json", "text"))),
         replica=env.str("SAMTAL_REPLICA", env.str("HOSTNAME", "1")),
-        prospect_days=env.int("SAMTAL_PROSPECT_DAYS", 365, validate=Range(1, 36500)),
         traces=env.str("SAMTAL_TRACES", None),
         young_age=env.int("SAMTAL_YOUNG_AGE", 30, validate=Range(1, 120)),
         webhook_networks=_read_networks(env.list("SAMTAL_WEBHOOK_NETWORKS", [])),

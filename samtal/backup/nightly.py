@@ -10,13 +10,12 @@ import structlog
 
 from infra import clock
 from infra.config import Config
+from infra.domain.retention import RETENTION
 from samtal.backup.take import FILE_NAME, take
 
 log = structlog.get_logger(__name__)
 
 BACKUP_TIME = time(3)
-RETENTION = timedelta(days=30)
-"""How long backups are kept. The time is limited because old backups contain erased members."""
 
 MIN_BACKUPS = 3
 """The number of backups that are kept whatever their age.
@@ -32,7 +31,7 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
     try:
         backups = _list_backups(folder)
         for taken_at, path in backups[:-MIN_BACKUPS]:
-            if taken_at < clock.now() - RETENTION:
+            if taken_at < clock.now() - RETENTION.backups:
                 path.unlink()
         if backups and backups[-1][0] >= _last_night():
             return

@@ -24,7 +24,8 @@ from infra.domain.organisation.departures import (
     departed,
     store_departures,
 )
-from infra.domain.organisation.merges import UNDO_PERIOD, ChainEnd, follow_merges
+from infra.domain.organisation.merges import ChainEnd, follow_merges
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Forbidden, based_on_copy, unknown_member
 from infra.events.event import Event
@@ -184,7 +185,7 @@ def own_ids(session: Session, member_id: UUID) -> set[UUID]:
     Merges that can still be undone are ignored, because a mistaken merge would show the member
     another person's data.
     """
-    is_final = FormerMember.merged_on < clock.today() - UNDO_PERIOD
+    is_final = FormerMember.merged_on < clock.today() - RETENTION.merged_duplicates
     return with_merged_ids(session, [member_id], is_final)
 
 

@@ -23,7 +23,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     test_cluster.py has its own under the same project name, so it must run before the others.
     """
     with Stack.cloned(tmp_path_factory.mktemp("compose")) as stack:
-        (stack.folder / ".env").write_text("SAMTAL_PROSPECT_DAYS=200\n", encoding="utf-8")
+        (stack.folder / ".env").write_text("SAMTAL_YOUNG_AGE=31\n", encoding="utf-8")
         stack.up("--build")
         yield stack
 

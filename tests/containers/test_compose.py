@@ -39,7 +39,7 @@ def test_bare_logs_command_shows_every_service(stack: Stack) -> None:
 
 
 def test_setting_in_env_file_reaches_running_service(stack: Stack) -> None:
-    assert stack.compose("exec", "-T", "membership", "printenv", "SAMTAL_PROSPECT_DAYS") == "200\n"
+    assert stack.compose("exec", "-T", "membership", "printenv", "SAMTAL_YOUNG_AGE") == "31\n"
 
 
 def test_first_start_leaves_one_private_file_in_clone(stack: Stack) -> None:

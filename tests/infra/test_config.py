@@ -95,7 +95,6 @@ def test_secret_can_be_read_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_pat
         ({"SAMTAL_SIGNING_KEY": "no private key"}, "SAMTAL_SIGNING_KEY"),
         ({"SAMTAL_LOG_LEVEL": "LOUD"}, "SAMTAL_LOG_LEVEL"),
         ({"SAMTAL_TOKEN_KEY_FILE": "/nowhere"}, "SAMTAL_TOKEN_KEY_FILE"),
-        ({"SAMTAL_PROSPECT_DAYS": "0"}, "SAMTAL_PROSPECT_DAYS"),
         ({"SAMTAL_YOUNG_AGE": "young"}, "SAMTAL_YOUNG_AGE"),
         ({**SINGLE_SIGN_ON, "SAMTAL_OIDC_ISSUER": "http://id.example"}, "SAMTAL_OIDC_ISSUER"),
         ({**SINGLE_SIGN_ON, "SAMTAL_PUBLIC_ADDRESS": ""}, "SAMTAL_PUBLIC_ADDRESS"),

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -13,7 +12,6 @@ from infra.database.queries import rows_by_id
 from infra.events.event import Event
 
 VOIDED_EVENT = "membership.merge_voided.v1"
-UNDO_PERIOD = timedelta(days=30)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -151,6 +151,23 @@ class Obligation:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Retention:
+    """The retention periods that the party decides, in days. See `infra/domain/retention.py`.
+
+    Calls and logs are kept for at least a year, because the statistics and the rules for former
+    officers look back that far.
+    """
+
+    former_members_days: Annotated[int, Count(90, 36_500)] = 730
+    prospects_days: Annotated[int, Count(30, 36_500)] = 365
+    calls_days: Annotated[int, Count(365, 36_500)] = 730
+    proposals_days: Annotated[int, Count(30, 36_500)] = 730
+    harassment_reports_days: Annotated[int, Count(30, 36_500)] = 730
+    access_log_days: Annotated[int, Count(365, 36_500)] = 730
+    audit_log_days: Annotated[int, Count(365, 36_500)] = 1825
+
+
+@dataclass(frozen=True, kw_only=True)
 class Goal:
     name: Translated
     counts: str
@@ -231,6 +248,7 @@ class Decisions:
     obligations: dict[Annotated[str, one_of(WELCOME_CALL, *TRAINING_OBLIGATIONS)], Obligation] = (
         field(default_factory=dict)
     )
+    retention: Retention = field(default_factory=Retention)
     goals: dict[Annotated[str, GOAL_KEY], Goal]
     commitments: dict[Annotated[str, Text(1, 60)], Commitment] = field(default_factory=dict)
     activity_kinds: dict[Key, ActivityKind]

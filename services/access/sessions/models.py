@@ -6,10 +6,11 @@ from sqlalchemy import LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
+from infra.domain.retention import RETENTION
 
 Method = Literal["code", "passkey", "single_sign_on", "demo"]
 
-MEMBER_DURATION = timedelta(days=90)
+MEMBER_DURATION = RETENTION.sessions
 OFFICER_DURATION = timedelta(hours=12)
 MAX_IDLE = timedelta(minutes=30)
 """The idle timeout of a session with officer permissions, except on the person's own device."""

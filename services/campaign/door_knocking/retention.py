@@ -1,18 +1,16 @@
 """Deletes per-door outcomes after the retention period. Round totals are kept."""
 
 from collections.abc import Collection
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
+from infra.domain.retention import RETENTION
 from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.models import AreaAssignment, Door, Visit
 from services.campaign.areas.progress import AreaRound
-
-RETENTION = timedelta(days=30)
-"""How long each door's outcome is kept after the last assignment in a door-knocking round ended."""
 
 
 def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
@@ -24,7 +22,7 @@ def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
     is_recent = exists().where(
         AreaAssignment.area_id == AreaRound.area_id,
         AreaAssignment.round == AreaRound.round,
-        end > now - RETENTION,
+        end > now - RETENTION.door_outcomes,
     )
     due = select(AreaRound).where(~AreaRound.outcomes_deleted, ~is_recent)
     area_ids = session.scalars(due.with_only_columns(AreaRound.area_id).limit(limit)).all()

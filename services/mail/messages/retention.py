@@ -1,24 +1,21 @@
 """Deletes old messages and their deliveries."""
 
-from datetime import timedelta
-
 from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.retention import RETENTION
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.models import Message
 
-RETENTION = timedelta(days=400)
-CODE_RETENTION = timedelta(days=1)
 BATCH_SIZE = 500
 
 
 def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
     """Delete up to `limit` old deliveries or messages. Returns whether any were deleted."""
-    is_old = Message.created_at < clock.now() - RETENTION
+    is_old = Message.created_at < clock.now() - RETENTION.mail
     is_code = Message.kind.in_(("sign_in_code", "joining", "signature_code"))
-    is_old |= is_code & (Message.created_at < clock.now() - CODE_RETENTION)
+    is_old |= is_code & (Message.created_at < clock.now() - RETENTION.forms)
     oldest = select(Message.id).where(is_old).order_by(Message.created_at).limit(limit)
     message_ids = session.scalars(oldest).all()
     deliveries = select(Delivery.id).where(Delivery.message_id.in_(message_ids)).limit(limit)

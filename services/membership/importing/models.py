@@ -19,7 +19,6 @@ from services.membership.member_details.access_log import Acted, acting_as
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 
-RETENTION = timedelta(days=7)
 SHORT_RETENTION = timedelta(days=1)
 
 MANY_ENDED_RATIO = 10

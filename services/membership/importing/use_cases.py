@@ -9,6 +9,7 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
 from infra.database.queries import is_within
+from infra.domain.retention import RETENTION
 from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
 from infra.errors import Conflict, TooLarge, invalid
@@ -20,7 +21,6 @@ from services.membership.importing.files.reader import NO_TABLE
 from services.membership.importing.findings import without_cells
 from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import (
-    RETENTION,
     Details,
     Import,
     ImportPiece,
@@ -63,7 +63,7 @@ def create_import(
         counts={},
         has_leftovers=False,
         created_at=now,
-        expires_at=now + RETENTION,
+        expires_at=now + RETENTION.uploads,
         **dict.fromkeys(("attempt", "rows", "rows_done", "rows_listed", "members"), 0),
         **dict.fromkeys(("rows_settled", "missing", "wrong_fees"), 0),
         **acting_as(caller.subject),
@@ -194,7 +194,7 @@ def start_applying(
     _remember_choices(session, vault, upload)
     upload.status, upload.rows_done, upload.has_leftovers = "applying", 0, True
     upload.applied_at = clock.now()
-    upload.expires_at = upload.applied_at + RETENTION
+    upload.expires_at = upload.applied_at + RETENTION.uploads
 
 
 def _remember_choices(session: Session, vault: Vault, upload: Import) -> None:

@@ -1,4 +1,3 @@
-from datetime import timedelta
 from functools import partial
 from operator import attrgetter
 from typing import Annotated
@@ -10,6 +9,7 @@ from infra.database.paging import Page
 from infra.domain.correspondence.recipients import ApplicantLetter, ApplicantRequest
 from infra.domain.correspondence.sign_in import Joiner, JoinerRequest
 from infra.domain.mailed_codes import wrong_code
+from infra.domain.retention import RETENTION
 from infra.domain.tree import ROOT, Tree
 from infra.http import Created, route
 from infra.rpc.internal import internal
@@ -334,8 +334,8 @@ class JoiningEntrypoints(EntrypointsBase):
 
     @job(3600)
     def delete_old_prospects(self) -> bool:
-        """Delete prospects who did not join within the configured retention period."""
-        before = clock.today() - timedelta(days=self.settings.prospect_days)
+        """Delete prospects who did not join within the retention period."""
+        before = clock.today() - RETENTION.prospects
         with self.database.transaction() as session:
             deleted = retention.delete_old_prospects(session, before, DELETE_BATCH_SIZE)
         return deleted == DELETE_BATCH_SIZE

@@ -1,15 +1,14 @@
 """Enforces daily rate limits on forms. A submission counts even if it is later withdrawn."""
 
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from sqlalchemy import LargeBinary, delete, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, BigKey, Instant
+from infra.domain.retention import RETENTION
 from services.membership.member_details.vault import Vault
-
-PERIOD = timedelta(days=1)
 
 
 class FormAttempt(Base):
@@ -34,7 +33,7 @@ def use_attempt(session: Session, vault: Vault, name: str, key: str, limit: int)
     )
     if session.scalars(used).one() >= limit:
         return False
-    session.add(FormAttempt(blind_index=blind_index, expires_at=now + PERIOD))
+    session.add(FormAttempt(blind_index=blind_index, expires_at=now + RETENTION.forms))
     return True
 
 

@@ -1,7 +1,7 @@
 """Saves officers' earlier names, so that the logs show who acted even after a rename or erasure."""
 
 from collections.abc import Collection, Mapping
-from datetime import date, timedelta
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, delete, exists, select
@@ -9,11 +9,10 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, upsert_all
+from infra.domain.retention import RETENTION
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
-
-RETENTION = timedelta(days=365)
 
 
 class OfficerName(Base):
@@ -33,7 +32,7 @@ def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
     )
     if member.personal and session.scalar(select(was_appointed)):
         name = vault.encrypt(PersonalData(name=vault.decrypt(member.personal)["name"]))
-        row = {"id": member.id, "name": name, "kept_until": clock.today() + RETENTION}
+        row = {"id": member.id, "name": name, "kept_until": clock.today() + RETENTION.officer_names}
         upsert_all(session, OfficerName, [row], "kept_until")
 
 

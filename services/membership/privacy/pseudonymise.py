@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.domain.organisation.roles import LEADERS
+from infra.domain.retention import RETENTION
 from infra.domain.texts import TEXTS
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden
@@ -24,7 +25,7 @@ from services.membership.member_details.audit_log import AuditEntry, record
 from services.membership.member_details.events import MemberTransferred
 from services.membership.member_details.identities import caller_unit, index_names
 from services.membership.member_details.member import Member, Transfer
-from services.membership.member_details.officer_names import RETENTION, erase_officer_names
+from services.membership.member_details.officer_names import erase_officer_names
 from services.membership.member_details.schemas import MemberRequest, personal_part
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_records
@@ -82,7 +83,7 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
     recent = select(AuditEntry.unit, AuditEntry.role).where(
         AuditEntry.member_id.in_(ids),
         AuditEntry.role.is_not(None),
-        AuditEntry.at > clock.now() - RETENTION,
+        AuditEntry.at > clock.now() - RETENTION.officer_names,
     )
     may_decide = APPOINT_SCOPE in about.scopes and about.caller not in set(map(str, ids))
     for unit, role in (*session.execute(held), *session.execute(recent)):

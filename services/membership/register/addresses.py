@@ -17,6 +17,7 @@ from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
 from infra.domain.mailed_codes import MailedCode
 from infra.domain.organisation.units import load_tree
+from infra.domain.retention import RETENTION
 from infra.domain.texts import TEXTS
 from infra.domain.tree import ROOT
 from infra.events import outbox
@@ -51,12 +52,6 @@ AUDIT_KIND_OF_CAUSE = {
 
 WARNING_PERIOD = timedelta(days=90)
 
-RETENTION = timedelta(days=14)
-"""How long a replaced e-mail address is kept. The mail service retries a notice for seven days."""
-
-
-REQUEST_RETENTION = timedelta(days=1)
-
 APPOINTING = "Appointing to a role"
 
 
@@ -72,7 +67,7 @@ class AddressChange(Base):
     """A change of a member's e-mail address, or of the details that say who the member is.
 
     `who` made the change. `appoints_in` is the unit, if any, in which `who` was allowed to appoint
-    officers. `former` is the old e-mail address, encrypted. It is kept for RETENTION, so that a
+    officers. `former` is the old e-mail address, encrypted. It is kept for a while, so that a
     notice can be mailed to it.
     """
 
@@ -253,10 +248,12 @@ def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
 
 
 def delete_old_addresses(session: Session) -> None:
-    is_sent = AddressChange.former.is_not(None) & (AddressChange.at < clock.now() - RETENTION)
+    is_sent = AddressChange.former.is_not(None) & (
+        AddressChange.at < clock.now() - RETENTION.former_addresses
+    )
     session.execute(delete(AddressChange).where(is_sent).filter_by(member_id=None))
     session.execute(update(AddressChange).where(is_sent).values(former=None))
-    is_old = AddressRequest.sent_at < clock.now() - REQUEST_RETENTION
+    is_old = AddressRequest.sent_at < clock.now() - RETENTION.forms
     session.execute(delete(AddressRequest).where(is_old))
 
 

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.domain.organisation.merges import UNDO_PERIOD
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
@@ -440,7 +440,7 @@ def has_voidable_merge(session: Session, into_id: UUID) -> bool:
 
 
 def delete_old_details(session: Session) -> None:
-    is_old = MergeDetails.merged_on < clock.today() - UNDO_PERIOD
+    is_old = MergeDetails.merged_on < clock.today() - RETENTION.merged_duplicates
     session.execute(delete(MergeDetails).where(is_old))
 
 

@@ -9,7 +9,7 @@ Otherwise one nomination could be used to read every member's contact details.
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import date
 from typing import Annotated, TypedDict
 from uuid import UUID
 
@@ -31,6 +31,7 @@ from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, TooManyRequests, invalid
 from infra.ids import new_id
@@ -53,7 +54,6 @@ from services.membership.member_details.views import ContactResponse, MemberView
 
 NOMINATIONS_SCOPE = "membership:nominations"
 MAX_DAILY_NOMINATIONS = 20
-RETENTION = timedelta(days=365)
 
 
 class NominationContent(TypedDict):
@@ -222,7 +222,9 @@ def match_nomination(
 
 
 def delete_old_nominations(session: Session) -> None:
-    session.execute(delete(Nomination).where(Nomination.made_on < clock.today() - RETENTION))
+    session.execute(
+        delete(Nomination).where(Nomination.made_on < clock.today() - RETENTION.nominations)
+    )
 
 
 def _is_named(member_id: UUID) -> ColumnElement[bool]:

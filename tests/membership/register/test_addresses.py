@@ -10,6 +10,7 @@ from sqlalchemy import select, update
 
 from infra import clock
 from infra.database import Database
+from infra.domain.retention import RETENTION
 from infra.errors import NotFound
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.contact_flags import BouncedAddress
@@ -17,7 +18,6 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.addresses import (
-    RETENTION,
     WARNING_PERIOD,
     AddressChange,
     AddressResponse,
@@ -106,7 +106,9 @@ def test_old_address_is_exported_until_it_is_forgotten(do: Changes) -> None:
 
     with do.database.transaction() as session:
         of_old = update(AddressChange).where(AddressChange.member_id == old)
-        session.execute(of_old.values(at=clock.now() - RETENTION - timedelta(minutes=1)))
+        session.execute(
+            of_old.values(at=clock.now() - RETENTION.former_addresses - timedelta(minutes=1))
+        )
         delete_old_addresses(session)
 
     assert [each["former"] for each in exported(do, old)] == [None]
@@ -135,7 +137,9 @@ def test_notice_that_outlived_an_erasure_is_deleted_later(do: Changes) -> None:
     do.erase(member_id)
 
     with do.database.transaction() as session:
-        session.scalars(select(AddressChange)).one().at -= RETENTION + timedelta(minutes=1)
+        session.scalars(select(AddressChange)).one().at -= RETENTION.former_addresses + timedelta(
+            minutes=1
+        )
         session.flush()
         delete_old_addresses(session)
         assert session.scalar(select(AddressChange.id)) is None

@@ -11,6 +11,7 @@ from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import is_within
 from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
 from infra.domain.organisation.units import load_tree
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, NotFound, TooManyRequests, invalid
 from infra.events import outbox
@@ -18,7 +19,6 @@ from infra.ids import new_id
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest
 from services.membership.joining.applications.models import (
-    RETENTION,
     Application,
     ApplicationDeclined,
     ApplicationSubmitted,
@@ -128,7 +128,7 @@ def decline(session: Session, application: Application) -> None:
 
 def delete_expired(session: Session) -> None:
     session.execute(delete(Application).where(Application.expires_at <= clock.now()))
-    is_old = Application.sent_at <= clock.now() - RETENTION["unconfirmed"]
+    is_old = Application.sent_at <= clock.now() - RETENTION.forms
     indexed = update(Application).where(is_old, Application.client_index.is_not(None))
     session.execute(indexed.values(client_index=None))
 
@@ -162,7 +162,7 @@ def erase_applications(session: Session, person: Member | Prospect) -> None:
             first_name_index=None,
             status="unconfirmed",
             attempts=MAX_ATTEMPTS,
-            expires_at=clock.now() + RETENTION["unconfirmed"],
+            expires_at=clock.now() + RETENTION.forms,
         )
     )
 
@@ -201,7 +201,7 @@ def free_mailbox_index(session: Session, vault: Vault, email: str, client: bytes
 
 
 def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
-    is_recent = Application.sent_at > clock.now() - RETENTION["unconfirmed"]
+    is_recent = Application.sent_at > clock.now() - RETENTION.forms
     return session.scalars(select(func.count()).where(where, is_recent)).one()
 
 

@@ -1,5 +1,5 @@
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import TypedDict
 from uuid import UUID
 
@@ -10,17 +10,18 @@ from infra import clock
 from infra.database import Instant
 from infra.domain.correspondence.languages import Language
 from infra.domain.mailed_codes import MailedCode
+from infra.domain.retention import RETENTION
 from services.membership.events import MembershipFact
 from services.membership.member_details.identities import (
     lock_identities,
 )
 from services.membership.member_details.vault import Vault
 
-RETENTION = {
-    "unconfirmed": timedelta(days=1),
-    "waiting": timedelta(days=90),
-    "joined": timedelta(days=1),
-    "declined": timedelta(days=7),
+RETENTION_BY_STATUS = {
+    "unconfirmed": RETENTION.forms,
+    "waiting": RETENTION.waiting_applications,
+    "joined": RETENTION.forms,
+    "declined": RETENTION.declined_applications,
 }
 """How long an application is kept, by status. At least a day, as daily rate limits count them."""
 
@@ -72,7 +73,7 @@ class Application(MailedCode):
         lock_identities(session)
 
     def set_status(self, status: str) -> None:
-        self.status, self.expires_at = status, clock.now() + RETENTION[status]
+        self.status, self.expires_at = status, clock.now() + RETENTION_BY_STATUS[status]
         if status == "joined":
             self.personal = self.email_index = self.first_name_index = None
 

@@ -1,5 +1,5 @@
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from typing import Annotated, NotRequired, TypedDict
 from uuid import UUID
 
@@ -9,13 +9,11 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database.idempotent_create import Replayable
 from infra.domain.mailed_codes import MailedCode
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.validation.fields import Count, UnitCode
 from services.membership.events import MembershipFact
-
-RETENTION = timedelta(days=90)
-"""How long the signers' details are kept after the petition's last day."""
 
 MAX_PAPER = 1_000_000
 
@@ -47,7 +45,7 @@ class Petition(Replayable):
 
     @property
     def names_until(self) -> date:
-        return self.last_day + RETENTION
+        return self.last_day + RETENTION.signatures
 
     def is_open(self, tree: Tree) -> bool:
         is_over = self.is_closed_early or self.last_day < clock.today()

@@ -12,6 +12,7 @@ from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
 from infra.domain.mailed_codes import LIFETIME
 from infra.domain.organisation.units import Unit, load_tree
+from infra.domain.retention import RETENTION
 from infra.domain.tree import ROOT
 from infra.errors import NotFound
 from infra.security.link_tokens import digest
@@ -20,7 +21,6 @@ from infra.validation.schema import from_attributes
 from services.membership.joining.applications.forms import has_sender
 from services.membership.joining.petitions.models import (
     IS_SIGNED,
-    RETENTION,
     Petition,
     Signature,
     SignerData,
@@ -76,7 +76,7 @@ def withdraw_signature(session: Session, signature: Signature) -> None:
 
 def delete_expired_signatures(session: Session) -> bool:
     """Delete a batch of expired signatures, confirmed or not. Returns whether more may remain."""
-    cutoff = clock.today() - RETENTION
+    cutoff = clock.today() - RETENTION.signatures
     closed_units = select(Unit.code).where(~Unit.open, Unit.valid_from < cutoff)
     over = select(Petition.id).where((Petition.last_day < cutoff) | Petition.unit.in_(closed_units))
     is_stale = ~IS_SIGNED & (Signature.sent_at < clock.now() - LIFETIME)

@@ -4,13 +4,12 @@ Anybody can enter an e-mail address in the public form, for many units and in va
 `a.b+1@example.org`. So a mailbox gets one copy of a message, and one withdrawal covers every unit.
 """
 
-from datetime import timedelta
-
 from sqlalchemy import ColumnElement, exists, func, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.correspondence.recipients import AudienceRequest
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from services.membership.joining.prospects.models import OPEN_STATUSES, InterestToken, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
@@ -20,9 +19,6 @@ from services.membership.member_details.attempts import FormAttempt
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import has_word
-
-WITHDRAWAL_PERIOD = timedelta(days=365)
-"""How long the public form refuses to subscribe a mailbox whose owner has withdrawn consent."""
 
 _IS_CONFIRMED = ~Prospect.from_public_form | Prospect.confirmed
 
@@ -56,7 +52,10 @@ def withdraw_consent(session: Session, prospect: Prospect) -> None:
     Unverified prospects with a variant of the address (extra dots or a `+tag`) are erased too.
     """
     session.add(
-        FormAttempt(blind_index=prospect.mailbox_index, expires_at=clock.now() + WITHDRAWAL_PERIOD)
+        FormAttempt(
+            blind_index=prospect.mailbox_index,
+            expires_at=clock.now() + RETENTION.withdrawn_consents,
+        )
     )
     query = select(Prospect.id).where(
         Prospect.mailbox_index == prospect.mailbox_index,

@@ -14,6 +14,7 @@ from infra import clock
 from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import AddressCode, Recipient
 from infra.domain.mailed_codes import TypedCode, try_code
+from infra.domain.retention import RETENTION
 from infra.errors import NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
@@ -24,7 +25,6 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import EmailData, Vault
 from services.membership.register.addresses import (
-    REQUEST_RETENTION,
     AddressRequest,
     AddressRequested,
     address_of,
@@ -52,7 +52,7 @@ def request_address(session: Session, vault: Vault, member: Member, email: str) 
         check_may_change(session, member)
     elif not is_flagged(session, member):
         raise invalid("email", "This is your present address. Write the new one.")
-    is_recent = AddressRequest.sent_at > clock.now() - REQUEST_RETENTION
+    is_recent = AddressRequest.sent_at > clock.now() - RETENTION.forms
     recent = select(func.count()).where(AddressRequest.member_id == member.id, is_recent)
     if session.scalars(recent).one() >= MAX_REQUESTS_PER_DAY:
         raise TooManyRequests("You have asked for too many codes. Try again tomorrow.")

@@ -15,6 +15,7 @@ ForbiddenCode = Literal[
     "higher_passkey_needed",
     "member_holds_role",
     "member_was_officer",
+    "email_changed_after_opening",
     "membership_ended",
     "membership_unconfirmed",
     "not_asked",
@@ -161,7 +162,9 @@ ConflictCode = Literal[
     "role_vacant",
     "too_many_passkeys",
     "webhook_exists",
+    "webhook_has_other_owner",
     "webhook_needs_whole_party",
+    "webhook_suspended",
 ]
 
 ErrorCode = Literal[

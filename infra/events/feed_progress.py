@@ -54,6 +54,10 @@ class FeedProgress:
             self._waiting -= 1
         return self._current_at >= since
 
+    def has_read_feed(self, since: float) -> bool:
+        """Return whether the source's feed has answered after `since`, a monotonic time."""
+        return bool(self._heads) and self._heads[-1][0] >= since
+
     def _poll(self) -> None:
         started = time.monotonic()
         try:

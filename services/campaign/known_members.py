@@ -9,7 +9,7 @@ from datetime import date, datetime
 from typing import NamedTuple, TypeVar
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, delete, func, select
+from sqlalchemy import ColumnElement, String, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -57,6 +57,15 @@ class MemberConfirmation(Base):
 
     member_id: Mapped[UUID] = mapped_column(primary_key=True)
     confirmed_at: Mapped[datetime] = mapped_column(Instant, primary_key=True)
+
+
+class ImposedAddress(Base):
+    """When somebody else changed the e-mail address or number with which a member signs in."""
+
+    __tablename__ = "imposed_address"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    changed_at: Mapped[datetime] = mapped_column(Instant, primary_key=True)
 
 
 class FormerMember(Base):
@@ -226,8 +235,24 @@ def confirmation_time(session: Session, member_id: UUID) -> datetime | None:
     return session.scalar(latest.where(MemberConfirmation.member_id == member_id))
 
 
+def store_imposed_addresses(session: Session, times: Iterable[tuple[UUID, datetime]]) -> None:
+    rows = [{"member_id": member_id, "changed_at": at} for member_id, at in set(times)]
+    insert_ignore(session, ImposedAddress, rows, "member_id")
+
+
+def has_imposed_address(session: Session, member_ids: Collection[UUID], since: datetime) -> bool:
+    """Return whether somebody else has changed how one of these members signs in, after `since`.
+
+    The member's own later changes do not undo this, because the other person could have made them.
+    """
+    changes = exists().where(
+        ImposedAddress.member_id.in_(member_ids), ImposedAddress.changed_at > since
+    )
+    return bool(session.scalar(select(changes)))
+
+
 def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
-    for model in (MemberUnit, MemberConfirmation, MemberDeparture):
+    for model in (MemberUnit, MemberConfirmation, MemberDeparture, ImposedAddress):
         session.execute(delete(model).where(model.member_id.in_(member_ids)))
 
 

@@ -1,11 +1,14 @@
-"""A registrar tries to read a ballot, and newcomers try to decide a consultation."""
+"""A registrar tries to read or cast a ballot, and newcomers try to decide a consultation."""
 
 from contextlib import closing
+from uuid import uuid4
 
 from tests.access.client import Member, ok
 from tests.attacks.officers import BRANCH, Officers, send
+from tests.attacks.test_consultation_links import token_of_a_link
 from tests.conftest import System
 from tests.contract.given import Given
+from tests.support.secret_mail import address_code_sent_to
 
 
 def answer(member: Member, consultation_id: str, option: int) -> tuple[int, str | None]:
@@ -31,6 +34,34 @@ def test_merging_voter_into_dummy_shows_no_ballot(given: Given, system: System) 
     wrong_guess, right_guess = (answer(dummy, asked, option) for option in (0, 1))
     assert wrong_guess == right_guess
     assert right_guess[0] == 409
+
+
+def test_planted_address_gives_no_way_to_answer(given: Given, system: System) -> None:
+    victim, honest = Member(system, BRANCH, email=None), Member(system, BRANCH)
+    asked = given.campaign.consultation(unit=BRANCH, units=None)
+    dummy = Member(system, BRANCH)
+    merge = f"/members/{dummy.member_id}/merge"
+    ok(system.call("POST", "membership", merge, {"into": victim.member_id}))
+    system.settle()
+    victim.email = dummy.email
+    ok(victim.use_code())
+    assert answer(victim, asked, 0)[0] == 403
+
+    for member in (victim, honest):
+        ok(member.use_code())
+        member.email = f"{uuid4().hex}@example.se"
+        ok(member.call("POST", "membership", "/me/address", {"email": member.email}))
+        code = {"code": address_code_sent_to(system, member.email)}
+        ok(member.call("POST", "membership", "/me/address/confirm", code))
+        system.settle()
+        ok(member.use_code())
+    assert [answer(member, asked, 0)[0] for member in (victim, honest)] == [403, 201]
+
+    token, path = token_of_a_link(given, asked, victim.member_id), f"/consultations/{asked}"
+    question = ok(system.call("GET", "campaign", f"{path}/question", token=token))
+    assert question["has_imposed_address"]
+    refusal = system.call("POST", "campaign", f"{path}/answers", {"option": 0}, token)
+    assert refusal.json()["type"] == "email_changed_after_opening"
 
 
 def test_backdated_member_cannot_answer_open_consultation(given: Given, system: System) -> None:

@@ -116,17 +116,13 @@ class ConsultationEntrypoints(Service):
         anonymous=True,
     )
     def answer_consultation(
-        self,
-        session: Session,
-        tree: Tree,
-        consultation_id: UUID,
-        body: schemas.ConsultationAnswerRequest,
+        self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation, using the token from the member's personal link.
 
         An answer is final. A second answer gets status 409.
         """
-        return self._answer(session, tree, consultation_id, body, self._member_with_link())
+        return self._answer(consultation_id, body, self._member_with_link())
 
     @route("GET", "/me/consultations", "me")
     def list_own_consultations(
@@ -138,12 +134,10 @@ class ConsultationEntrypoints(Service):
 
     @route("POST", "/me/consultation-answers", "me", anonymous=True)
     def answer_own_consultation(
-        self, session: Session, tree: Tree, body: schemas.OwnAnswerRequest
+        self, body: schemas.OwnAnswerRequest
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation as the signed-in member. Each member can answer only once."""
-        return self._answer(
-            session, tree, body.consultation_id, body, self.caller.require_person().member_id
-        )
+        return self._answer(body.consultation_id, body, self.caller.require_person().member_id)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def get_consultation_results(
@@ -189,16 +183,15 @@ class ConsultationEntrypoints(Service):
             return open_or_close_one(session, self.units.tree(session), self._cipher())
 
     def _answer(
-        self,
-        session: Session,
-        tree: Tree,
-        consultation_id: UUID,
-        body: schemas.ConsultationAnswerRequest,
-        member_id: UUID,
+        self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID
     ) -> Created[schemas.ConsultationAnswerResponse]:
-        use_cases.answer_consultation(
-            session, tree, self._cipher(), consultation_id, body.option, member_id
-        )
+        # An answer cannot be taken back, so it must not overtake the event of a changed address.
+        self.event_wait.require_current("membership")
+        with self.database.transaction() as session:
+            tree = self.units.tree(session)
+            use_cases.answer_consultation(
+                session, tree, self._cipher(), consultation_id, body.option, member_id
+            )
         return Created(schemas.ConsultationAnswerResponse(), new=True)
 
     def _cipher(self) -> Cipher:

@@ -25,7 +25,7 @@ from services.campaign.consultations.schemas import (
     UnitResult,
 )
 from services.campaign.consultations.suppression import units_to_show
-from services.campaign.known_members import SignedInMember
+from services.campaign.known_members import SignedInMember, has_imposed_address
 
 VISIBLE_AFTER_CLOSE = timedelta(days=30)
 
@@ -176,6 +176,7 @@ def show_question(
         consultation,
         unit_name=tree.check_known(consultation.unit).name,
         has_answered=has_answered(session, consultation.id, member_id),
+        has_imposed_address=has_imposed_address(session, [member_id], consultation.opening),
         answers=answers,
         counts=counts,
     )

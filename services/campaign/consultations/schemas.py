@@ -88,7 +88,8 @@ class QuestionResponse:
     `answers` is the total number of answers, and `counts` holds the number for each option. Both
     are null until the results are published. If there are fewer than 5 answers, every item in
     `counts` is null. `has_answered` becomes false at closing, when the list of respondents is
-    deleted.
+    deleted. `has_imposed_address` is true if the member cannot answer, because somebody else
+    changed their e-mail address after the opening.
     """
 
     question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
@@ -100,6 +101,7 @@ class QuestionResponse:
     opens_at: datetime
     closes_at: datetime
     has_answered: bool
+    has_imposed_address: bool
     answers: int | None
     counts: list[int | None] | None
 

@@ -22,6 +22,7 @@ from services.campaign.consultations.models import MAX_DURATION, AskedUnit, Cons
 from services.campaign.consultations.schemas import ConsultationRequest
 from services.campaign.known_members import (
     confirmation_time,
+    has_imposed_address,
     has_left,
     lock_merges,
     resolve_known_members,
@@ -146,6 +147,13 @@ def answer_consultation(
     if not consultation.asks(tree, unit):
         raise based_on_copy(
             Forbidden("The consultation does not ask the members of your unit.", code="not_asked")
+        )
+    # Check both ids, because a token that was issued before a merge still names the duplicate.
+    if has_imposed_address(session, {member_id, current_id}, consultation.opening):
+        raise Forbidden(
+            "Somebody else changed your e-mail address, or how you sign in, after the consultation "
+            "opened. You cannot answer this one, but you can answer the next.",
+            code="email_changed_after_opening",
         )
     if option >= len(consultation.options):
         raise invalid("option", "There is no such option.")

@@ -61,6 +61,12 @@ class ConfirmedData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AddressData:
+    member_id: UUID
+    is_imposed: bool
+
+
+@dataclass(frozen=True, kw_only=True)
 class WithdrawnData:
     prospect_id: UUID
 

@@ -1,4 +1,5 @@
 from collections.abc import Sequence
+from datetime import datetime
 
 from sqlalchemy.orm import Session
 
@@ -14,8 +15,14 @@ from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.annual_plans.calendars import revoke_tokens_of
 from services.campaign.annual_plans.own_calendars import MemberCalendar
-from services.campaign.known_members import store_confirmations, store_units, void_merge
+from services.campaign.known_members import (
+    store_confirmations,
+    store_imposed_addresses,
+    store_units,
+    void_merge,
+)
 from services.campaign.members.changes import (
+    AddressData,
     ConfirmedData,
     ErasedData,
     JoinedProspectData,
@@ -71,6 +78,13 @@ class MemberEntrypoints(TokenRevocations):
     def confirm_members(self, session: Session, events: list[Event[ConfirmedData]]) -> None:
         store_confirmations(
             session, [(each.data.member_id, each.data.confirmed_at) for each in events]
+        )
+
+    @subscribe("membership.address_changed.v1")
+    def follow_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
+        imposed = [each for each in events if each.data.is_imposed]
+        store_imposed_addresses(
+            session, [(each.data.member_id, datetime.fromisoformat(each.time)) for each in imposed]
         )
 
     @subscribe("membership.member_left.v1")

@@ -19,7 +19,12 @@ from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent
 from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
-from services.campaign.known_members import MemberConfirmation, MemberDeparture, MemberUnit
+from services.campaign.known_members import (
+    ImposedAddress,
+    MemberConfirmation,
+    MemberDeparture,
+    MemberUnit,
+)
 from services.campaign.proposals.debate import Support
 from services.campaign.proposals.policy_inputs import PolicyInput
 
@@ -105,6 +110,7 @@ SECTIONS = {
         BoardSeat.member_id,
     ),
     "confirmations": Section(select(MemberConfirmation.confirmed_at), MemberConfirmation.member_id),
+    "imposed_addresses": Section(select(ImposedAddress.changed_at), ImposedAddress.member_id),
     "latest_departure": Section(select(MemberDeparture.left_on), MemberDeparture.member_id),
 }
 

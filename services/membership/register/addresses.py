@@ -136,11 +136,15 @@ class AddressChanged(MembershipFact, subject="member/{member_id}"):
     A merge, or undoing one, publishes this event for both records. `had_address` is true if there
     is a former address to notify. If `cause` is `number_added` or `number_changed`, only the number
     that identifies the member in single sign-on has changed.
+
+    `is_imposed` is true if the member did not make the change, which may therefore let somebody
+    else sign in as them. It is false for a record that keeps its address through a merge.
     """
 
     change_id: UUID
     member_id: UUID
     had_address: bool
+    is_imposed: bool
     cause: Annotated[str, Word(*get_args(Cause), *get_args(NumberCause))]
 
 
@@ -163,11 +167,13 @@ def record_change(
     member: Member,
     notified: PersonalData,
     cause: Cause | NumberCause,
+    *,
+    keeps_address: bool = False,
 ) -> None:
     """Record that a member's e-mail address or single sign-on number changed, and mail a notice.
 
     The notice goes to the e-mail address in `notified`. A person who changes somebody else's record
-    must have confirmed their identity recently.
+    must have confirmed their identity recently. `keeps_address` is for the target of a merge.
     """
     about, change = context.current(), _new_change(member.id, cause)
     if cause in AUDIT_KIND_OF_CAUSE or about.caller != str(member.id):
@@ -181,10 +187,15 @@ def record_change(
     session.add(change)
     # Cancel pending requests, which could give the account back to the former address's owner.
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
+    is_own_edit = cause == "edit" and about.caller == str(member.id)
     outbox.append(
         session,
         AddressChanged(
-            change_id=change.id, member_id=member.id, had_address=bool(email), cause=cause
+            change_id=change.id,
+            member_id=member.id,
+            had_address=bool(email),
+            is_imposed=not (is_own_edit or keeps_address),
+            cause=cause,
         ),
     )
 
@@ -203,14 +214,22 @@ def record_unsharing(session: Session, vault: Vault, member: Member, former: str
 
 
 def record_merge(
-    session: Session, vault: Vault, member: Member, target: Member, cause: Cause
+    session: Session,
+    vault: Vault,
+    member: Member,
+    target: Member,
+    cause: Cause,
+    *,
+    keeps_address: bool,
 ) -> None:
-    """Record a merge, or its undoing, like an e-mail change: it affects who can sign in."""
+    """Record a merge, or its undoing, like an e-mail change: it affects who can sign in.
+
+    `keeps_address` says whether the target has the same e-mail address before and afterwards.
+    """
     own, other = vault.decrypt(member.personal), vault.decrypt(target.personal)
     record_change(session, vault, member, own, cause)
-    record_change(
-        session, vault, target, {} if address_of(own) == address_of(other) else other, cause
-    )
+    notified: PersonalData = {} if address_of(own) == address_of(other) else other
+    record_change(session, vault, target, notified, cause, keeps_address=keeps_address)
     who, ids = context.current().caller or "service:membership", [member.id, target.id]
     log_access(session, who=who, members=ids, purpose=TEXTS["purposes"][cause], what="patch")
 

@@ -47,7 +47,7 @@ from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import CheckReach
 from services.membership.member_details.schemas import Revised, check_revision
 from services.membership.member_details.vault import PersonalData, Vault
-from services.membership.register.addresses import record_merge
+from services.membership.register.addresses import address_of, record_merge
 from services.membership.register.corrections import (
     publish_memberships,
     published_memberships,
@@ -188,7 +188,8 @@ def merge_members(
     keep_officer_name(session, vault, member)
     outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
     store_details(session, vault, member, target, rejoined_after)
-    record_merge(session, vault, member, target, "merge")
+    keeps_address = target.email_index is not None or member.email_index is None
+    record_merge(session, vault, member, target, "merge", keeps_address=keeps_address)
     _move_details(session, vault, member, target)
     with publish_welcomes(session, member, target):
         for reassign in REASSIGN_FUNCTIONS:
@@ -357,7 +358,8 @@ def _restore_details(
     update_identity_indexes(session, vault, member.id, own["personal"], apart_from=target.id)
     index_names(session, vault, {member.id: own["personal"]["name"]})
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
-    record_merge(session, vault, member, target, "merge_void")
+    keeps_address = address_of(current) == address_of(personal)
+    record_merge(session, vault, member, target, "merge_void", keeps_address=keeps_address)
     target_values, own_values = _with_types(before), _with_types(own)
     for name, merged in merged_values(target_values, own_values).items():
         if getattr(target, name) == merged:

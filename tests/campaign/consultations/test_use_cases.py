@@ -20,6 +20,7 @@ from services.campaign.consultations.use_cases import (
 )
 from services.campaign.known_members import (
     store_confirmations,
+    store_imposed_addresses,
     void_merge,
 )
 from services.campaign.members.changes import erase_members, merge_members
@@ -166,6 +167,22 @@ def test_late_job_admits_nobody_confirmed_after_opening(
     make_answer(session, consultation.id, member_id=early)
     with pytest.raises(Forbidden, match="confirmed when it opened"):
         make_answer(session, consultation.id, member_id=late)
+
+
+def test_only_an_address_imposed_after_the_opening_prevents_an_answer(session: Session) -> None:
+    asked = make_consultation(session)
+    earlier, later, duplicate, target = (next_member() for _ in range(4))
+    after = NOW + timedelta(seconds=1)
+    times = [(earlier, NOW - HOUR), (later, after), (later, NOW - HOUR), (duplicate, after)]
+    store_imposed_addresses(session, times)
+    merge_members(session, duplicate, target)
+    for member_id in (later, duplicate):
+        with pytest.raises(Forbidden) as refusal:
+            make_answer(session, asked.id, member_id=member_id)
+        assert refusal.value.code == "email_changed_after_opening"
+    for member_id in (earlier, target):
+        make_answer(session, asked.id, member_id=member_id)
+    assert respondents(session) == {earlier, target}
 
 
 def test_merged_answer_counts_for_survivor_until_merge_is_undone(session: Session) -> None:

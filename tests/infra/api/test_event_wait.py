@@ -65,6 +65,17 @@ def test_request_succeeds_if_its_event_arrives_during_the_wait(is_current: bool)
     assert service.wait.call_count == 1
 
 
+def test_required_events_refuse_a_request_only_while_their_source_is_up() -> None:
+    def require(*, is_current: bool, is_up: bool) -> None:
+        progress = Mock(wait=Mock(return_value=is_current), has_read_feed=Mock(return_value=is_up))
+        EventWait(lambda _: progress, None, Mock()).require_current("membership")
+
+    require(is_current=True, is_up=True)
+    require(is_current=False, is_up=False)
+    with pytest.raises(Unavailable):
+        require(is_current=False, is_up=True)
+
+
 def test_unknown_id_is_refused_only_if_the_service_is_not_behind() -> None:
     with pytest.raises(Invalid) as refusal:
         Service(is_current=True).store_one(WRONG)

@@ -43,6 +43,14 @@ def test_subscription_is_behind_until_every_earlier_event_is_handled(
     assert progress.wait(arrival, TIMEOUT_SECONDS)
 
 
+def test_only_a_recent_answer_of_the_feed_counts_as_read(progress: FeedProgress) -> None:
+    arrival = time.monotonic()
+    assert not progress.has_read_feed(arrival)
+    assert progress.wait(arrival, TIMEOUT_SECONDS)
+    assert progress.has_read_feed(arrival)
+    assert not progress.has_read_feed(time.monotonic())
+
+
 def test_event_without_a_position_counts_as_behind(
     progress: FeedProgress, takes: Takes, database: Database
 ) -> None:

@@ -64,6 +64,26 @@ CAUSES: dict[str, Callable[[Changes, UUID], object]] = {
 }
 
 
+@pytest.mark.parametrize("cause", ["edit", "import"])
+def test_only_a_members_own_edit_is_not_imposed(do: Changes, cause: str) -> None:
+    member_id, registrar = do.join(), do.join(name="Rut Register")
+    with acting(registrar, "1280", "registrar"):
+        CAUSES[cause](do, member_id)
+        do.edit(registrar, email=OLD)
+    assert [each["is_imposed"] for each in reported(do)] == [True, False]
+
+
+@pytest.mark.parametrize(("own", "is_imposed"), [(None, True), (OLD, False)])
+def test_merge_and_undo_impose_on_a_target_only_if_its_address_changes(
+    do: Changes, own: str | None, is_imposed: bool
+) -> None:
+    duplicate_id, target_id = do.join(email=NEW), do.join(email=own)
+    do.merge(duplicate_id, target_id)
+    do.void_merge(duplicate_id)
+    changes = [(UUID(each["member_id"]), each["is_imposed"]) for each in reported(do)]
+    assert changes == [(duplicate_id, True), (target_id, is_imposed)] * 2
+
+
 @pytest.mark.parametrize("cause", CAUSES)
 def test_change_names_its_author_and_reaches_the_old_address(do: Changes, cause: str) -> None:
     member_id, registrar = do.join(email=OLD), do.join(name="Rut Register")

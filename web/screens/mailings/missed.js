@@ -48,10 +48,11 @@ async function readMissed({ id: message_id, member_list }, cursor) {
 }
 
 /** @param {Mailing} mailing */
-async function resend({ id }) {
+async function resend({ id, kind }) {
+  const warning = kind === "consultation" ? ` ${t("mailings.resend_consultation")}` : "";
   const question = {
     title: t("mailings.resend_ask"),
-    consequence: t("mailings.resend_about"),
+    consequence: t("mailings.resend_about") + warning,
     action: t("mailings.resend"),
     isDestructive: false,
   };

@@ -3,7 +3,7 @@
 import { get, post } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { openForm } from "../../parts/form.js";
-import { html } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { button, card, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { formatMoment, nameOfUnit, resultBars } from "../../subjects/consultations/views.js";
@@ -53,6 +53,7 @@ function entry(question) {
   }
   if (has_answered)
     return row(t("questions.result_after", { day: formatLongDay(closes_at) }), tag(t("questions.answered"), "success"));
+  if (question.has_imposed_address) return row(t("refusal.email_changed_after_opening"), nothing);
   const reply = button(t("answer.title"), () => answer(question), { about: title });
   return row(t("answer.by", { end: formatMoment(closes_at) }), reply);
 }

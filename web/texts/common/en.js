@@ -329,6 +329,8 @@ export default {
   "refusal.no_target": "The unit has no target for that year. Set one first.",
   "refusal.no_units_below": "The unit has no units below it to share the target.",
   "refusal.nomination_matched": "The nomination is already linked to another member. Discard it if that is wrong.",
+  "refusal.email_changed_after_opening":
+    "You cannot answer this question, because somebody else changed your e-mail address or how you sign in after it opened. This keeps others from answering in your name. You can answer the next question.",
   "refusal.not_asked": "You are not among those who are asked this question.",
   "refusal.not_current_member": "The person is no longer a member.",
   "refusal.not_former_member": "This can only be done for somebody who has left. Check the person's membership.",
@@ -400,6 +402,9 @@ export default {
   "refusal.unsupported_media_type": "Samtal could not read the request. Reload the page and try again.",
   "refusal.wave_over": "The wave is over. Plan a new one.",
   "refusal.webhook_exists": "The system already has a webhook. Change that one instead.",
+  "refusal.webhook_has_other_owner":
+    "Only the webhook's owner can change its URL. Give it a new signing secret first, which makes you the owner.",
+  "refusal.webhook_suspended": "The webhook is suspended. Take it over first.",
   "refusal.webhook_needs_whole_party":
     "A webhook gets events from all units, so a system with a webhook cannot be limited to one unit.",
   "refusal.word_in_use": "The list has an entry with almost this name. Use it, or choose another name.",

@@ -336,6 +336,8 @@ export default {
   "refusal.no_target": "Enheten har inget mål för det året. Sätt ett först.",
   "refusal.no_units_below": "Enheten har inga enheter under sig att fördela målet på.",
   "refusal.nomination_matched": "Nomineringen är redan kopplad till en annan medlem. Ta bort den om det är fel.",
+  "refusal.email_changed_after_opening":
+    "Du kan inte svara på den här frågan, eftersom någon annan ändrade din e-postadress eller din inloggning efter att den öppnade. Det hindrar andra från att svara i ditt namn. Du kan svara på nästa fråga.",
   "refusal.not_asked": "Du är inte en av dem som frågan ställs till.",
   "refusal.not_current_member": "Personen är inte längre medlem.",
   "refusal.not_former_member": "Det här går bara för den som har gått ur. Kontrollera personens medlemskap.",
@@ -406,6 +408,9 @@ export default {
   "refusal.unsupported_media_type": "Samtal kunde inte läsa det som skickades. Ladda om sidan och försök igen.",
   "refusal.wave_over": "Omgången är avslutad. Planera en ny.",
   "refusal.webhook_exists": "Systemet har redan en webhook. Ändra den i stället.",
+  "refusal.webhook_has_other_owner":
+    "Bara webhookens ägare kan ändra adressen. Ge den först en ny signeringsnyckel, så blir du ägare.",
+  "refusal.webhook_suspended": "Webhooken är spärrad. Ta över den först.",
   "refusal.webhook_needs_whole_party":
     "En webhook får händelser från alla enheter, så ett system med webhook kan inte begränsas till en enhet.",
   "refusal.word_in_use": "Det finns redan något med nästan samma namn i listan. Använd det, eller välj ett annat namn.",

@@ -368,6 +368,11 @@ def upgrade() -> None:
         sa.Column("confirmed_at", INSTANT, primary_key=True),
     )
     op.create_table(
+        "imposed_address",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("changed_at", INSTANT, primary_key=True),
+    )
+    op.create_table(
         "member_unit",
         sa.Column("member_id", sa.Uuid, primary_key=True),
         sa.Column("event_id", sa.Uuid, primary_key=True),

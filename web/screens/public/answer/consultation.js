@@ -116,6 +116,7 @@ function content(linkToken, question) {
     return html`${state(t(progress === "saved" ? "answer.saved" : "answer.answered"), "success")}
       <p>${t("answer.results_later", { end })}</p>`;
   }
+  if (question.has_imposed_address) return state(t("refusal.email_changed_after_opening"), "warning");
   if (progress === "waiting") return state(t("answer.waiting"), "warning");
   if (progress) return state(t("answer.sending"));
   const options = question.options.map((label, option) => button(label, () => answer(linkToken, label, option)));

@@ -1,4 +1,8 @@
-"""Checks the files of a mailing or an invitation. This is no virus scan."""
+"""Checks the files of a mailing or an invitation, as a guard against mistakes.
+
+The checks catch a wrong file, or a document that happens to contain a macro. They do not stop an
+attack, because a script is easy to disguise, and they are no virus scan.
+"""
 
 import re
 import unicodedata

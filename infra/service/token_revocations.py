@@ -1,6 +1,6 @@
-"""Revokes a person's access tokens and secret links, on an event from the access service."""
+"""Revokes access tokens, and a person's secret links, on an event from the access service."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
@@ -14,6 +14,7 @@ from infra.errors import Unauthorized
 from infra.events.event import Event
 from infra.security.caller import Caller
 from infra.security.link_tokens import digest
+from infra.security.scopes import PUBLIC_ONLY
 from infra.service.base import Service
 from infra.service.subscribe import subscribe
 from infra.validation.fields import UnitCode
@@ -23,7 +24,7 @@ LAST_TOKEN_PERIOD = timedelta(minutes=2)
 
 
 class TokenRevocation(Base):
-    """A record that a person's access tokens issued before a given time are revoked."""
+    """A record that a person's or a system's access tokens issued before a time are revoked."""
 
     __tablename__ = "token_revocation"
 
@@ -48,23 +49,30 @@ class RevokedTokens:
         return self.revoked_at + LAST_TOKEN_PERIOD
 
 
+@dataclass(frozen=True, kw_only=True)
+class RevokedConnectionTokens:
+    name: str
+    revoked_at: datetime
+
+
 class TokenRevocations(Service):
     @classmethod
     def check_caller(cls, database: Database, caller: Caller) -> None:
-        if caller.person is not None:
+        if caller.person is not None or PUBLIC_ONLY in caller.scopes:
             with database.read_only() as session:
                 _check_token(session, caller)
 
     @subscribe("access.tokens_revoked.v1")
     def revoke_tokens(self, session: Session, events: list[Event[RevokedTokens]]) -> None:
         revocations = [event.data for event in events]
-        advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS)
-        is_old = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
-        session.execute(delete(TokenRevocation).where(is_old))
-        for each in revocations:
-            subject = digest(str(each.member_id))
-            session.merge(TokenRevocation(digest=subject, issued_before=each.revoked_at))
+        _store(session, ((str(each.member_id), each.revoked_at) for each in revocations))
         self.revoke_link_tokens(session, revocations)
+
+    @subscribe("access.connection_tokens_revoked.v1")
+    def revoke_connection_tokens(
+        self, session: Session, events: list[Event[RevokedConnectionTokens]]
+    ) -> None:
+        _store(session, ((event.data.name, event.data.revoked_at) for event in events))
 
     def revoke_link_tokens(self, session: Session, revocations: Sequence[RevokedTokens]) -> None:
         """A hook for a service to revoke the secret URLs that it issued, such as calendar links."""
@@ -80,10 +88,21 @@ def check_may_create_link_token(session: Session, caller: Caller) -> None:
         _check_token(session, caller)
 
 
+def _store(session: Session, revocations: Iterable[tuple[str, datetime]]) -> None:
+    """Store revocations, given as (the tokens' subject, time), and delete outdated ones."""
+    advisory_lock(session, AdvisoryLock.TOKEN_REVOCATIONS)
+    is_old = TokenRevocation.issued_before < clock.now() - LAST_TOKEN_PERIOD
+    session.execute(delete(TokenRevocation).where(is_old))
+    for subject, revoked_at in revocations:
+        session.merge(TokenRevocation(digest=digest(subject), issued_before=revoked_at))
+
+
 def _check_token(session: Session, caller: Caller) -> None:
     is_revoked = exists().where(
         TokenRevocation.digest == digest(caller.subject),
         TokenRevocation.issued_before > datetime.fromtimestamp(caller.issued, UTC),
     )
     if session.scalar(select(is_revoked)):
+        if caller.person is None:
+            raise Unauthorized("The connection's tokens were revoked. Ask for a new token.")
         raise Unauthorized("Your session or one of your roles has ended. Use a new token.")

@@ -1,4 +1,4 @@
-"""Finds webhooks whose delivery has stopped."""
+"""Finds webhooks whose delivery has stopped, and suspended connections and webhooks."""
 
 from collections.abc import Iterator
 
@@ -11,11 +11,17 @@ from samtal.integrations.webhook import client
 
 def findings(settings: Config) -> Iterator[Finding]:
     try:
+        connections = client(settings).get_once("access", "/connections")["items"]
         webhooks = client(settings).get_once("access", "/webhooks")["items"]
     except click.ClickException:
         return  # The checks of access and its database name the cause.
+    for name in (each["name"] for each in connections if each["suspended_at"]):
+        yield _suspension(f"connection {name}", f"samtal connection change {name} --new-secret")
     for webhook in webhooks:
         name, feeds = webhook["name"], webhook["feeds"]
+        if webhook["suspended_at"]:
+            yield _suspension(f"webhook {name}", f"samtal webhook rotate-secret {name}")
+            continue
         failing = {f"{f['source']} ({f['error']})": f for f in feeds if f["failures"]}
         stopped = [text for text, feed in failing.items() if feed["is_stopped"]]
         text = f"failed, and is retried: {', '.join(failing)}" if failing else "no failed delivery"
@@ -25,3 +31,11 @@ def findings(settings: Config) -> Iterator[Finding]:
                 f"samtal webhook replay {name}"
             )
         yield Finding(not stopped, f"webhook {name}", text)
+
+
+def _suspension(name: str, command: str) -> Finding:
+    text = (
+        "suspended, because its owner is no longer a chair. Ask a chair to take it over or remove "
+        f"it, under Settings. If you know and trust the system, you can instead run: {command}"
+    )
+    return Finding(False, name, text)

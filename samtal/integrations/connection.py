@@ -81,7 +81,8 @@ def list_connections() -> None:
     table = Table("Connection", "Unit", "Scopes and events", "Last used (UTC)")
     for name, each in _load_all(config.load()).items():
         used = (each["last_used_at"] or "never")[:16].replace("T", " ")
-        table.add_row(name, each["unit"], "\n".join(each["scopes"] + each["events"]), used)
+        label = f"{name} (suspended)" if each["suspended_at"] else name
+        table.add_row(label, each["unit"], "\n".join(each["scopes"] + each["events"]), used)
     stdout_console().print(table)
 
 

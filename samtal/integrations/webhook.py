@@ -66,7 +66,7 @@ def rotate_secret(name: str, overlap: int) -> None:
     """Print a new signing secret. During --overlap, the old secret also signs each request."""
     end = f"{clock.rfc3339(clock.now() + timedelta(seconds=overlap))[:19]}Z"
     click.echo(_call("POST", name, "/secret", {"overlap_seconds": overlap})["secret"])
-    click.echo(f"Give {name} the new secret. The old one stops signing at {end}.", err=True)
+    click.echo(f"Give {name} the new secret. The old one stops signing by {end}.", err=True)
 
 
 @command.command("list")
@@ -80,6 +80,8 @@ def list_webhooks() -> None:
             next_try = "stopped" if feed["is_stopped"] else "now"
             if feed["retry_at"] is not None:
                 next_try = f"{feed['retry_at'][:19]}Z"
+            if webhook["suspended_at"]:
+                next_try = "suspended"
             counts = (str(feed["position"]), str(feed["failures"] or ""))
             table.add_row(webhook["name"], feed["source"], *counts, next_try, feed["error"])
     stdout_console().print(table)

@@ -8,10 +8,11 @@ from prometheus_client.metrics import MetricWrapperBase
 
 from infra.domain import mailed_codes
 from infra.observability import telemetry
+from services.access.members import owners
 from services.mail.messages import deliveries
 from services.metrics.goals import entrypoints
 
-MODULES: tuple[ModuleType, ...] = (telemetry, entrypoints, deliveries, mailed_codes)
+MODULES: tuple[ModuleType, ...] = (telemetry, entrypoints, deliveries, mailed_codes, owners)
 SUFFIXES = {"counter": ("_total",), "gauge": ("",), "histogram": ("_bucket", "_sum", "_count")}
 
 

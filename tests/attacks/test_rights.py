@@ -148,6 +148,7 @@ FROM_THE_ROOT = {
     "GET /connections",
     "POST /connections",
     "PATCH /connections/{name}",
+    "POST /connections/{name}/secret",
     "DELETE /connections/{name}",
     "GET /webhooks",
     "POST /connections/{name}/webhook",

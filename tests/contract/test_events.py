@@ -213,6 +213,7 @@ EVENTS: dict[str, Body] = {
         "change_id": "id",
         "member_id": "id",
         "had_address": bool,
+        "is_imposed": bool,
         "cause": ("edit", "import", "merge", "merge_void", "number_added", "number_changed"),
     },
     "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
@@ -349,9 +350,11 @@ EVENTS: dict[str, Body] = {
     "access.connection_changed.v1": {
         "change_id": "id",
         "name": "text",
-        "change": ("created", "changed", "secret_replaced", "revoked"),
+        "change": ("created", "changed", "secret_replaced", "suspended", "revoked"),
         "actor_id?": "id",
+        "chair_ids": list,
     },
+    "access.connection_tokens_revoked.v1": {"name": "text", "revoked_at": "instant"},
     "access.invitation_issued.v1": {
         "invitation_id": "id",
         "member_id": "id",
@@ -536,6 +539,7 @@ def drive(given: Given) -> None:
         ("membership POST /me/harassment-reports", {}),
         ("mail PATCH /choices", {}),
         ("access POST /connections", {}),
+        ("access POST /connections/{name}/secret", {}),
         ("access POST /invitations", {}),
         (
             "membership POST /prospects/{prospect_id}/discard",

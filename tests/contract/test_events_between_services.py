@@ -41,6 +41,7 @@ def test_subscriptions_are_discovered_in_every_service() -> None:
     assert {service for service, _ in found} == set(SERVICES)
     assert {name for service, name in found if service == "training"} == {
         "tokens_revoked",
+        "connection_tokens_revoked",
         "member_joined",
         "member_left",
         "member_transferred",

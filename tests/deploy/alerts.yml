@@ -244,3 +244,17 @@ tests:
             exp_annotations:
               summary: Many wrong codes are tried
               runbook: docs/operating/runbook.md#codesguessed
+
+  - name: a suspension alerts unless it is lifted at once
+    interval: 1m
+    input_series:
+      - {series: 'samtal_suspended_connections{job="access"}', values: "0 1 0 0 1 1 1 1"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: ConnectionSuspended}
+      - eval_time: 7m
+        alertname: ConnectionSuspended
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A connection or webhook is suspended
+              runbook: docs/operating/runbook.md#connectionsuspended

@@ -4,7 +4,7 @@ import pytest
 from authlib.integrations.requests_client import OAuth2Session, OAuthError
 from playwright.sync_api import Page, expect
 
-from tests.access.client import Member, ok
+from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click
@@ -68,3 +68,24 @@ def test_chair_connects_the_fee_system_and_revokes_it(page: Page, embedded: Syst
     embedded.settle()
     page.get_by_role("link", name="Loggen visar").click()
     expect(page.get_by_text("Systemet vart_avgiftssystem anslöts.")).to_be_visible()
+
+
+def test_chair_takes_over_a_suspended_connection(page: Page, embedded: System) -> None:
+    former = signed_in(embedded, "chair", "SE", name="Vera Vice")
+    body = {"name": "veras_system", "unit": "SE", "scopes": ["membership:read"]}
+    ok(former.call("POST", "access", "/connections", body))
+    try:
+        former.step_down()
+        sign_in(page, embedded, unit="SE")
+        page.goto("/settings?tab=connections")
+        card = page.locator(".card", has=page.get_by_role("heading", name="veras_system"))
+        expect(card).to_contain_text("Spärrad sedan")
+        expect(card).to_contain_text("Vera Vice")
+        check(page)
+        click(card, "Ta över: veras_system")
+        click(page.get_by_role("dialog").last, "Ta över")
+        read_credentials(page).fetch_token()
+        expect(card).not_to_contain_text("Spärrad sedan")
+        expect(card).not_to_contain_text("Vera Vice")
+    finally:
+        ok(embedded.call("DELETE", "access", "/connections/veras_system"))

@@ -123,3 +123,12 @@ groups:
         annotations:
           summary: "Many wrong codes are tried"
           runbook: docs/operating/runbook.md#codesguessed
+
+      # A suspension that a re-election lifts within a minute is no reason for an alert.
+      - alert: ConnectionSuspended
+        expr: max(samtal_suspended_connections) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A connection or webhook is suspended"
+          runbook: docs/operating/runbook.md#connectionsuspended

@@ -6,10 +6,12 @@ from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.formats import json
 from infra.http import Created, Raw, route
 from infra.service import Service
+from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.connections import oauth, schemas, use_cases
 from services.access.connections.models import Connection
 from services.access.connections.schemas import ConnectionResponse
+from services.access.members import owners
 from services.access.sessions.browsers import EmptyRequest
 from services.access.sessions.tokens import check_can_sign
 from services.access.webhooks.models import Webhook
@@ -27,17 +29,21 @@ class ConnectionEntrypoints(Service):
     @route("POST", "/connections", "access:settings")
     def create_connection(
         self, session: Session, tree: Tree, body: schemas.ConnectionRequest
-    ) -> Created[ConnectionResponse]:
-        """Create a connection, which lets a system get tokens. Needs recent authentication."""
+    ) -> Created[schemas.NewConnection]:
+        """Create a connection, which lets a system get tokens. Needs recent authentication.
+
+        A chair who creates a connection is its owner. It is suspended when they lose the role.
+        """
         check_open_unit(tree, body.unit, KINDS)
-        connection, is_new = use_cases.create_connection(session, self.caller, body)
-        return Created(_describe(tree, connection), is_new)
+        connection, is_new, secret = use_cases.create_connection(session, self.caller, body)
+        described, shown = _describe(tree, connection), None if body.secret else secret
+        return Created(from_attributes(schemas.NewConnection, described, secret=shown), is_new)
 
     @route("PATCH", "/connections/<name>", "access:settings")
     def change_connection(
         self, session: Session, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
-        """Change a connection's scopes, unit or secret. Needs recent authentication.
+        """Change a connection's scopes or unit. Needs recent authentication.
 
         The change takes effect within a minute.
         """
@@ -47,6 +53,16 @@ class ConnectionEntrypoints(Service):
         if session.get(Webhook, name) is not None:
             check_party_wide(connection)
         return _describe(tree, connection)
+
+    @route("POST", "/connections/<name>/secret", "access:settings")
+    def replace_connection_secret(
+        self, session: Session, name: str, body: EmptyRequest
+    ) -> schemas.ConnectionSecret:
+        """Replace a connection's client secret and revoke its tokens. Needs recent authentication.
+
+        The caller becomes the connection's owner, which lifts a suspension.
+        """
+        return schemas.ConnectionSecret(secret=use_cases.replace_secret(session, self.caller, name))
 
     @route("DELETE", "/connections/<name>", "access:settings")
     def revoke_connection(self, session: Session, name: str) -> EmptyRequest:
@@ -62,6 +78,18 @@ class ConnectionEntrypoints(Service):
         check_can_sign(self.settings.secrets)
         reply = oauth.grant_token(session, self.tokens, headers.authorization, parameters)
         return Raw(json.dumps(reply.body), "application/json", reply.status, headers=reply.headers)
+
+    @job(5)
+    def sync_suspensions(self) -> bool:
+        """Finalise suspensions, and notice a role that the programme no longer lets lead."""
+        with self.database.transaction() as session:
+            owners.sync_suspensions(session)
+        return False
+
+    def read_gauges(self) -> None:
+        super().read_gauges()
+        with self.database.read_only() as session:
+            owners.SUSPENDED.set(owners.count_suspended(session))
 
 
 def _describe(tree: Tree, connection: Connection) -> ConnectionResponse:

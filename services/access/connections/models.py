@@ -10,10 +10,22 @@ from infra.database import Base, Instant
 from infra.validation import fields
 from services.access.events import AccessFact
 
-Change = Literal["created", "changed", "secret_replaced", "revoked"]
+Change = Literal["created", "changed", "secret_replaced", "suspended", "revoked"]
 
 
-class Connection(Base):
+class Owned:
+    """Mixin for a connection or webhook, which works only while its owner is a party chair.
+
+    The owner is the chair who last saw the secret. `owner_id` is None if that was the operator, or
+    if the owner has been erased. Only a new secret lifts a suspension that is final.
+    """
+
+    owner_id: Mapped[UUID | None]
+    suspended_at: Mapped[datetime | None] = mapped_column(Instant)
+    is_suspension_final: Mapped[bool] = mapped_column(default=False)
+
+
+class Connection(Owned, Base):
     """Another system that may get access tokens. `name` is its client id and token subject."""
 
     __tablename__ = "connection"
@@ -30,9 +42,22 @@ class Connection(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionChanged(AccessFact, subject="connection/{name}"):
-    """A system's access was granted, changed or revoked. `actor_id` is null for the operator."""
+    """A system's access was granted, changed, suspended or revoked.
+
+    `actor_id` is null for the operator, and for a suspension. `chair_ids` are the chairs to notify,
+    because the connection or its webhook has a new owner or is suspended.
+    """
 
     change_id: UUID
     name: Annotated[str, fields.Text(1, 64, metadata={"examples": ["fee_system"]})]
     change: Change
     actor_id: UUID | None = None
+    chair_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionTokensRevoked(AccessFact, subject="connection/{name}"):
+    """The tokens that a system got before `revoked_at` were revoked."""
+
+    name: Annotated[str, fields.Text(1, 64, metadata={"examples": ["fee_system"]})]
+    revoked_at: datetime

@@ -19,7 +19,7 @@ from services.access.connections.models import Connection
 log = structlog.get_logger(__name__)
 
 CONNECTION_TOKEN_SECONDS = 60
-"""The lifetime of another system's token. It is short, because a token cannot be revoked."""
+"""The lifetime of another system's token. It is short, because a revocation can be delayed."""
 
 
 @dataclass(frozen=True)
@@ -39,7 +39,7 @@ def grant_token(
     name, secret = _read_credentials(header, form)
     connection = _use_connection(session, name, secret)
     if connection is None:
-        text = "The client id or secret is wrong, or the connection was revoked."
+        text = "The client id or secret is wrong, or the connection is suspended or revoked."
         return _refuse("invalid_client", text, 401, name if NAME.fullmatch(name) else None)
     scopes = " ".join(form.get("scope", "").split()) or connection.scopes
     if not set(scopes.split()) <= set(connection.scopes.split()):
@@ -67,7 +67,9 @@ def _read_credentials(header: str, form: Mapping[str, str]) -> tuple[str, str]:
 def _use_connection(session: Session, name: str, secret: str) -> Connection | None:
     if not NAME.fullmatch(name):
         return None
-    statement = update(Connection).filter_by(name=name, secret_digest=digest(secret))
+    statement = update(Connection).filter_by(
+        name=name, secret_digest=digest(secret), suspended_at=None
+    )
     return session.scalar(statement.values(last_used_at=clock.now()).returning(Connection))
 
 

@@ -1,6 +1,7 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
+from uuid import UUID
 
 from marshmallow.validate import Length, NoneOf, Regexp
 
@@ -27,12 +28,13 @@ Secret = Annotated[str, Text(32, 200), IS_SECRET]
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionRequest:
-    """A request to give another system access. The caller chooses its client `secret`."""
+    """A request to give another system access."""
 
     name: Annotated[str, Text(1, 63), IS_NAME, IS_FREE]
     scopes: Scopes
     unit: UnitCode
-    secret: Secret
+    secret: Secret | None = None
+    """The client secret, which only the operator's commands may supply. Samtal generates one."""
     events: EventTypes = field(default_factory=list)
     """The event types that the system may read. Ignored unless `scopes` has `events:read`."""
 
@@ -42,6 +44,7 @@ class ConnectionPatch:
     scopes: Scopes | None = None
     unit: UnitCode | None = None
     secret: Secret | None = None
+    """A new client secret, which only the operator's commands may supply."""
     events: EventTypes | None = None
 
 
@@ -56,6 +59,23 @@ class ConnectionResponse:
     created_at: datetime
     last_used_at: datetime | None
     """When the system last got a token."""
+    owner_id: UUID | None
+    """The chair who last saw the secret. It is null for the operator, and for an erased member."""
+    suspended_at: datetime | None
+    """When the owner lost the role. The system gets no tokens until it has a new secret."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class NewConnection(ConnectionResponse):
+    secret: str | None
+    """The client secret, which is shown only once. It is null if the request supplied it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConnectionSecret:
+    """A connection's new client secret. It is shown only once."""
+
+    secret: str
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -1,18 +1,26 @@
 from collections.abc import Iterable
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
+from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import ROOT
-from infra.errors import Conflict, Forbidden, NotFound
+from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.events import outbox
 from infra.security.caller import Caller
-from infra.security.link_tokens import digest
+from infra.security.link_tokens import digest, new_token
 from infra.security.scopes import OPERATOR_SCOPES
-from services.access.connections.models import Change, Connection, ConnectionChanged
+from services.access.connections.models import (
+    Change,
+    Connection,
+    ConnectionChanged,
+    ConnectionTokensRevoked,
+    Owned,
+)
 from services.access.connections.schemas import ConnectionPatch, ConnectionRequest
+from services.access.roles.holders import holder_ids
 from services.access.sessions.use_cases import check_caller
 
 
@@ -27,36 +35,49 @@ def is_operator(caller: Caller) -> bool:
     return "ops" in caller.scopes
 
 
+def member_id_of(caller: Caller) -> UUID | None:
+    """Return the member id of the chair who is calling, or None for the operator."""
+    return caller.person.member_id if caller.person else None
+
+
+def list_chair_ids(session: Session) -> list[UUID]:
+    """Return the member ids of the party's chairs, who are the ones that can own a connection."""
+    return sorted(set(holder_ids(session, LEADERS, ROOT)))
+
+
 def create_connection(
     session: Session, caller: Caller, request: ConnectionRequest
-) -> tuple[Connection, bool]:
-    """Register another system as an API client, idempotently. Returns (connection, is new)."""
+) -> tuple[Connection, bool, str]:
+    """Register another system as an API client. Returns (connection, is new, client secret).
+
+    A request can be repeated only if it supplies the secret. Otherwise the name is in use.
+    """
     check_may_change(session, caller, request.scopes)
+    _check_supplied_secret(caller, request.secret)
+    secret = request.secret or new_token()
     values = {
         "scopes": _join(request.scopes),
         "events": _join_events(request.scopes, request.events),
         "unit": request.unit,
-        "secret_digest": digest(request.secret),
+        "secret_digest": digest(secret),
     }
     if stored := session.get(Connection, request.name):
         if any(getattr(stored, column) != value for column, value in values.items()):
             text = "A connection has this name already. Use another name."
             raise Conflict("connection_name_in_use", text, {"name": [text]})
-        return stored, False
+        return stored, False, secret
     connection = Connection(name=request.name, created_at=clock.now(), **values)
     session.add(connection)
-    record_change(session, caller, request.name, "created")
-    return connection, True
+    take_over(session, caller, connection, request.name, "created")
+    return connection, True, secret
 
 
 def change_connection(
     session: Session, caller: Caller, name: str, request: ConnectionPatch
 ) -> Connection:
     check_may_change(session, caller, request.scopes or ())
-    connection = get_connection(session, name)
-    # Check the existing scopes too. Otherwise a chair could take over a connection with
-    # operator-only scopes by replacing its secret.
-    _check_may_grant(caller, connection.scopes.split())
+    _check_supplied_secret(caller, request.secret)
+    connection = _get_changeable(session, caller, name)
     scopes = connection.scopes if request.scopes is None else _join(request.scopes)
     events = connection.events.split() if request.events is None else request.events
     rights = scopes, _join_events(scopes.split(), events), request.unit or connection.unit
@@ -64,15 +85,30 @@ def change_connection(
         connection.scopes, connection.events, connection.unit = rights
         record_change(session, caller, name, "changed")
     if request.secret and digest(request.secret) != connection.secret_digest:
-        connection.secret_digest = digest(request.secret)
-        record_change(session, caller, name, "secret_replaced")
+        _set_secret(session, caller, connection, request.secret)
     return connection
+
+
+def replace_secret(session: Session, caller: Caller, name: str) -> str:
+    """Give a connection a new client secret, and return it. The caller becomes the owner."""
+    check_may_change(session, caller, ())
+    secret = new_token()
+    _set_secret(session, caller, _get_changeable(session, caller, name), secret)
+    return secret
 
 
 def revoke_connection(session: Session, caller: Caller, name: str) -> None:
     check_may_change(session, caller, ())
     session.delete(get_connection(session, name))
     record_change(session, caller, name, "revoked")
+    revoke_connection_tokens(session, name)
+
+
+def revoke_connection_tokens(session: Session, name: str) -> None:
+    """Publish that a system's tokens are revoked. First change its row so that it gets no more."""
+    # Writing the row waits for a request that is signing a token, whose token is then revoked too.
+    session.flush()
+    outbox.append(session, ConnectionTokensRevoked(name=name, revoked_at=clock.now()))
 
 
 def get_connection(session: Session, name: str) -> Connection:
@@ -82,18 +118,58 @@ def get_connection(session: Session, name: str) -> Connection:
     return connection
 
 
+def take_over(session: Session, caller: Caller, owned: Owned, name: str, change: Change) -> None:
+    """Make the caller, who sees the new secret, the owner of a connection or webhook.
+
+    This lifts a suspension, and publishes `change`. If a chair becomes the new owner, the other
+    chairs are mailed.
+    """
+    owner_id = member_id_of(caller)
+    is_news = owner_id is not None and (owner_id != owned.owner_id or owned.is_suspension_final)
+    owned.owner_id, owned.suspended_at, owned.is_suspension_final = owner_id, None, False
+    others = [each for each in list_chair_ids(session) if each != owner_id] if is_news else []
+    publish_change(session, name, change, owner_id, others)
+
+
 def record_change(session: Session, caller: Caller, name: str, change: Change) -> None:
-    """Publish that another system's access changed, for the membership service's audit log."""
-    actor_id = caller.person.member_id if caller.person else None
-    event = ConnectionChanged(change_id=uuid4(), name=name, change=change, actor_id=actor_id)
+    """Publish a change that the caller made, without mailing anybody about it."""
+    publish_change(session, name, change, member_id_of(caller), [])
+
+
+def publish_change(
+    session: Session, name: str, change: Change, actor_id: UUID | None, chair_ids: list[UUID]
+) -> None:
+    """Publish that another system's access changed, for the audit log and for mail to chairs."""
+    event = ConnectionChanged(
+        change_id=uuid4(), name=name, change=change, actor_id=actor_id, chair_ids=chair_ids
+    )
     outbox.append(session, event)
 
 
 def check_may_change(session: Session, caller: Caller, scopes: Iterable[str]) -> None:
+    # Lock first, so that a role that ends meanwhile either refuses or suspends the change.
+    advisory_lock(session, AdvisoryLock.CONNECTIONS)
     check_manager(session, caller)
     _check_may_grant(caller, scopes)
     caller.require_confirmation()
-    advisory_lock(session, AdvisoryLock.CONNECTIONS)
+
+
+def _get_changeable(session: Session, caller: Caller, name: str) -> Connection:
+    connection = get_connection(session, name)
+    # Otherwise a chair could take over a connection with operator-only scopes.
+    _check_may_grant(caller, connection.scopes.split())
+    return connection
+
+
+def _set_secret(session: Session, caller: Caller, connection: Connection, secret: str) -> None:
+    connection.secret_digest = digest(secret)
+    take_over(session, caller, connection, connection.name, "secret_replaced")
+    revoke_connection_tokens(session, connection.name)
+
+
+def _check_supplied_secret(caller: Caller, secret: str | None) -> None:
+    if secret is not None and caller.person is not None:
+        raise invalid("secret", "Samtal generates the secret. Leave the field out.")
 
 
 def _check_may_grant(caller: Caller, scopes: Iterable[str]) -> None:

@@ -19,6 +19,7 @@ from services.access.invitations.use_cases import event_cutoff, invite_if_needed
 from services.access.links.canvasses import erase_creators
 from services.access.links.consultations import revoke_links
 from services.access.links.revocations import revoke_tokens
+from services.access.members.owners import erase_owners
 from services.access.roles.holders import RECIPIENT, KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import end_sessions, lock_member
@@ -64,6 +65,7 @@ def erase_members(session: Session, events: Events) -> None:
     erase_creators(session, [str(each) for each in member_ids])
     session.flush()
     session.execute(delete(KnownRole).where(KnownRole.member_id.in_(member_ids)))
+    erase_owners(session, member_ids)
 
 
 def end_mailed_sign_ins(session: Session, tree: Tree, events: Events) -> None:

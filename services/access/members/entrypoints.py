@@ -22,6 +22,7 @@ from services.access.members.changes import (
     erase_members,
     sync_recipients,
 )
+from services.access.members.owners import sync_suspensions
 from services.access.members.privacy import SECTIONS
 from services.access.roles.holders import sync_roles
 
@@ -50,6 +51,7 @@ class MemberEntrypoints(Service):
             sync_recipients(session, self.units.tree(session), changes)
         if erased := [event for event in events if type(event.data) is MemberData]:
             erase_members(session, cast("list[Event[MemberData]]", erased))
+        sync_suspensions(session)
 
     @subscribe("membership.address_changed.v1")
     def sign_out_former_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:

@@ -3,12 +3,14 @@
 from sqlalchemy import select
 
 from infra.domain.privacy.sections import Section
+from services.access.connections.models import Connection
 from services.access.invitations.models import Invitation
 from services.access.links.canvasses import CanvassLink
 from services.access.links.consultations import ConsultationLink
 from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.sign_in.passkeys import Passkey
+from services.access.webhooks.models import Webhook
 
 SECTIONS = {
     "roles": Section(
@@ -40,6 +42,8 @@ SECTIONS = {
         select(CanvassLink.created_at, CanvassLink.until, CanvassLink.unit, CanvassLink.label),
         CanvassLink.creator,
     ),
+    "connections": Section(select(Connection.name, Connection.suspended_at), Connection.owner_id),
+    "webhooks": Section(select(Webhook.name, Webhook.suspended_at), Webhook.owner_id),
     "consultation_links": Section(
         select(ConsultationLink.created_at, ConsultationLink.consultation_id),
         ConsultationLink.member_id,

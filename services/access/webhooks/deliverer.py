@@ -161,6 +161,7 @@ class Deliverer:
 def _is_due() -> ColumnElement[bool]:
     now = clock.now()
     return and_(
+        FeedPosition.webhook.in_(select(Webhook.name).filter_by(suspended_at=None)),
         or_(FeedPosition.failures == 0, FeedPosition.retry_at <= now),
         or_(FeedPosition.leased_until.is_(None), FeedPosition.leased_until <= now),
     )

@@ -77,6 +77,7 @@ class WebhookEntrypoints(Service):
         with self.database.transaction() as session:
             webhook = use_cases.lock(session, self.caller, name)
             use_cases.check_may_follow(self.caller, webhook.events)
+            use_cases.check_may_redirect(self.caller, webhook, body.url)
             use_cases.configure(session, self.caller, webhook, body, starts)
             return use_cases.describe(session, webhook)
 
@@ -92,7 +93,8 @@ class WebhookEntrypoints(Service):
     ) -> schemas.WebhookSecret:
         """Create a new signing secret for a webhook. Needs recent authentication.
 
-        For `overlap_seconds`, requests are also signed with the earlier secrets.
+        The caller becomes the webhook's owner, which lifts a suspension. For `overlap_seconds`,
+        requests are also signed with the earlier secrets, unless the webhook was suspended.
         """
         cipher, overlap = self.deliverer.cipher, body.overlap_seconds
         secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
@@ -104,6 +106,7 @@ class WebhookEntrypoints(Service):
     ) -> schemas.WebhookResponse:
         """Resume a failed or stopped delivery now. Needs recent authentication."""
         webhook = use_cases.lock(session, self.caller, name)
+        use_cases.check_not_suspended(webhook)
         if body.after is not None:
             use_cases.check_may_follow(self.caller, webhook.events)
         use_cases.replay(session, webhook, body)

@@ -5,7 +5,7 @@ from sqlalchemy import JSON, BigInteger, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
-from services.access.connections.models import Connection
+from services.access.connections.models import Connection, Owned
 
 OPERATOR_EVENTS = (
     "membership.report_recipient_",
@@ -21,10 +21,11 @@ Only the server's operator can subscribe a webhook to them, and must name each t
 NO_FAILURE = {"failures": 0, "retry_at": None, "error": None}
 
 
-class Webhook(Base):
+class Webhook(Owned, Base):
     """The URL to which a connection's events are sent, until the connection is revoked.
 
     `events` lists event types and names of services. `secret` holds the signing secrets, encrypted.
+    A suspended webhook keeps its feed positions, so it gets every event when it is taken over.
     """
 
     __tablename__ = "webhook"

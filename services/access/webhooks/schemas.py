@@ -1,6 +1,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
+from uuid import UUID
 
 from marshmallow.validate import Length, Regexp
 
@@ -72,6 +73,10 @@ class WebhookResponse:
     events: list[str]
     has_operator_events: bool
     """Whether the webhook gets sensitive events. If so, only the operator can change it."""
+    owner_id: UUID | None
+    """The chair who last saw the secret. It is null for the operator, and for an erased member."""
+    suspended_at: datetime | None
+    """When the owner lost the role. The events wait until the webhook has a new secret."""
     feeds: list[FeedDelivery]
 
 

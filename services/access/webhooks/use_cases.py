@@ -16,7 +16,9 @@ from services.access.connections.use_cases import (
     check_may_change,
     get_connection,
     is_operator,
+    member_id_of,
     record_change,
+    take_over,
 )
 from services.access.webhooks import schemas, signing_secrets
 from services.access.webhooks.models import NO_FAILURE, OPERATOR_EVENTS, FeedPosition, Webhook
@@ -38,6 +40,24 @@ def check_party_wide(connection: Connection) -> None:
         )
 
 
+def check_may_redirect(caller: Caller, webhook: Webhook, url: str) -> None:
+    """Raise Conflict if a chair would send an active webhook that is not theirs to another URL.
+
+    They would go on receiving its events after losing their role.
+    """
+    is_own = member_id_of(caller) in (None, webhook.owner_id)
+    if url != webhook.url and not is_own and webhook.suspended_at is None:
+        raise Conflict(
+            "webhook_has_other_owner",
+            "Only the webhook's owner can change its URL. First take it over with a new secret.",
+        )
+
+
+def check_not_suspended(webhook: Webhook) -> None:
+    if webhook.suspended_at is not None:
+        raise Conflict("webhook_suspended", "The webhook is suspended. Give it a new secret.")
+
+
 def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple[Webhook, str]:
     """Return a new, unsaved webhook and its signing secret. Pass the webhook to `configure`."""
     check_may_change(session, caller, ())
@@ -47,7 +67,9 @@ def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple
             "webhook_exists", "The webhook exists already. Change it, or rotate its secret."
         )
     stored = signing_secrets.generate()
-    return Webhook(name=name, secret=cipher.encrypt(stored)), stored["secret"]
+    webhook = Webhook(name=name, secret=cipher.encrypt(stored))
+    take_over(session, caller, webhook, name, "changed")
+    return webhook, stored["secret"]
 
 
 def configure(
@@ -64,10 +86,12 @@ def configure(
     """
     events = sorted(set(request.events))
     if (webhook.url, webhook.events) != (request.url, events):
+        # A new webhook is not in the session yet, and `create` has recorded it.
+        if webhook in session:
+            record_change(session, caller, webhook.name, "changed")
         webhook.url, webhook.events = request.url, events
         session.add(webhook)
         session.flush()
-        record_change(session, caller, webhook.name, "changed")
     feeds = {feed.source: feed for feed in _feeds_of(session, webhook.name)}
     for source in feeds.keys() - starts.keys():
         session.delete(feeds[source])
@@ -90,6 +114,10 @@ def lock(session: Session, caller: Caller, name: str) -> Webhook:
 def rotate_secret(
     session: Session, caller: Caller, cipher: Cipher, name: str, overlap_seconds: int
 ) -> str:
+    """Give a webhook a new signing secret, and return it. The caller becomes the owner.
+
+    The secrets of a suspended webhook stop signing at once, because a former chair knows them.
+    """
     webhook = lock(session, caller, name)
     check_may_follow(caller, webhook.events)
     try:
@@ -98,9 +126,10 @@ def rotate_secret(
         raise Unavailable(
             "No key decrypts the webhook's secret. Add its key to SAMTAL_DATA_KEY."
         ) from error
-    stored = signing_secrets.rotate(stored, clock.now(), overlap_seconds)
+    overlap = 0 if webhook.suspended_at else overlap_seconds
+    stored = signing_secrets.rotate(stored, clock.now(), overlap)
     webhook.secret = cipher.encrypt(stored)
-    record_change(session, caller, name, "secret_replaced")
+    take_over(session, caller, webhook, name, "secret_replaced")
     return stored["secret"]
 
 

@@ -158,6 +158,16 @@ class AutomaticMailEntrypoints(MailBase):
                 session, event, "passkey_registered", [event.data.member_id], unit=event.data.unit
             )
 
+    @subscribe("access.connection_changed.v1")
+    def report_connections(
+        self, session: Session, events: list[Event[schemas.ConnectionData]]
+    ) -> None:
+        for event in new_events(session, events):
+            data = event.data
+            if data.chair_ids:
+                kind = "connection_suspended" if data.change == "suspended" else "connection_added"
+                queue_notice(session, event, kind, data.chair_ids, unit=ROOT, subject=data.name)
+
     @subscribe("membership.report_recipient_alerted.v1")
     def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
         for event in new_events(session, events):

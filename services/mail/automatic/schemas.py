@@ -104,6 +104,13 @@ class PasskeyData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ConnectionData:
+    name: str
+    change: str
+    chair_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
 class AlertData:
     member_id: UUID
 

@@ -39,6 +39,8 @@ KINDS = {
     "recipient_reset": Kind(URGENT, is_security=True),
     "large_read": Kind(URGENT, is_security=True),
     "list_exported": Kind(URGENT, is_security=True),
+    "connection_added": Kind(URGENT, is_security=True),
+    "connection_suspended": Kind(URGENT, is_security=True),
     "confirmation": Kind(URGENT),
     "waiting_list": Kind(URGENT),
     "seat": Kind(URGENT),

@@ -108,6 +108,7 @@ class ContentReader:
         values = {"site": self.site, "unit": self._unit_name(unit), "unit_code": quote(unit)}
         values["meet_link"] = self.site + ADDRESSES["meet"]
         values["role"] = self.phrases.roles.get(subject, subject.replace("_", " "))
+        values["connection"] = subject
         if message.kind == "large_read":
             values["day"] = self.phrases.format_day(date.fromisoformat(subject))
         return Content(values | {"when": self.phrases.format_instant(message.created_at)})

@@ -45,6 +45,7 @@ AUDIT_KINDS = (
     "connection_created",
     "connection_changed",
     "connection_secret_replaced",
+    "connection_suspended",
     "connection_revoked",
 )
 

@@ -45,8 +45,8 @@ def test_changes_need_a_passkey_and_reach_the_audit(embedded: System) -> None:
     chair, connection = signed_in(embedded, "chair", "SE", name="Olga Ord"), new_connection()
     path = f"/connections/{connection['name']}"
     requests = [
-        ("POST", "/connections", connection),
-        ("PATCH", path, {"secret": uuid4().hex}),
+        ("POST", "/connections", connection | {"secret": None}),
+        ("POST", f"{path}/secret", {}),
         ("DELETE", path, None),
     ]
     for method, url, body in requests:

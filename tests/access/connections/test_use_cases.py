@@ -23,6 +23,7 @@ from services.access.connections.schemas import ConnectionPatch, ConnectionReque
 from services.access.connections.use_cases import (
     change_connection,
     create_connection,
+    replace_secret,
     revoke_connection,
 )
 from tests.support.process import TOKEN_KEY
@@ -118,8 +119,8 @@ def test_each_change_takes_effect_and_is_published_once(session: Session) -> Non
     with pytest.raises(NotFound):
         revoke_connection(session, MANAGER, "fees")
     bodies = session.scalars(select(OutboxRow.body).order_by(OutboxRow.id))
-    changes = [json.loads(each)["data"]["change"] for each in bodies]
-    assert changes == ["created", "changed", "secret_replaced", "revoked"]
+    changes = [json.loads(each)["data"].get("change", "tokens") for each in bodies]
+    assert changes == ["created", "changed", "secret_replaced", "tokens", "revoked", "tokens"]
 
 
 @pytest.mark.parametrize("scope", OPERATOR_SCOPES)
@@ -132,6 +133,8 @@ def test_chair_cannot_grant_or_take_over_operator_scopes(session: Session, scope
     change_connection(session, OPERATOR, "fees", ConnectionPatch(scopes=[scope]))
     with pytest.raises(Forbidden, match="operator"):
         change_connection(session, MANAGER, "fees", ConnectionPatch(secret=OTHER_SECRET))
+    with pytest.raises(Forbidden, match="operator"):
+        replace_secret(session, MANAGER, "fees")
     revoke_connection(session, MANAGER, "fees")
     assert ask(session)["status"] == 401
 

@@ -106,6 +106,23 @@ def test_subscribed_events_are_delivered_once_in_order(site: Site, database: Dat
     assert place(database).position == 5
 
 
+def test_suspended_webhook_gets_nothing_and_loses_nothing(site: Site, database: Database) -> None:
+    def set_suspension(at: datetime | None) -> None:
+        with database.transaction() as session:
+            session.get_one(Webhook, "atlas").suspended_at = at
+
+    deliverer = deliverer_of(database, event(1), event(2), event(3))
+    site.on_request = lambda: set_suspension(clock.now())
+    assert not deliverer.deliver(FEED)
+    assert not deliverer.deliver(FEED)
+    assert [each["position"] for each in site.events] == [1]
+
+    site.on_request = lambda: None
+    set_suspension(None)
+    assert deliverer.deliver(FEED)
+    assert [each["position"] for each in site.events] == [1, 2, 3]
+
+
 def test_failed_delivery_is_retried_with_backoff_then_stopped(
     site: Site, database: Database
 ) -> None:

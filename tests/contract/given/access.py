@@ -199,6 +199,9 @@ EXAMPLES = {
     "access POST /connections/{name}/webhook/secret": Example(
         lambda _: {"overlap_seconds": 60}, path=_WEBHOOK, replay="differs"
     ),
+    "access POST /connections/{name}/secret": Example(
+        lambda _: {}, path=_CONNECTION, replay="differs"
+    ),
     "access DELETE /connections/{name}": Example(path=_CONNECTION, replay="differs"),
     "access POST /codes": Example(partial(_signed_in, "/codes"), replay="differs"),
     "access POST /consultation-links/token": Example(

@@ -8,12 +8,13 @@ import pytest
 from infra import clock
 from infra.events.event import Event
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
-from services.mail.automatic.schemas import AddressData, PasskeyData, ReadingData
+from services.mail.automatic.schemas import AddressData, ConnectionData, PasskeyData, ReadingData
 from tests.mail.office import Office
 from tests.servers.smtp import SmtpServer
 
 HANDLERS = {
     AddressData: AutomaticMailEntrypoints.warn_former_addresses,
+    ConnectionData: AutomaticMailEntrypoints.report_connections,
     PasskeyData: AutomaticMailEntrypoints.warn_of_passkeys,
     ReadingData: AutomaticMailEntrypoints.warn_chairs,
 }
@@ -83,6 +84,19 @@ def test_only_new_passkey_is_reported(office: Office, smtp: SmtpServer) -> None:
         handle(office, PasskeyData(member_id=member.person_id, unit="1281"), days_ago)
     [mail] = smtp.received(member.email)
     assert "dina uppdrag i Partiet i Lund" in mail.text
+
+
+@pytest.mark.parametrize(("change", "words"), [("created", "anslöt"), ("suspended", "spärrats")])
+def test_connection_is_reported_to_the_named_chairs(
+    office: Office, smtp: SmtpServer, change: str, words: str
+) -> None:
+    chair = office.person()
+    for chair_ids in ([], [chair.person_id]):
+        handle(office, ConnectionData(name="fee_system", change=change, chair_ids=chair_ids))
+    [mail] = smtp.received(chair.email)
+    assert "systemet fee_system" in mail.text
+    assert words in mail.text
+    assert "https://samtal.party.example/settings?tab=connections" in mail.text
 
 
 def test_large_read_is_reported_to_each_chair(office: Office, smtp: SmtpServer) -> None:

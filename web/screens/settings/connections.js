@@ -1,6 +1,7 @@
 /** The other systems that may call Samtal: what each may do, and when it last did. */
 
 /** @import { Unit } from "../../types.js" */
+/** @import { Names } from "./owners.js" */
 /** @import { Fields } from "../../parts/fields.js" */
 import { get, getAll, patch, post, remove } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
@@ -16,6 +17,7 @@ import { pickUnit } from "../../parts/pickers.js";
 import { copyable } from "../../parts/share.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatInstant } from "../../texts/formats.js";
+import { ownerOf, readOwnerNames, suspensionNotice } from "./owners.js";
 import { webhookPart } from "./webhooks.js";
 
 /** @typedef {Access["ConnectionResponse"]} Connection */
@@ -60,9 +62,6 @@ const asClientId = (text) =>
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "_")
     .replace(/^_|_$/g, "");
-
-const newSecret = () =>
-  [...crypto.getRandomValues(new Uint8Array(32))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 /**
  * @param {Fields} fields
@@ -109,7 +108,7 @@ function showCredentials(name, secret) {
 /** @param {Unit} party */
 async function connect(party) {
   const place = { code: party.code, name: party.name };
-  const secret = newSecret();
+  let secret = "";
   /** @type {keyof typeof KINDS} */
   let kind = "fees";
   let created = "";
@@ -128,8 +127,10 @@ async function connect(party) {
       ${keyed(kind, scopeField(fields, KINDS[kind]))} ${unitField(place, party)}`,
     save: async (values) => {
       const scopes = SCOPES.filter((scope) => values.all("scopes").includes(scope));
-      const body = { name: asClientId(values.text("name")), scopes, unit: place.code, secret };
-      created = (await post("/access/connections", { body })).name;
+      const body = { name: asClientId(values.text("name")), scopes, unit: place.code };
+      const connection = await post("/access/connections", { body });
+      created = connection.name;
+      secret = connection.secret ?? "";
       return { done: t("connections.created", { name: created }) };
     },
   });
@@ -155,12 +156,12 @@ function change({ name, scopes, unit, unit_name }, party) {
 }
 
 /** @param {Connection} connection */
-function replaceSecret({ name }) {
-  const action = t("connections.new_secret");
-  const question = { title: `${action}: ${name}`, consequence: t("connections.new_secret_about"), action };
-  return askAndAct(question, async () => {
-    const secret = newSecret();
-    await patch("/access/connections/{name}", { path: { name }, body: { secret } });
+function replaceSecret({ name, suspended_at }) {
+  const action = t(suspended_at ? "connections.take_over" : "connections.new_secret");
+  const about = t(suspended_at ? "connections.take_over_about" : "connections.new_secret_about");
+  const consequence = `${about} ${t("connections.you_own")}`;
+  return askAndAct({ title: `${action}: ${name}`, consequence, action, isDestructive: !suspended_at }, async () => {
+    const { secret } = await post("/access/connections/{name}/secret", { path: { name }, body: {} });
     showCredentials(name, secret);
   });
 }
@@ -181,44 +182,57 @@ function revoke({ name, scopes }) {
  * @param {Connection} connection
  * @param {Unit} party
  * @param {Access["WebhookResponse"] | undefined} webhook
+ * @param {Names} names
  */
-function connectionCard(connection, party, webhook) {
-  const { name, scopes, last_used_at } = connection;
+function connectionCard(connection, party, webhook, names) {
+  const { name, scopes, last_used_at, suspended_at } = connection;
   const isOperators = scopes.some((scope) => !SCOPES.includes(scope));
   const look = /** @type {const} */ ({ variant: "tertiary", about: name });
+  const renew = suspended_at
+    ? button(t("connections.take_over"), () => replaceSecret(connection), { about: name })
+    : button(t("connections.new_secret"), () => replaceSecret(connection), look);
   const actions = html`
     ${isOperators ? nothing : button(t("connections.change"), () => change(connection, party), look)}
-    ${isOperators ? nothing : button(t("connections.new_secret"), () => replaceSecret(connection), look)}
+    ${isOperators ? nothing : renew}
     ${button(t("connections.revoke"), () => revoke(connection), { ...look, isDestructive: true })}`;
   const ordered = scopes.toSorted((a, b) => SCOPES.indexOf(a) - SCOPES.indexOf(b));
   const rights = html`<ul class="scopes">${ordered.map((scope) => html`<li>${describeScope(scope)}</li>`)}</ul>`;
   return card(
     { title: name, actions },
-    html`${facts([
+    html`${suspensionNotice(connection, t("connections.suspended"))}
+    ${facts([
+      [t("connections.owner"), ownerOf(connection, names)],
       [t("connections.may_short"), scopes.length ? rights : t("connections.no_scopes")],
       [t("connections.unit"), placeName({ code: connection.unit, name: connection.unit_name })],
       [t("connections.last_used"), last_used_at ? formatInstant(last_used_at) : t("connections.never_used")],
       [t("connections.created_at"), formatDay(connection.created_at)],
     ])}
     ${isOperators ? html`<p class="soft">${t("connections.operators")}</p>` : nothing}
-    ${webhook || connection.unit === PARTY ? webhookPart(name, webhook) : nothing}`,
+    ${webhook || connection.unit === PARTY ? webhookPart(name, webhook, names) : nothing}`,
   );
+}
+
+/** @returns {Promise<[Connection[], Access["WebhookList"], Names]>} */
+async function readConnections() {
+  const [all, webhooks] = await Promise.all([getAll("/access/connections", {}), get("/access/webhooks", {})]);
+  return [all, webhooks, await readOwnerNames([...all, ...webhooks.items])];
 }
 
 /** Starts to load the connections, and returns the function that draws their cards. @param {Unit} party */
 export function connectionCards(party) {
-  const connections = load(() => Promise.all([getAll("/access/connections", {}), get("/access/webhooks", {})]));
+  const connections = load(readConnections);
   const add = button(t("connections.connect"), () => connect(party), { variant: "primary", icon: "plus" });
   const about = html`<p class="soft">${t("connections.about")}
     <a href=${addressOf("/roles/log")}>${t("connections.log")}</a></p>`;
-  /** @param {[Connection[], Access["WebhookList"]]} loaded */
-  const view = ([all, webhooks]) => html`
+  /** @param {[Connection[], Access["WebhookList"], Names]} loaded */
+  const view = ([all, webhooks, names]) => html`
     ${card({ title: t("connections.title"), actions: add }, html`${about}${all.length ? nothing : empty(t("connections.none"))}`)}
     ${all.map((each) =>
       connectionCard(
         each,
         party,
         webhooks.items.find(({ name }) => name === each.name),
+        names,
       ),
     )}`;
   return () => part(connections, view);

@@ -1,5 +1,6 @@
 /** A connected system's webhook: where its events go, and whether they arrive. */
 
+/** @import { Names } from "./owners.js" */
 import { post, put, remove } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { Invalid } from "../../parts/errors.js";
@@ -10,6 +11,7 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { copyable } from "../../parts/share.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
+import { ownerOf, suspensionNotice } from "./owners.js";
 
 /** @typedef {Access["WebhookResponse"]} Webhook */
 /** @typedef {Access["FeedDelivery"]} Feed */
@@ -68,10 +70,11 @@ async function edit(name, webhook) {
   if (secret) await showSecret(name, secret);
 }
 
-/** @param {string} name */
-function rotateSecret(name) {
-  const action = t("webhook.new_secret");
-  const question = { title: `${action}: ${name}`, consequence: t("webhook.new_secret_about"), action };
+/** @param {Webhook} webhook */
+function rotateSecret({ name, url, suspended_at }) {
+  const action = t(suspended_at ? "webhook.take_over" : "webhook.new_secret");
+  const about = suspended_at ? t("webhook.take_over_about", { url }) : t("webhook.new_secret_about");
+  const question = { title: `${action}: ${name}`, consequence: `${about} ${t("connections.you_own")}`, action };
   return askAndAct({ ...question, isDestructive: false }, async () => {
     const body = { overlap_seconds: OVERLAP_SECONDS };
     const { secret } = await post("/access/connections/{name}/webhook/secret", { path: { name }, body });
@@ -124,17 +127,24 @@ function feedRow(webhook, feed) {
  * The part of a connection's card that shows its webhook, or offers one.
  * @param {string} name
  * @param {Webhook | undefined} webhook
+ * @param {Names} names
  */
-export function webhookPart(name, webhook) {
+export function webhookPart(name, webhook, names) {
   const look = /** @type {const} */ ({ variant: "tertiary", about: name });
   if (!webhook)
     return html`<div class="buttons">${button(t("webhook.add"), () => edit(name), { ...look, icon: "plus" })}</div>`;
-  const isFailing = webhook.feeds.some((feed) => feed.failures);
-  const changes = html`${button(t("webhook.change"), () => edit(name, webhook), look)}
-    ${button(t("webhook.new_secret"), () => rotateSecret(name), look)}`;
+  const isFailing = !webhook.suspended_at && webhook.feeds.some((feed) => feed.failures);
+  const renew = webhook.suspended_at
+    ? button(t("webhook.take_over"), () => rotateSecret(webhook), { about: name })
+    : button(t("webhook.new_secret"), () => rotateSecret(webhook), look);
+  const changes = html`${button(t("webhook.change"), () => edit(name, webhook), look)} ${renew}`;
   return html`<div class="webhook">
     <h3>${t("webhook.title")}</h3>
-    ${facts([[t("webhook.url"), webhook.url]])}
+    ${suspensionNotice(webhook, t("webhook.suspended"))}
+    ${facts([
+      [t("connections.owner"), ownerOf(webhook, names)],
+      [t("webhook.url"), webhook.url],
+    ])}
     ${rows(SOURCES.flatMap((source) => webhook.feeds.filter((feed) => feed.source === source).map((feed) => feedRow(webhook, feed))))}
     ${webhook.has_operator_events ? html`<p class="soft">${t("webhook.operators")}</p>` : nothing}
     <div class="buttons">

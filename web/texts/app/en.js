@@ -1402,6 +1402,7 @@ export default {
   "log.kind.connection_changed": "The rights of the system {connection} were changed.",
   "log.kind.connection_created": "The system {connection} was connected.",
   "log.kind.connection_revoked": "The access of the system {connection} was revoked.",
+  "log.kind.connection_suspended": "The system {connection} was suspended, because its owner lost their role.",
   "log.kind.connection_secret_replaced": "The system {connection} got a new secret.",
   "log.kind.invitation_issued": "{name} got an invitation to {unit}.",
   "log.kind.list_exported": "A list of members in {unit} was exported.",
@@ -1618,6 +1619,8 @@ export default {
   "mailings.reason.unsubscribed": "Turned these messages off",
   "mailings.reason.unsupported_address": "The mail server cannot handle characters in the address",
   "mailings.resend": "Send again",
+  "mailings.resend_consultation":
+    "A member cannot answer if somebody else entered their e-mail address after the question opened.",
   "mailings.resend_about":
     "The message goes only to those who did not get it and can be reached now. Nobody gets it twice.",
   "mailings.resend_ask": "Send again to those who were not reached?",
@@ -3104,6 +3107,10 @@ export default {
   "webhook.new_secret": "New signing secret",
   "webhook.new_secret_about":
     "Both the old and the new one sign for seven days, so the system has time to switch. If the old one has leaked, it should switch at once.",
+  "webhook.suspended": "The events wait until somebody takes over the webhook. None of them is lost.",
+  "webhook.take_over": "Take over webhook",
+  "webhook.take_over_about":
+    "All waiting events are sent to {url}, with a new signing secret that you must give to the system. If you do not trust that URL, change or remove the webhook first.",
   "webhook.remove": "Remove webhook",
   "webhook.remove_about": "The system gets no more events, not even those that are waiting. It stays connected.",
   "webhook.removed": "The webhook was removed.",
@@ -3165,6 +3172,15 @@ export default {
   "connections.new_secret": "New secret",
   "connections.new_secret_about":
     "The old secret stops working within a minute. The system cannot use Samtal until it has the new one.",
+  "connections.owner": "Owner",
+  "connections.owner_operator": "Nobody. The operator has the secret.",
+  "connections.owner_unknown": "Somebody who is no longer in the register",
+  "connections.you_own": "You become the owner. If you lose your role, somebody else must take over.",
+  "connections.suspended_since": "Suspended since {time}, when the owner lost their role.",
+  "connections.suspended": "The system cannot use Samtal until somebody takes over the connection with a new secret.",
+  "connections.take_over": "Take over",
+  "connections.take_over_about":
+    "You get a new secret. The system works again when you have given it to the person who runs the system.",
   "connections.revoke": "Revoke",
   "connections.revoke_about":
     "The system loses its access within a minute. What it has already fetched stays with it. This cannot be undone.",

@@ -1391,6 +1391,7 @@ export default {
   "log.kind.connection_changed": "Behörigheten för systemet {connection} ändrades.",
   "log.kind.connection_created": "Systemet {connection} anslöts.",
   "log.kind.connection_revoked": "Åtkomsten för systemet {connection} återkallades.",
+  "log.kind.connection_suspended": "Systemet {connection} spärrades, eftersom ägarens uppdrag upphörde.",
   "log.kind.connection_secret_replaced": "Systemet {connection} fick en ny hemlighet.",
   "log.kind.invitation_issued": "{name} fick en inbjudan till {unit}.",
   "log.kind.list_exported": "En lista över medlemmar i {unit} exporterades.",
@@ -1607,6 +1608,8 @@ export default {
   "mailings.reason.unsubscribed": "Har tackat nej till sådana mejl",
   "mailings.reason.unsupported_address": "Adressen har tecken som mejlservern inte klarar",
   "mailings.resend": "Skicka igen",
+  "mailings.resend_consultation":
+    "En medlem kan inte svara om någon annan lade in e-postadressen efter att frågan öppnade.",
   "mailings.resend_about":
     "Mejlet går bara till dem som inte fick det och som går att nå nu. Ingen får det två gånger.",
   "mailings.resend_ask": "Skicka igen till dem som inte nåddes?",
@@ -3077,6 +3080,10 @@ export default {
   "webhook.new_secret": "Ny signeringsnyckel",
   "webhook.new_secret_about":
     "Både den gamla och den nya signerar i sju dagar, så att systemet hinner byta. Om den gamla har läckt ska systemet byta direkt.",
+  "webhook.suspended": "Händelserna väntar tills någon tar över webhooken. Ingen av dem går förlorad.",
+  "webhook.take_over": "Ta över webhook",
+  "webhook.take_over_about":
+    "Alla väntande händelser skickas till {url}, med en ny signeringsnyckel som du måste ge till systemet. Om du inte litar på den adressen ska du först ändra eller ta bort webhooken.",
   "webhook.remove": "Ta bort webhook",
   "webhook.remove_about": "Systemet får inga fler händelser, inte heller de som väntar. Det är fortfarande anslutet.",
   "webhook.removed": "Webhooken är borttagen.",
@@ -3139,6 +3146,15 @@ export default {
   "connections.new_secret": "Ny hemlighet",
   "connections.new_secret_about":
     "Den gamla hemligheten slutar fungera inom en minut. Systemet kan inte använda Samtal förrän det har fått den nya.",
+  "connections.owner": "Ägare",
+  "connections.owner_operator": "Ingen. Den som driftar Samtal har hemligheten.",
+  "connections.owner_unknown": "Någon som inte längre finns i registret",
+  "connections.you_own": "Du blir ägare. Om du lämnar ditt uppdrag måste någon annan ta över.",
+  "connections.suspended_since": "Spärrad sedan {time}, då ägarens uppdrag upphörde.",
+  "connections.suspended": "Systemet kan inte använda Samtal förrän någon tar över anslutningen med en ny hemlighet.",
+  "connections.take_over": "Ta över",
+  "connections.take_over_about":
+    "Du får en ny hemlighet. Systemet fungerar igen när du har gett den till den som sköter systemet.",
   "connections.revoke": "Återkalla",
   "connections.revoke_about":
     "Systemet förlorar sin åtkomst inom en minut. Det som det redan har hämtat finns kvar hos det. Det går inte att ångra.",

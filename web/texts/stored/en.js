@@ -24,6 +24,7 @@ export default {
   "purpose.newcomers": "Calls to new members",
   "purpose.calls": "The call list",
   "purpose.nominations": "Nominations",
+  "purpose.owners": "Owners of connected systems",
   "purpose.participants": "Participants in a course",
   "purpose.person": "The person's page",
   "purpose.petition": "List of names for a petition",

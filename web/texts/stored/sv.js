@@ -24,6 +24,7 @@ export default {
   "purpose.newcomers": "Ringa nya medlemmar",
   "purpose.calls": "Ringlistan",
   "purpose.nominations": "Valberedning",
+  "purpose.owners": "Ägare till anslutna system",
   "purpose.participants": "Deltagare i kurs",
   "purpose.person": "Personens sida",
   "purpose.petition": "Namnlista till ett upprop",

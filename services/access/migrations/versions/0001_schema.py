@@ -172,6 +172,9 @@ def upgrade() -> None:
         sa.Column("secret_digest", sa.LargeBinary, nullable=False),
         sa.Column("created_at", INSTANT, nullable=False),
         sa.Column("last_used_at", INSTANT),
+        sa.Column("owner_id", sa.Uuid),
+        sa.Column("suspended_at", INSTANT),
+        sa.Column("is_suspension_final", sa.Boolean, nullable=False),
     )
     op.create_table(
         "webhook",
@@ -184,6 +187,9 @@ def upgrade() -> None:
         sa.Column("url", sa.String(500), nullable=False),
         sa.Column("secret", sa.LargeBinary, nullable=False),
         sa.Column("events", sa.JSON, nullable=False),
+        sa.Column("owner_id", sa.Uuid),
+        sa.Column("suspended_at", INSTANT),
+        sa.Column("is_suspension_final", sa.Boolean, nullable=False),
     )
     op.create_table(
         "webhook_position",

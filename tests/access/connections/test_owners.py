@@ -1,0 +1,179 @@
+"""A connection or webhook stops when the chair who last saw its secret loses the role."""
+
+import json
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, Invalid
+from infra.events.outbox import OutboxRow
+from infra.security.caller import Caller, Person
+from services.access.connections.models import Connection
+from services.access.connections.schemas import ConnectionPatch
+from services.access.connections.use_cases import (
+    change_connection,
+    create_connection,
+    replace_secret,
+)
+from services.access.members.changes import erase_members
+from services.access.members.owners import GRACE_PERIOD, count_suspended, sync_suspensions
+from services.access.roles.holders import KnownRole
+from services.access.sessions.models import PersonSession
+from services.access.webhooks import signing_secrets, use_cases
+from services.access.webhooks.models import Webhook
+from tests.access.connections.test_use_cases import FEES, OPERATOR, SECRET, ask
+from tests.access.webhooks.test_deliverer import CIPHER
+from tests.training.factories import erased
+
+REQUEST = replace(FEES, unit="SE", secret=None)
+
+
+@dataclass
+class Chair:
+    """A party chair who has just signed in with a passkey."""
+
+    session: Session
+    id: UUID = field(default_factory=uuid4)
+
+    def __post_init__(self) -> None:
+        self.elect()
+        now = clock.now()
+        own = PersonSession(id=uuid4(), digest=self.id.bytes, member_id=self.id, method="passkey")
+        own.reach, own.is_own_device, own.opened_at = "SE", True, now
+        own.use(now)
+        self.session.add(own)
+        person = Person(self.id, own.id, ("chair",), "SE", now)
+        self.caller = Caller(str(self.id), frozenset({"access:settings"}), "SE", 0, person=person)
+
+    def elect(self, unit: str = "SE") -> None:
+        self.role = KnownRole(role_id=uuid4(), member_id=self.id, unit=unit, role="chair")
+        self.role.started_on, self.role.changed_at = clock.today(), clock.now()
+        self.session.add(self.role)
+        sync_suspensions(self.session)
+
+    def step_down(self) -> None:
+        self.role.ended_on = clock.today()
+        sync_suspensions(self.session)
+
+    def connect(self) -> str:
+        return create_connection(self.session, self.caller, REQUEST)[2]
+
+    def add_webhook(self) -> Webhook:
+        webhook, _ = use_cases.create(self.session, self.caller, CIPHER, "fees")
+        webhook.url, webhook.events = "https://atlas.example/", ["training"]
+        self.session.add(webhook)
+        return webhook
+
+
+def pass_grace_period(session: Session) -> None:
+    for model in (Connection, Webhook):
+        for row in session.scalars(select(model).where(model.suspended_at.is_not(None))):
+            row.suspended_at = clock.now() - GRACE_PERIOD - timedelta(seconds=1)
+    sync_suspensions(session)
+
+
+def notices(session: Session) -> list[tuple[str, set[UUID]]]:
+    """Return each published change that is mailed to somebody, with the recipients."""
+    bodies = session.scalars(select(OutboxRow.body).order_by(OutboxRow.id))
+    events = [json.loads(each)["data"] for each in bodies]
+    return [(e["change"], set(map(UUID, e["chair_ids"]))) for e in events if e.get("chair_ids")]
+
+
+def test_suspension_lasts_until_a_chair_takes_over(session: Session) -> None:
+    owner, other = Chair(session), Chair(session)
+    secret, _ = owner.connect(), owner.add_webhook()
+    assert ask(session, client_secret=secret)["status"] == 200
+
+    owner.step_down()
+    owner.elect("1280")
+    assert (ask(session, client_secret=secret)["status"], count_suspended(session)) == (401, 2)
+    for _ in range(2):
+        pass_grace_period(session)
+    owner.elect()
+    assert ask(session, client_secret=secret)["status"] == 401
+
+    new = replace_secret(session, other.caller, "fees")
+    owner.step_down()
+    assert [ask(session, client_secret=each)["status"] for each in (secret, new)] == [401, 200]
+    assert count_suspended(session) == 1
+    assert notices(session) == [
+        ("created", {other.id}),
+        ("changed", {other.id}),
+        ("suspended", {other.id}),
+        ("secret_replaced", {owner.id}),
+    ]
+
+
+@pytest.mark.parametrize("starts_first", [True, False])
+def test_reelection_leaves_no_suspension_in_either_order(
+    session: Session, starts_first: bool
+) -> None:
+    owner, _ = Chair(session), Chair(session)
+    secret, ended = owner.connect(), owner.role
+    if starts_first:
+        owner.elect()
+    ended.ended_on = clock.today()
+    sync_suspensions(session)
+    if not starts_first:
+        owner.elect()
+    pass_grace_period(session)
+    assert ask(session, client_secret=secret)["status"] == 200
+    assert [change for change, _ in notices(session)] == ["created"]
+
+
+def test_operator_has_no_role_to_lose(session: Session) -> None:
+    chair = Chair(session)
+    chair.connect()
+    change_connection(session, OPERATOR, "fees", ConnectionPatch(secret=SECRET))
+    change_connection(session, chair.caller, "fees", ConnectionPatch(scopes=["metrics:read"]))
+    chair.step_down()
+    assert ask(session)["status"] == 200
+
+
+def test_erased_owner_is_forgotten_and_the_connection_stays_suspended(session: Session) -> None:
+    owner, other = Chair(session), Chair(session)
+    secret = owner.connect()
+    events: list[Any] = [erased(owner.id)._replace(time=clock.rfc3339(clock.now()))]
+    erase_members(session, events)
+    pass_grace_period(session)
+    assert session.get_one(Connection, "fees").owner_id is None
+    assert ask(session, client_secret=secret)["status"] == 401
+    assert notices(session)[-1] == ("suspended", {other.id})
+
+
+def test_chair_cannot_choose_the_secret(session: Session) -> None:
+    chair = Chair(session)
+    with pytest.raises(Invalid):
+        create_connection(session, chair.caller, FEES)
+    chair.connect()
+    with pytest.raises(Invalid):
+        change_connection(session, chair.caller, "fees", ConnectionPatch(secret=SECRET))
+
+
+def test_chair_cannot_redirect_the_active_webhook_of_another(session: Session) -> None:
+    owner, other = Chair(session), Chair(session)
+    owner.connect()
+    webhook, url = owner.add_webhook(), "https://home.example/"
+    for caller, wanted in ((owner.caller, url), (OPERATOR, url), (other.caller, webhook.url)):
+        use_cases.check_may_redirect(caller, webhook, wanted)
+    with pytest.raises(Conflict):
+        use_cases.check_may_redirect(other.caller, webhook, url)
+    owner.step_down()
+    use_cases.check_may_redirect(other.caller, webhook, url)
+
+
+def test_former_owners_secret_stops_signing_at_the_takeover(session: Session) -> None:
+    owner, other = Chair(session), Chair(session)
+    owner.connect()
+    webhook = owner.add_webhook()
+    owner.step_down()
+    secret = use_cases.rotate_secret(session, other.caller, CIPHER, "fees", 86400)
+    stored = CIPHER.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
+    assert signing_secrets.valid_at(stored, clock.now()) == [secret]
+    assert (webhook.owner_id, webhook.suspended_at) == (other.id, None)

@@ -1,0 +1,17 @@
+from unittest.mock import Mock
+
+import pytest
+
+from samtal.doctor import webhooks
+
+
+def test_each_suspension_fails_and_names_its_remedy(monkeypatch: pytest.MonkeyPatch) -> None:
+    items = [
+        {"name": "fees", "suspended_at": "2026-05-01T12:00:00Z", "feeds": []},
+        {"name": "atlas", "suspended_at": None, "feeds": []},
+    ]
+    client = Mock(get_once=Mock(return_value={"items": items}))
+    monkeypatch.setattr(webhooks, "client", lambda _: client)
+    failed = {each.name: each.text for each in webhooks.findings(Mock()) if not each.ok}
+    assert set(failed) == {"connection fees", "webhook fees"}
+    assert failed["connection fees"].endswith("samtal connection change fees --new-secret")

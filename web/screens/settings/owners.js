@@ -1,0 +1,41 @@
+/** The owner of a connection or webhook, who is the chair that last saw its secret. */
+
+import { post } from "../../api/client.js";
+import { html, nothing } from "../../parts/html.js";
+import { t } from "../../texts/app/index.js";
+import { formatInstant } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
+
+/** @typedef {{owner_id: string | null, suspended_at: string | null}} Owned */
+/** @typedef {Map<string, string>} Names The owners' names, by member id. */
+
+/**
+ * @param {Owned[]} owned
+ * @returns {Promise<Names>}
+ */
+export async function readOwnerNames(owned) {
+  const members = [...new Set(owned.flatMap(({ owner_id }) => (owner_id ? [owner_id] : [])))];
+  if (!members.length) return new Map();
+  const people = await post("/membership/names/search", { body: { members }, purpose: storedText("purpose.owners") });
+  return new Map(people.items.map(({ id, name }) => [id, name]));
+}
+
+/**
+ * An owner who was erased or merged has no name.
+ * @param {Owned} owned
+ * @param {Names} names
+ */
+export function ownerOf({ owner_id, suspended_at }, names) {
+  if (!owner_id && !suspended_at) return t("connections.owner_operator");
+  return names.get(owner_id ?? "") ?? t("connections.owner_unknown");
+}
+
+/**
+ * @param {Owned} owned
+ * @param {string} consequence
+ */
+export function suspensionNotice({ suspended_at }, consequence) {
+  if (!suspended_at) return nothing;
+  const cause = t("connections.suspended_since", { time: formatInstant(suspended_at) });
+  return html`<p class="ds-alert" data-color="warning">${cause} ${consequence}</p>`;
+}

@@ -43,7 +43,6 @@ ConflictCode = Literal[
     "already_in_unit",
     "departure_recorded",
     "later_merge_exists",
-    "match_outdated",
     "member_erased_or_merged",
     "member_has_roles_in_unit",
     "member_merged",
@@ -57,7 +56,6 @@ ConflictCode = Literal[
     "person_registered",
     "rejoined_today",
     "stale_revision",
-    "undecided_match",
     "unit_not_correctable",
     # Membership: imports
     "import_applied",

@@ -20,7 +20,7 @@ from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
 from infra.validation.schema import dump, schema_of
-from services.membership.member_details.confirmation import MATCHING, UndecidedMatch, log_comparison
+from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import Duplicate
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault, Vaults, check_key
@@ -126,19 +126,14 @@ class EntrypointsBase(Service):
         except Duplicate as duplicate:
             self.log_duplicates([duplicate], purpose or self.refusal_purpose)
             raise
-        except UndecidedMatch as match:
-            self.log_duplicates([match], MATCHING)
-            raise
 
-    def log_duplicates(
-        self, duplicates: Iterable[Duplicate | UndecidedMatch], purpose: str
-    ) -> None:
+    def log_duplicates(self, duplicates: Iterable[Duplicate], purpose: str) -> None:
         """Write to the access log of each member whose existence a duplicate error has revealed."""
         ids = {member_id for duplicate in duplicates for member_id in duplicate.member_ids}
         if ids:
             who = self.caller.subject
             with self.database.transaction() as session:
-                log_comparison(session, who=who, members=ids, purpose=purpose, what="duplicate")
+                log_access(session, who=who, members=ids, purpose=purpose, what="duplicate")
 
     def ask_services(
         self, services: Sequence[str], method: str, request: object, cls: type[Reply]

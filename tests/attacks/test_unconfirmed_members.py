@@ -12,7 +12,6 @@ from tests.access.client import Device, Member, ok
 from tests.attacks.officers import send
 from tests.conftest import System
 from tests.contract.given import Given
-from tests.membership.client import PURPOSE, Client
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
 DISTRICT, BRANCH = "uppsala-lan", "0305"
@@ -108,22 +107,18 @@ def test_joining_signs_in_once_to_own_pages_only(given: Given, system: System) -
     assert Device(system).post("/access/sign-in/joining", token).status_code == 422
 
 
-def test_undecided_match_holds_call_and_refuses_officer(given: Given, system: System) -> None:
-    phone, token = f"+4670{uuid4().int % 10**7:07}", system.token()
-    earlier = given.membership.member(phone=phone)
+@pytest.mark.parametrize("is_member_elsewhere", [False, True])
+def test_confirming_reveals_no_member_elsewhere(
+    given: Given, system: System, is_member_elsewhere: bool
+) -> None:
+    phone = f"+4670{uuid4().int % 10**7:07}"
+    if is_member_elsewhere:
+        given.membership.member(phone=phone)
     member_id = given.membership.unconfirmed_member(unit=BRANCH, phone=phone)
-    path, log = f"/members/{member_id}", f"/members/{earlier}/export"
-    refusal = system.call("POST", "membership", f"{path}/confirm", {})
-    assert (refusal.status_code, earlier in refusal.text) == (409, False)
-    export = Client.of(system.running["membership"]).get(log, token, PURPOSE)
-    assert "Jämförelse av en ny medlem" in str(export)
-    ok(
-        system.call(
-            "POST", "membership", f"{path}/calls", {"called_on": TODAY, "answer": "reached"}
-        )
-    )
-    waiting = f"membership GET /member-list?unit={BRANCH}&member_list=unconfirmed"
-    assert member_id in str(ok(send(system, token, waiting)))
+    assert ok(system.call("POST", "membership", f"/members/{member_id}/confirm", {}))[
+        "confirmed_at"
+    ]
+    assert member_id not in str(ok(system.call("GET", "membership", f"/duplicates?unit={BRANCH}")))
 
 
 @pytest.mark.parametrize(

@@ -88,6 +88,7 @@ NO_PERSON = {
 
 MERGES = "it links two ids of one person, and the export follows it"
 LINKS = "anybody can send a stranger's details by their own link, and would see them join"
+RESEMBLES = "it would tell that somebody similar is or was a member"
 NOT_EXPORTED = {
     "campaign former_member.into_id": MERGES,
     "campaign former_member.member_id": MERGES,
@@ -95,9 +96,11 @@ NOT_EXPORTED = {
     "campaign joined_prospect.prospect_id": MERGES,
     "mail merged_person.into_id": MERGES,
     "mail merged_person.member_id": MERGES,
+    "membership different_members.first": RESEMBLES,
+    "membership different_members.second": RESEMBLES,
     "membership journey_completion.member_id": "a copy of what training exports",
-    "membership likely_match.earlier_id": "it is about the person who joined",
-    "membership likely_match.member_id": "it would tell that somebody else is or was a member",
+    "membership likely_match.first": RESEMBLES,
+    "membership likely_match.second": RESEMBLES,
     "membership member.invited_by": LINKS,
     "membership member_name_word.member_id": "a blind index of the name",
     "membership merge_details.into_id": "exported with the merged duplicate",

@@ -238,16 +238,16 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     expect(visitor.get_by_role("button", name=re.compile("^Avanmäl"))).to_have_count(2)
     assert prospects(embedded, KIL) == []
 
-    page.goto(f"/applications?unit={KIL}")
-    expect(page.get_by_text("Namn och arbetarekommun")).to_have_count(2)
+    page.goto(f"/members/duplicates?unit={KIL}")
+    pairs = page.get_by_role("row").filter(has_text="Namn och arbetarekommun")
+    expect(pairs).to_have_count(2)
     check(page)
-    for decision, action, left in (
-        ("Två personer", "Två personer", 1),
-        ("Samma person", "Slå ihop", 0),
-    ):
-        page.get_by_role("button", name=f"{decision}: {name}").first.click()
-        page.get_by_role("dialog").get_by_role("button", name=action).click()
-        expect(page.get_by_text("Namn och arbetarekommun")).to_have_count(left)
+    pairs.first.get_by_role("button", name="Inte samma person").click()
+    expect(pairs).to_have_count(1)
+    pairs.get_by_role("button", name="Jämför").click()
+    page.get_by_role("dialog").get_by_role("button", name="Slå ihop").click()
+    expect(page.get_by_text("Posterna är sammanslagna.")).to_be_visible()
+    embedded.settle()
     assert goal(embedded, KIL)["value"] == 0
 
 

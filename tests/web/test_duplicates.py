@@ -46,3 +46,18 @@ def test_pair_is_dismissed_merged_and_both_are_undone(page: Page, embedded: Syst
     page.get_by_role("button", name="Ångra").click()
     expect(page.get_by_text("1 i listan")).to_be_visible()
     assert statuses() == ["member", "member"]
+
+
+def test_match_with_expelled_member_is_among_the_weeks_things(page: Page, embedded: System) -> None:
+    same = {"unit": "2029", "email": "ulf@example.se"}
+    old = join(embedded, name="Ulf Ek", joined_on="2001-03-04", **same)
+    departure = {"left_on": "2005-06-07", "reason": "exclusion"}
+    assert embedded.call("POST", "membership", f"{old}/leave", departure).ok
+    join(embedded, name="Ulf Alm", joined_on="2024-05-06", **same)
+    sign_in(page, embedded, "registrar", same["unit"])
+    page.goto("/")
+    page.get_by_role("link", name="Kontrollera en träff på en utesluten medlem").click()
+    expect(page.get_by_role("row", name="Ulf Ek")).to_contain_text("Utesluten")
+    page.get_by_role("button", name="Jämför").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Den tidigare medlemmen går med igen")
+    check(page)

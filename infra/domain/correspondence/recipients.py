@@ -116,8 +116,8 @@ class Recipient:
     """A member or prospect who can get mail, with the details needed to write to them.
 
     `address_id` is an opaque id for the current e-mail address. `housemate_ids` are the other
-    members who use that address. `invitation_token` lets a prospect sign up for an activity without
-    typing their details.
+    members of the unit who use that address. `invitation_token` lets a prospect sign up for an
+    activity without typing their details.
     """
 
     person_id: UUID

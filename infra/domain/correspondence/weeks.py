@@ -38,6 +38,9 @@ class PeopleFacts:
     members, and `willing` have volunteered for a small task. Each of these groups includes
     subunits, and is None if it is empty.
 
+    `like_expelled` counts the pairs of a current and an expelled member on the unit's duplicates
+    list. It is 0 if the request includes child units, because such a pair is never overdue.
+
     `without_members` lists the units in this subtree that have no members. `just_started` lists the
     units that got their first members in the last week.
     """
@@ -47,6 +50,7 @@ class PeopleFacts:
     prospects: Group | None = None
     owed: Group | None = None
     willing: Group | None = None
+    like_expelled: int = 0
     vacancies: list[str]
     vacated_on: date | None = None
     without_members: list[UnitCode] = field(default_factory=list)

@@ -139,8 +139,8 @@ class ContentReader:
         contents: Contents = {}
         for member_id in ids:
             roles = {each.role for each in officers if each.member_id == member_id}
-            if roles and to_do:
-                things = format_things(sort_for_roles(to_do, roles), self.phrases, self.site, unit)
+            if roles and (own := sort_for_roles(to_do, roles)):
+                things = format_things(own, self.phrases, self.site, unit)
                 values = {"unit": self._unit_name(unit), "things": things, "overview_link": link}
                 contents[member_id] = Content(values)
         return contents

@@ -16,6 +16,7 @@ FOLDER = files("services.mail.texts") / "data/monday_mail"
 TEXTS = {each: tomllib.loads((FOLDER / f"{each}.toml").read_text("utf-8")) for each in LANGUAGES}
 
 PAGES = {
+    "check_expelled": "/members/duplicates?list=expelled&",
     "call_newcomers": "/calls?list=newcomers&",
     "call_prospects": "/calls?list=prospects&",
     "call": "/calls?list=prospects&",

@@ -20,6 +20,7 @@ from infra.domain.programme.vocabulary import LEADERSHIP
 from infra.validation.fields import UnitCode
 
 Kind = Literal[
+    "check_expelled",
     "call_newcomers",
     "call_prospects",
     "invite_to_course",
@@ -95,6 +96,7 @@ MIN_WEEKS_TO_CATCH_UP = 4
 """Catching up on a goal is suggested only if at least this many weeks of the year remain."""
 
 RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
+    "check_expelled": ("register",),
     "call_newcomers": ("welcome",),
     "call_prospects": ("welcome",),
     "invite_to_course": ("training",),
@@ -131,6 +133,12 @@ class Facts:
     @property
     def not_started(self) -> bool:
         return self.people is not None and self.people.unit in self.people.without_members
+
+
+def check_expelled(facts: Facts) -> Thing | None:
+    """Suggest checking the members who may be the same person as an expelled member."""
+    count = facts.people.like_expelled if facts.people else 0
+    return Thing(kind="check_expelled", count=count) if count else None
 
 
 def call_newcomers(facts: Facts) -> Thing | None:
@@ -205,6 +213,7 @@ def catch_up(facts: Facts) -> Thing | None:
 
 
 RULES = (
+    check_expelled,
     call_newcomers,
     offer_course,
     call_prospects,
@@ -223,14 +232,20 @@ def things_to_do(facts: Facts) -> list[Thing]:
 
 
 def sort_for_roles(things: Sequence[Thing], roles: Collection[str]) -> list[Thing]:
-    """Set `may_act` on the actions that these roles allow, and put those actions first."""
+    """Set `may_act` on the actions that these roles allow, and put those actions first.
+
+    Only those who keep the register get `check_expelled`. Another officer could use its count to
+    test who has been expelled.
+    """
     responsibilities = {
         responsibility for role in roles for responsibility in PROGRAMME.responsibilities_of(role)
     }
     marked = []
     for thing in things:
         able = RESPONSIBILITIES_OF_ACTIONS[thing.remedy or thing.kind]
-        marked.append(replace(thing, may_act=not responsibilities.isdisjoint(able)))
+        may_act = not responsibilities.isdisjoint(able)
+        if may_act or thing.kind != "check_expelled":
+            marked.append(replace(thing, may_act=may_act))
     return sorted(marked, key=lambda thing: not thing.may_act)
 
 

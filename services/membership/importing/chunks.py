@@ -251,7 +251,7 @@ class Chunk:
         results = [self._find_refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])
-        matched = matched_ids(outcomes) | register.revealed
+        matched = matched_ids(outcomes)
         for outcome in outcomes:
             if isinstance(outcome.problem, Duplicate):
                 matched |= outcome.problem.member_ids

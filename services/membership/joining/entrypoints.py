@@ -47,7 +47,6 @@ from services.membership.joining.prospects.queries import (
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.attempts import delete_expired_attempts
-from services.membership.member_details.confirmation import log_comparison
 from services.membership.member_details.permissions import (
     PERSONAL_SCOPE,
     OptionalPurpose,
@@ -57,6 +56,7 @@ from services.membership.member_details.queries import get_own_member, list_in_u
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import contact_of
 from services.membership.register import admissions
+from services.membership.register.duplicates import log_comparison
 from services.membership.roles.held_roles import VoidRequest
 
 REGISTERING = "Registering a prospect"
@@ -290,7 +290,14 @@ class JoiningEntrypoints(EntrypointsBase):
             ids = {
                 one.member_id for each in applicants for one in (each.known, *each.likely) if one
             }
-            log_comparison(session, who=view.who, members=ids, purpose=purpose, what="duplicate")
+            log_comparison(
+                session,
+                who=view.who,
+                members=ids,
+                unit=self.caller.unit,
+                purpose=purpose,
+                what="duplicate",
+            )
         return response
 
     @route("POST", "/applications/<uuid:application_id>/approve", "membership:write")

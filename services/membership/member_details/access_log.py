@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import String, Text, func, insert, select
+from sqlalchemy import String, Text, false, func, insert, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
@@ -28,12 +28,6 @@ ACCESS_KINDS = (
 `mail` means that the mail service read the address, in order to send a message.
 """
 
-
-WITHHELD = "withheld"
-"""The kind of log entry for a duplicate check that matched an unverified member.
-
-The member cannot see the entry, because it would reveal that a similar record exists.
-"""
 
 COUNTED_KINDS = ("read", "list", "search")
 """The kinds of access that count towards the daily limit on reading people's details."""
@@ -75,6 +69,7 @@ class Access(Acted, Base):
     """An entry in the access log.
 
     `what` is one of ACCESS_KINDS. `counted_on` is set if the entry counts towards a daily limit.
+    The member does not see an entry that `is_withheld`, because it would reveal a similar record.
     """
 
     __tablename__ = "access_log"
@@ -85,6 +80,7 @@ class Access(Acted, Base):
     purpose: Mapped[str] = mapped_column(String(200))
     what: Mapped[str] = mapped_column(String(10))
     counted_on: Mapped[date | None]
+    is_withheld: Mapped[bool] = mapped_column(server_default=false())
 
 
 class UncheckedReading(Base):
@@ -101,7 +97,13 @@ class UncheckedReading(Base):
 
 
 def log_access(
-    session: Session, *, who: str, members: Collection[UUID], purpose: str, what: str
+    session: Session,
+    *,
+    who: str,
+    members: Collection[UUID],
+    purpose: str,
+    what: str,
+    is_withheld: bool = False,
 ) -> None:
     """Write an access log entry for each of these members.
 
@@ -111,6 +113,7 @@ def log_access(
         return
     now = clock.now()
     common: dict[str, object] = {"at": now, "purpose": purpose, "what": what, **acting_as(who)}
+    common["is_withheld"] = is_withheld
     # An exported list does not count here, because it is reported to the chairs separately.
     shows_details = what in COUNTED_KINDS or (what == "export" and len(members) == 1)
     if is_counted := shows_details and not who.startswith("service:"):
@@ -130,5 +133,5 @@ def is_over_limit(session: Session, who: str, day: date) -> bool:
 
 def accesses_to_member(session: Session, ids: Collection[UUID], query: Paging) -> Page[Access]:
     """Return a page of access log entries for these member ids, newest first."""
-    statement = select(Access).where(Access.member_id.in_(ids), Access.what != WITHHELD)
+    statement = select(Access).where(Access.member_id.in_(ids), ~Access.is_withheld)
     return page(session, statement, (Access.id,), query)

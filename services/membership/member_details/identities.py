@@ -40,6 +40,13 @@ Families share contact details, and names are not unique.
 """
 
 
+MAX_SHARING = 10
+"""The most members of a unit who can share a value and still be listed as possible duplicates.
+
+A more common value is probably something like an office phone number.
+"""
+
+
 ERROR_TEXTS = {
     "personal_number_index": ("personal_number", "this personal number"),
     "name_email_index": ("email", "this name and e-mail address"),

@@ -19,7 +19,6 @@ from services.membership.joining.prospects.retention import (
     erase_prospects,
 )
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.confirmation import erase_matches
 from services.membership.member_details.contact_flags import erase_flags
 from services.membership.member_details.events import MemberErased
 from services.membership.member_details.identities import (
@@ -33,7 +32,7 @@ from services.membership.organisation.contact_addresses import erase_contact_add
 from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
 from services.membership.register.addresses import erase_address_changes
-from services.membership.register.duplicates import merged_ids_of
+from services.membership.register.duplicates import erase_pairs, merged_ids_of
 from services.membership.register.fee_system.changes import erase_changes
 from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
@@ -64,7 +63,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_journey,
     erase_panel,
     erase_flags,
-    erase_matches,
+    erase_pairs,
     erase_details,
     erase_address_changes,
     erase_changes,

@@ -14,7 +14,7 @@ from infra.domain.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
-from services.membership.member_details.access_log import ACCESS_KINDS, WITHHELD, Access
+from services.membership.member_details.access_log import ACCESS_KINDS, Access
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names, OfficerResponse
 
@@ -59,7 +59,7 @@ def is_by_officer(entry: Mapping[str, Any]) -> bool:
 
 def export_accesses(session: Session, vault: Vault, member_id: UUID) -> list[Mapping[str, object]]:
     """Return the member's access log, except entries that would reveal a possible duplicate."""
-    query = select(Access).where(Access.member_id == member_id, Access.what != WITHHELD)
+    query = select(Access).where(Access.member_id == member_id, ~Access.is_withheld)
     entries = session.scalars(query.order_by(Access.id)).all()
     described = describe_accesses(session, vault, load_tree(session), entries)
     return [asdict(each) for each in described]

@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from sqlalchemy import delete, func, or_, select, update
+from sqlalchemy import func, select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.privacy.sections import Section
@@ -13,7 +13,6 @@ from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.register.addresses import AddressChange
-from services.membership.register.duplicates import DifferentMembers
 from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.welcome.calls import MemberCall
 
@@ -48,11 +47,6 @@ SECTIONS = {
         Access.who,
         is_secret=True,
     ),
-    "not_duplicates": Section(
-        select(_COUNT).select_from(DifferentMembers).having(_COUNT > 0),
-        DifferentMembers.first,
-        DifferentMembers.second,
-    ),
     "contact_addresses": Section(
         select(ContactAddress.id.label("unit")).join_from(
             ContactAddress, Member, Member.email_index == ContactAddress.email_index
@@ -84,5 +78,3 @@ def erase_references(session: Session, member_id: UUID) -> None:
     for model in (MemberCall, RecruitmentContact):
         theirs = update(model).filter_by(who=reference)
         session.execute(theirs.values(who=ERASED_CALLER, who_roles=None, who_unit=None))
-    is_theirs = or_(DifferentMembers.first == member_id, DifferentMembers.second == member_id)
-    session.execute(delete(DifferentMembers).where(is_theirs))

@@ -3,17 +3,18 @@
 Lock order: call `lock_identities`, which prevents duplicate members, before locking an application.
 """
 
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra import clock, context
 from infra.database.queries import get_row
 from infra.domain.mailed_codes import wrong_code
-from infra.domain.tree import Tree
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict
 from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
@@ -22,8 +23,8 @@ from services.membership.joining.applications.forms import (
     use_up_codes,
 )
 from services.membership.joining.applications.matching import (
-    find_likely_members,
     find_member,
+    find_similar_names,
     lock_own_prospects,
 )
 from services.membership.joining.applications.models import Application, Details, details_of
@@ -31,13 +32,13 @@ from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.personal_links import find_recruiter
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import link_prospects
-from services.membership.member_details.confirmation import LikelyMatch, confirm_member
 from services.membership.member_details.contact_flags import remove_bounces
 from services.membership.member_details.identities import Erased, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
+from services.membership.register.duplicates import store_matches
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.merges import POSTAL_ADDRESS
 from services.membership.register.new_memberships import (
@@ -54,7 +55,8 @@ def confirm_form(
     """Confirm an application to join, after the applicant has entered the mailed code.
 
     The applicant joins at once, but waits for a registrar if the party requires approval, if the
-    e-mail address is or was another record's, or if many have joined from the same IP address.
+    e-mail address belongs to a record in the chosen unit, or if many have joined from the same IP
+    address. A record in another unit never causes a wait, which would reveal it to the chosen unit.
     """
     lock_identities(session)
     application = get_row(session, Application, application_id, lock=True)
@@ -67,19 +69,29 @@ def confirm_form(
     application.set_status("waiting")
     remove_bounces(session, email_index=application.email_index)
     known = find_member(session, tree, vault, application)
-    must_wait = get_rule(session).needs_approval or has_too_many_new_memberships(
-        session, application.client_index
-    )
-    if known.relation == "member" if known else not must_wait:
+    if known and known.relation == "member":
+        application.set_status("joined")
+        return application
+    with _limited_to(application.unit):
+        must_wait = (
+            find_member(session, tree, vault, application)
+            or get_rule(session).needs_approval
+            or has_too_many_new_memberships(session, application.client_index)
+        )
+    if not must_wait:
         # Somebody who was erased today cannot join until tomorrow, so the application waits.
         with suppress(Erased):
-            approve(session, tree, vault, application, by_officer=False)
+            _admit(session, tree, vault, application, by_officer=False)
+            application.set_status("joined")
     return application
 
 
-def approve(
-    session: Session, tree: Tree, vault: Vault, application: Application, *, by_officer: bool = True
-) -> None:
+def _limited_to(unit: str) -> AbstractContextManager[None]:
+    """Make duplicate checks ignore the records outside `unit`, as they do for its officers."""
+    return context.working_on(replace(context.current(), unit=unit))
+
+
+def approve(session: Session, tree: Tree, vault: Vault, application: Application) -> None:
     """Make the applicant a member from today. A former member rejoins with their old record."""
     if application.status == "joined":
         return
@@ -89,7 +101,7 @@ def approve(
         )
     known = find_member(session, tree, vault, application)
     if known is None or known.relation == "same_address":
-        _admit(session, tree, vault, application, by_officer=by_officer)
+        _admit(session, tree, vault, application, by_officer=True)
     elif known.relation == "former_member":
         _readmit(session, tree, vault, application, known.member_id)
     application.set_status("joined")
@@ -111,27 +123,23 @@ def _admit(
         interests=[*dict.fromkeys(word for each in prospects for word in each.interests)],
         **_personal_fields(vault, application),
     )
-    likely = find_likely_members(session, tree, vault, application)
+    likely = find_similar_names(session, tree, vault, application, ROOT)
     [new] = prepare_new_memberships(session, vault, [request])
     member = new.member
     member.invited_by = recruiter
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
     member.name_phone_index = None
-    if likely or not by_officer:
+    if not by_officer:
         member.confirmed_at = None
-    _, created = NewMembershipRules(session, tree, [new]).accept(new)
+    with nullcontext() if by_officer else _limited_to(application.unit):
+        _, created = NewMembershipRules(session, tree, [new]).accept(new)
     if not created:
         return
     store_new_memberships(session, vault, [new])
     record_change_without_notice(session, [member.id], "joining")
     link_prospects(session, prospects[1:], member)
-    session.add_all(
-        LikelyMatch(member_id=member.id, earlier_id=each.id, reasons=reasons)
-        for each, reasons in likely.items()
-    )
-    if by_officer:
-        confirm_member(session, session.get_one(Member, member.id))
-    else:
+    store_matches(session, member.id, likely)
+    if not by_officer:
         application.sign_in_index = application.email_index
 
 

@@ -1,6 +1,10 @@
-"""Finds members who may be duplicates, and records the pairs that prove to be different people."""
+"""Finds members who may be duplicates, and records the pairs that prove to be different people.
 
-from collections.abc import Collection
+A pair is listed only for the units that contain both records, and has no other effect. Otherwise
+an officer could register an invented member to test who is a member of another unit.
+"""
+
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Annotated, Any
 from uuid import UUID
@@ -9,11 +13,13 @@ from sqlalchemy import (
     ColumnElement,
     Row,
     Select,
+    String,
     and_,
     delete,
     exists,
     func,
     literal,
+    or_,
     select,
     union_all,
 )
@@ -21,29 +27,46 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
 from infra.database import Base, insert_ignore
 from infra.database.paging import Page, page_of_rows
-from infra.database.queries import is_within
+from infra.database.queries import is_within, rows_by_id
 from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.validation.fields import Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
-from services.membership.member_details.confirmation import LikelyMatch
-from services.membership.member_details.identities import LIKELY_INDEXES, NUMBER_INDEXES
+from services.membership.member_details.access_log import log_access
+from services.membership.member_details.identities import (
+    LIKELY_INDEXES,
+    MAX_SHARING,
+    NUMBER_INDEXES,
+)
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CheckReach
+from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
+from services.membership.member_details.views import ShownMemberResponse
 
-REASONS = ("personal_number", "member_number", "email", "phone", "name_and_birth_date")
+INDEXED_REASONS = ("personal_number", "member_number", "email", "phone", "name_and_birth_date")
+INDEX_OF_REASON = dict(zip(INDEXED_REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
+
+REASONS = (*INDEXED_REASONS, "name_and_address", "name_and_branch")
 """The details that two possible duplicates can have in common."""
 
+EXPELLED = "exclusion"
 
-INDEX_OF_REASON = dict(zip(REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
 
-MAX_SHARING = 10
-"""The most members who can share a value and still be listed as possible duplicates.
+class LikelyMatch(Base):
+    """Two members with similar names, of whom one joined through the public form.
 
-A more common value is probably something like an office phone number.
-"""
+    Blind indexes find only equal names, so these pairs are found and stored at the joining. `first`
+    is the smaller id, and `reason` is one of REASONS.
+    """
+
+    __tablename__ = "likely_match"
+
+    first: Mapped[UUID] = mapped_column(primary_key=True)
+    second: Mapped[UUID] = mapped_column(primary_key=True, index=True)
+    reason: Mapped[str] = mapped_column(String(20), primary_key=True)
 
 
 class DifferentMembers(Base):
@@ -56,16 +79,34 @@ class DifferentMembers(Base):
 
 
 @dataclass(frozen=True, kw_only=True)
+class PairsQuery(UnitPageQuery):
+    """Query parameters for the list of possible duplicates."""
+
+    expelled: bool = False
+    """List only the pairs of a current member and an expelled member."""
+    first: UUID | None = None
+    """List only the pairs whose first member has this id."""
+    second: UUID | None = None
+    """List only the pairs whose second member has this id."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class PairResponse:
     """Two members who may be the same person, and what they have in common.
 
-    `names` has the first and the second member's name. It requires the `X-Purpose` header.
+    `expelled` is the id of the expelled member, if the other one is a current member.
+
+    `names` has the first and the second member's name, which is empty for an erased member. It
+    requires the `X-Purpose` header. `members` has their whole records, and also requires that the
+    query names both `first` and `second`.
     """
 
     first: UUID
     second: UUID
     reasons: list[Annotated[str, Word(*REASONS)]]
+    expelled: UUID = UNSET
     names: list[str] = UNSET
+    members: list[ShownMemberResponse] = UNSET
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -83,60 +124,149 @@ class DifferentRequest:
     second: UUID
 
 
-def list_duplicates(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Row[Any]]:
+def list_duplicates(session: Session, tree: Tree, query: PairsQuery) -> Page[Row[Any]]:
     """Return pairs of members who may be duplicates, in a unit and its descendants.
 
-    Former members are included. The columns `first` and `second` hold the two member ids. Each row
-    also has one column per item in REASONS, which is nonzero if the members share that detail.
+    Former members are included, but members whose personal numbers differ are never a pair. The
+    columns `first` and `second` hold the two member ids. Each row also has one column per item in
+    REASONS, which is nonzero if the members share that detail.
     """
-    statement = _open_pairs(tree, query.unit)
+    statement = _open_pairs(tree, query)
     key = (statement.selected_columns.first, statement.selected_columns.second)
     return page_of_rows(session, statement, key, query, ascending=True)
 
 
-def count_duplicates(session: Session, tree: Tree, unit: str) -> int:
-    return session.scalar(select(func.count()).select_from(_open_pairs(tree, unit).subquery())) or 0
+def count_duplicates(session: Session, tree: Tree, query: PairsQuery) -> int:
+    pairs = _open_pairs(tree, query).subquery()
+    return session.scalars(select(func.count()).select_from(pairs)).one()
 
 
-def names_of(session: Session, vault: Vault, ids: Collection[UUID]) -> dict[UUID, str]:
-    rows = session.execute(select(Member.id, Member.personal).where(Member.id.in_(ids)))
-    return {row.id: vault.decrypt(row.personal).get("name", "") for row in rows}
+def describe_pairs(
+    session: Session, vault: Vault | None, query: PairsQuery, rows: Collection[Row[Any]]
+) -> list[PairResponse]:
+    """Build a response for each row of `list_duplicates`. Without `vault`, omit personal data."""
+    members = rows_by_id(session, Member, {one for row in rows for one in (row.first, row.second)})
+    pairs = []
+    for row in rows:
+        both = members[row.first], members[row.second]
+        names, records, expelled = UNSET, UNSET, UNSET
+        if vault:
+            names = [vault.decrypt(each.personal).get("name", "") for each in both]
+        if vault and query.first and query.second:
+            records = [
+                describe_member(ShownMemberResponse, each, personal=decrypt_member(vault, each))
+                for each in both
+            ]
+        if any(each.status == "member" for each in both):
+            expelled = next((each.id for each in both if each.reason == EXPELLED), UNSET)
+        pairs.append(
+            PairResponse(
+                first=row.first,
+                second=row.second,
+                reasons=[reason for reason in REASONS if getattr(row, reason)],
+                expelled=expelled,
+                names=names,
+                members=records,
+            )
+        )
+    return pairs
 
 
-def _open_pairs(tree: Tree, unit: str) -> Select[Any]:
-    pairs = union_all(*(_pairs(reason, tree, unit) for reason in REASONS)).subquery()
+def log_comparison(
+    session: Session, *, who: str, members: Collection[UUID], unit: str, purpose: str, what: str
+) -> None:
+    """Record in these members' access logs that they were listed as possible duplicates in `unit`.
+
+    The entry reveals that a similar record exists somewhere in `unit`. It is therefore shown only
+    to confirmed members who belong to that very unit, and not to one below it.
+    """
+    is_told = (Member.unit == unit) & Member.confirmed_at.is_not(None)
+    told = set(session.scalars(select(Member.id).where(Member.id.in_(members), is_told)))
+    log_access(session, who=who, members=told, purpose=purpose, what=what)
+    others = set(members) - told
+    log_access(session, who=who, members=others, purpose=purpose, what=what, is_withheld=True)
+
+
+def _open_pairs(tree: Tree, query: PairsQuery) -> Select[Any]:
+    first, second = aliased(Member), aliased(Member)
+    ids = select(first.id.label("first"), second.id.label("second"))
+    sources: list[Select[Any]] = [
+        ids.add_columns(LikelyMatch.reason.label("reason"))
+        .join_from(LikelyMatch, first, first.id == LikelyMatch.first)
+        .join(second, second.id == LikelyMatch.second)
+    ]
+    for reason, name in INDEX_OF_REASON.items():
+        is_same = and_(getattr(first, name) == getattr(second, name), first.id < second.id)
+        sources.append(
+            ids.add_columns(literal(reason).label("reason"))
+            .join_from(first, second, is_same)
+            .where(getattr(first, name).in_(_shared_values(tree, query, name)))
+        )
+    conditions = _conditions(tree, query, first, second)
+    pairs = union_all(*(each.where(*conditions) for each in sources)).subquery()
     key = (pairs.c.first, pairs.c.second)
     reasons = [func.count().filter(pairs.c.reason == reason).label(reason) for reason in REASONS]
     are_different = exists().where(
         DifferentMembers.first == pairs.c.first, DifferentMembers.second == pairs.c.second
     )
-    # Skip likely matches: they have their own list, whose readers the new member cannot see.
-    are_matched = exists().where(LikelyMatch.member_id.in_(key), LikelyMatch.earlier_id.in_(key))
-    return select(*key, *reasons).where(~are_different, ~are_matched).group_by(*key)
+    return select(*key, *reasons).where(~are_different).group_by(*key)
 
 
-def _pairs(reason: str, tree: Tree, unit: str) -> Select[UUID, UUID, str]:
-    """Select pairs of members who share one detail, such as a phone number.
+def _shared_values(tree: Tree, query: PairsQuery, name: str) -> Select[Any]:
+    """Select the values of the blind index column `name` that a few members of the unit share."""
+    index, other = getattr(Member, name), aliased(Member)
+    values = select(index).where(index.is_not(None), is_within(Member.unit, tree, query.unit))
+    # These two filters only save time, because they spare the grouping of the whole unit.
+    wanted = select(getattr(other, name))
+    if query.expelled:
+        values = values.where(index.in_(wanted.where(other.departure_reason == EXPELLED)))
+    if query.first:
+        values = values.where(index.in_(wanted.where(other.id == query.first)))
+    return values.group_by(index).having(func.count().between(2, MAX_SHARING))
 
-    `reason` names the detail. Values are compared by their blind indexes.
-    """
-    first, second = aliased(Member), aliased(Member)
-    name = INDEX_OF_REASON[reason]
-    index = getattr(Member, name)
-    shared = (
-        select(index)
-        .where(index.is_not(None), is_within(Member.unit, tree, unit))
-        .group_by(index)
-        .having(func.count().between(2, MAX_SHARING))
-    )
-    is_same: ColumnElement[bool] = getattr(first, name) == getattr(second, name)
-    return (
-        select(first.id.label("first"), second.id.label("second"), literal(reason).label("reason"))
-        .join_from(first, second, and_(is_same, first.id < second.id))
-        .where(getattr(first, name).in_(shared))
-        .where(is_within(first.unit, tree, unit), is_within(second.unit, tree, unit))
-        .where(first.status != "merged", second.status != "merged")
-    )
+
+def _conditions(
+    tree: Tree, query: PairsQuery, first: type[Member], second: type[Member]
+) -> list[ColumnElement[bool]]:
+    """Return the SQL conditions under which two members who share a detail are listed."""
+    one, other = first.personal_number_index, second.personal_number_index
+    conditions = [or_(one.is_(None), other.is_(None), one == other)]
+    for member, wanted in ((first, query.first), (second, query.second)):
+        conditions += [is_within(member.unit, tree, query.unit), member.status != "merged"]
+        if wanted:
+            conditions.append(member.id == wanted)
+    if query.expelled:
+        conditions += [
+            or_(first.departure_reason == EXPELLED, second.departure_reason == EXPELLED),
+            or_(first.is_current(), second.is_current()),
+        ]
+    return conditions
+
+
+def store_matches(session: Session, member_id: UUID, likely: Mapping[UUID, Iterable[str]]) -> None:
+    """List a member as a possible duplicate of each member in `likely`, for the given reasons."""
+    rows = [
+        {"first": min(member_id, other), "second": max(member_id, other), "reason": reason}
+        for other, reasons in likely.items()
+        for reason in reasons
+    ]
+    insert_ignore(session, LikelyMatch, rows, "first")
+
+
+def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
+    """Give a merge's target the duplicate's likely matches. The originals are kept for an undo."""
+    for each in session.scalars(select(LikelyMatch).where(_includes(LikelyMatch, from_id))).all():
+        others = {each.first, each.second} - {from_id, into_id}
+        store_matches(session, into_id, {other: [each.reason] for other in others})
+
+
+def erase_pairs(session: Session, member_id: UUID) -> None:
+    for model in (LikelyMatch, DifferentMembers):
+        session.execute(delete(model).where(_includes(model, member_id)))
+
+
+def _includes(model: type[LikelyMatch | DifferentMembers], member_id: UUID) -> ColumnElement[bool]:
+    return or_(model.first == member_id, model.second == member_id)
 
 
 def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:

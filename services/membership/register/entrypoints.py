@@ -8,7 +8,6 @@ from sqlalchemy.orm import Session
 from infra.config import DEMO_CALLER
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
-from infra.database.queries import get_row
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, invalid
 from infra.http import Created, route
@@ -16,16 +15,10 @@ from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.confirmation import (
-    LikelyMatch,
-    check_matches_decided,
-    confirm_member,
-    log_comparison,
-)
+from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.identities import Duplicate, lock_identities
 from services.membership.member_details.member import Member, scope_to_update
 from services.membership.member_details.permissions import (
@@ -47,7 +40,6 @@ from services.membership.member_details.vault import Vault
 from services.membership.register import (
     corrections,
     duplicates,
-    likely_matches,
     merges,
     movers,
     union_contacts,
@@ -64,9 +56,8 @@ from services.membership.register.corrections import (
     VoidDepartureRequest,
 )
 from services.membership.register.duplicates import (
-    REASONS,
     DifferentRequest,
-    PairResponse,
+    PairsQuery,
     PairsResponse,
 )
 from services.membership.register.memberships import (
@@ -147,12 +138,7 @@ class RegisterEntrypoints(EntrypointsBase):
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
-        """Mark a member who joined through the public form as verified, as paying the fee does.
-
-        If the member may be a duplicate, this gives 409 `undecided_match` until a registrar has
-        merged the records or declared them different people.
-        """
-        check_matches_decided(session, member)
+        """Mark a member who joined through the public form as verified, as paying the fee does."""
         if confirm_member(session, member):
             record(session, "member_confirmed", member.unit, [member.id])
         return describe_member(MemberResponse, member)
@@ -267,7 +253,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
     @route("GET", "/duplicates", PERSONAL_SCOPE)
     def list_duplicates(
-        self, tree: Tree, vault: Vault, query: UnitPageQuery, headers: OptionalPurpose
+        self, tree: Tree, vault: Vault, query: PairsQuery, headers: OptionalPurpose
     ) -> PairsResponse:
         """List possible duplicate members in a unit and its descendants.
 
@@ -279,68 +265,20 @@ class RegisterEntrypoints(EntrypointsBase):
             page = duplicates.list_duplicates(session, tree, query)
             total = None if query.cursor else len(page.items)
             if total and page.next:
-                total = duplicates.count_duplicates(session, tree, query.unit)
-            members = {member_id for row in page.items for member_id in (row.first, row.second)}
-            names = duplicates.names_of(session, vault, members) if headers.purpose else None
+                total = duplicates.count_duplicates(session, tree, query)
+            shown = vault if headers.purpose else None
+            pairs = duplicates.describe_pairs(session, shown, query, page.items)
         with self.database.transaction() as session:
-            who, purpose = self.caller.subject, headers.purpose or COMPARING
-            # Names count towards the daily limit for reading, as those in any list do.
-            what = "list" if names else "duplicate"
-            log_comparison(session, who=who, members=members, purpose=purpose, what=what)
-        pairs = [
-            PairResponse(
-                first=row.first,
-                second=row.second,
-                reasons=[reason for reason in REASONS if getattr(row, reason)],
-                names=[names[row.first], names[row.second]] if names else UNSET,
+            duplicates.log_comparison(
+                session,
+                who=self.caller.subject,
+                members={one for each in pairs for one in (each.first, each.second)},
+                unit=query.unit,
+                purpose=headers.purpose or COMPARING,
+                # Names count towards the daily limit for reading, as those in any list do.
+                what="list" if headers.purpose else "duplicate",
             )
-            for row in page.items
-        ]
         return PairsResponse(items=pairs, next=page.next, total=total)
-
-    @route("GET", "/matches", PERSONAL_SCOPE)
-    def list_matches(
-        self, session: Session, tree: Tree, query: UnitPageQuery, headers: OptionalPurpose
-    ) -> likely_matches.MatchesResponse:
-        """List new members from the public form who may already be registered, oldest first.
-
-        Both records are in the unit or its descendants.
-        """
-        vault = self.member_view(session, headers.purpose).vault
-        response = likely_matches.list_matches(session, tree, vault, query)
-        if purpose := headers.purpose:
-            ids = {one.id for each in response.items for one in (each.member, each.earlier) if one}
-            who = self.caller.subject
-            log_comparison(session, who=who, members=ids, purpose=purpose, what="list")
-        return response
-
-    @route(
-        "POST", "/matches/<uuid:match_id>/merge", "membership:write", checks_itself=("match_id",)
-    )
-    def merge_match(
-        self, session: Session, tree: Tree, vault: Vault, match_id: UUID, body: EmptyRequest
-    ) -> likely_matches.MatchDecision:
-        """Confirm that a new member is a duplicate of an earlier record, and merge the two records.
-
-        The earlier record remains, with the new contact details. A former member rejoins.
-        """
-        self.caller.require(PERSONAL_SCOPE)
-        self.refusal_purpose = "Merging members"
-        lock_identities(session)
-        match = get_row(session, LikelyMatch, match_id, lock=True)
-        must_reach = partial(self.caller.must_reach, tree)
-        return likely_matches.merge_match(session, tree, vault, match, must_reach)
-
-    @route(
-        "POST", "/matches/<uuid:match_id>/dismiss", "membership:write", checks_itself=("match_id",)
-    )
-    def dismiss_match(
-        self, session: Session, tree: Tree, match_id: UUID, body: EmptyRequest
-    ) -> likely_matches.MatchDecision:
-        """Decide that a new member is not a duplicate of the earlier record that they resemble."""
-        lock_identities(session)
-        match = get_row(session, LikelyMatch, match_id, lock=True)
-        return likely_matches.dismiss_match(session, match, partial(self.caller.must_reach, tree))
 
     @route("POST", "/duplicates/dismiss", "membership:write")
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
@@ -370,15 +308,15 @@ class RegisterEntrypoints(EntrypointsBase):
         """
         self.caller.require(PERSONAL_SCOPE)
         self.refusal_purpose = "Merging members"
-        must_reach = partial(self.caller.must_reach, self.unit_tree(session))
-        member, _ = merges.merge_members(
-            session,
-            vault,
-            member_id,
-            body.into,
-            must_reach,
-            revisions=(body.revision, body.into_revision),
-        )
+        tree = self.unit_tree(session, lock=body.rejoins)
+        must_reach = partial(self.caller.must_reach, tree)
+        if body.rejoins:
+            member = merges.merge_as_rejoin(session, tree, vault, member_id, body, must_reach)
+        else:
+            revisions = (body.revision, body.into_revision)
+            member, _ = merges.merge_members(
+                session, vault, member_id, body.into, must_reach, revisions=revisions
+            )
         return describe_member(MemberResponse, member)
 
     @route(

@@ -14,7 +14,6 @@ from infra.events import outbox
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import from_attributes
-from services.membership.member_details.confirmation import confirm_member, undecided_matches
 from services.membership.member_details.events import (
     DEPARTURE_REASONS,
     MemberJoined,
@@ -164,12 +163,8 @@ def rejoin_member(
     check_may_change(session, member)
     member.check_no_code_name()
     past = _past_membership(session, member)
-    is_undecided = bool(undecided_matches(session, member))
     with publish_welcomes(session, member), note_membership(session, member):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
-        if is_undecided:
-            member.confirmed_at = None
-            confirm_member(session, member)
         session.add(past)
     # Consents and the harassment contact role ended when the member left. They were kept only in
     # case the departure was voided.

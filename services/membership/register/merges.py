@@ -21,11 +21,7 @@ from infra.validation.partial_dates import includes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_details.audit_log import record_roles
-from services.membership.member_details.confirmation import (
-    confirm_member,
-    copy_matches,
-    release_confirmation,
-)
+from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.contact_flags import merge_bounces
 from services.membership.member_details.events import MemberMerged, MembershipVoided, MergeVoided
 from services.membership.member_details.identities import (
@@ -42,10 +38,11 @@ from services.membership.member_details.member import (
     erase_columns,
     mergeable_values,
     merged_values,
+    personal_values,
 )
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import CheckReach
-from services.membership.member_details.schemas import Revised, check_revision
+from services.membership.member_details.schemas import MemberPatch, Revised, check_revision
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.addresses import address_of, record_merge
 from services.membership.register.corrections import (
@@ -54,9 +51,7 @@ from services.membership.register.corrections import (
     update_days_since_joined,
     void_rejoin,
 )
-from services.membership.register.duplicates import (
-    mark_different,
-)
+from services.membership.register.duplicates import copy_matches, mark_different
 from services.membership.register.fee_system.changes import (
     details_of,
     note_details,
@@ -64,11 +59,16 @@ from services.membership.register.fee_system.changes import (
     note_update,
     void_noted_merge,
 )
-from services.membership.register.memberships import end_roles_and_mentorships
+from services.membership.register.memberships import (
+    RejoinRequest,
+    end_roles_and_mentorships,
+    rejoin_member,
+)
 from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
 )
+from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import (
     corrected_role,
     mark_first,
@@ -150,10 +150,15 @@ class MergeDetails(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class MergeRequest(Revised):
-    """`into` is the id of the member who remains after the merge."""
+    """`into` is the id of the member who remains after the merge.
+
+    Set `rejoins` if `into` is a former member, and the duplicate is their new membership. `into`
+    then rejoins in the duplicate's unit, and gets the duplicate's contact details.
+    """
 
     into: UUID
     into_revision: Annotated[str | None, Text(high=16)] = None
+    rejoins: bool = False
 
 
 def merge_members(
@@ -200,8 +205,44 @@ def merge_members(
     if member.confirmed_at is not None:
         # Confirm as of now: with the earlier time, both records could answer an open consultation.
         confirm_member(session, target)
-    release_confirmation(session, target)
     return member, True
+
+
+def merge_as_rejoin(
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    member_id: UUID,
+    request: MergeRequest,
+    must_reach: CheckReach,
+) -> Member:
+    """Merge a returning member's new record into their former record, and return the duplicate.
+
+    The former member rejoins, so both memberships stay in the statistics. Voiding the merge also
+    undoes the rejoin and the change of contact details.
+    """
+    lock_identities(session)
+    members = lock_members(session, member_id, request.into)
+    member = get_row(session, Member, member_id)
+    must_reach(member.unit)
+    if member.merged_into == request.into:
+        return member
+    target = _check_mergeable(session, member, members.get(request.into), must_reach)
+    check_revision(member, request.revision)
+    check_revision(target, request.into_revision)
+    left_on = target.left_on
+    if member.status != "member" or left_on is None:
+        raise invalid("rejoins", "Use this only to merge a current member into a former member.")
+    values = personal_values(vault.decrypt(member.personal))
+    names = [name for name in ("email", "phone", "language") if values[name]]
+    if any(values[name] for name in POSTAL_ADDRESS):
+        names += POSTAL_ADDRESS
+    joined_on = max(member.joined_on, left_on)
+    rejoin = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
+    rejoin_member(session, tree, target, rejoin)
+    merge_members(session, vault, member.id, target.id, must_reach, rejoined_after=left_on)
+    update_member(session, target, MemberPatch(**{name: values[name] for name in names}), vault)
+    return member
 
 
 def lock_members(session: Session, *ids: UUID | None) -> dict[UUID, Member]:
@@ -376,7 +417,7 @@ def _unmerged_personal(
     if any(address) and address == [personal.get(name) for name in POSTAL_ADDRESS]:
         personal |= {name: before.get(name) for name in POSTAL_ADDRESS}
     for name, value in own.items():
-        # Deciding a likely match also gives the target the duplicate's newer contact details.
+        # A merge with a rejoin also gives the target the duplicate's newer contact details.
         is_taken = value is not None and personal.get(name) == value
         if is_taken or personal.get(name) == _combined(name, before.get(name), value):
             personal[name] = before.get(name)

@@ -29,7 +29,7 @@ from infra.validation.schema import UNSET, from_attributes
 from infra.validation.text_fields import Label
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.member_details.audit_log import record_roles
-from services.membership.member_details.confirmation import check_matches_decided, confirm_member
+from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
@@ -317,7 +317,6 @@ def _check_start(session: Session, tree: Tree, request: RoleRequest, held_role: 
         task = lock_task_of_unit(session, request.task_id, request.unit)
         held_role.title = request.title or task.title
     check_role_is_free(session, held_role)
-    check_matches_decided(session, member)
     earlier = exists().where(HeldRole.member_id == member.id, ~HeldRole.voided)
     held_role.first = not session.scalar(select(earlier))
     held_role.days_since_joined = member.days_since_joined(request.started_on)

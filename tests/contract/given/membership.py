@@ -43,8 +43,10 @@ class MembershipFactory(Factory):
         self.prospect()
         # The training service marks this member's obligations as overdue within a minute.
         self.overdue_id = self.member(joined_on=str(LONG_AGO))
-        self.alike = [self.member(email="familjen@example.se") for _ in range(2)]
-        self.match()
+        self.alike = [
+            self.member(email="familjen@example.se", personal_number=None) for _ in range(2)
+        ]
+        self.unconfirmed_member()
         self.task()
         self.mentor_id = self.member()
         mentor = {"member_id": self.mentor_id, "unit": self.given.home, "role": "mentor"}
@@ -145,14 +147,6 @@ class MembershipFactory(Factory):
         for _ in range(2):
             self.write("POST", "/interest", _interest(self.given) | {"email": address})
         self.unconfirmed_member(email=address)
-
-    def match(self) -> str:
-        """Join with a member's telephone number, and return the id of the likely match."""
-        phone = f"+4670{uuid4().int % 10**7:07}"
-        self.member(phone=phone)
-        self.unconfirmed_member(phone=phone)
-        path = f"/matches?unit={self.given.home}&limit=500"
-        return str(ok(self.api.system.call("GET", "membership", path))["items"][-1]["id"])
 
     def application(self) -> str:
         """Apply with a member's address, so that a registrar must decide. Return the id."""
@@ -495,7 +489,6 @@ IN_PATHS: PathValues = {
     "commitment": lambda _: "organise.delegate_roles",
     "agreement_id": lambda given: given.membership.support_agreement(),
     "import_id": lambda given: given.membership.previewed_import,
-    "match_id": lambda given: given.membership.match(),
     "member_id": lambda given: given.membership.member(),
     "mentorship_id": lambda given: given.membership.mentorship(),
     "nomination_id": lambda given: given.membership.nomination(),
@@ -626,10 +619,6 @@ EXAMPLES = {
             "payment_url": "https://example.org/pay",
         },
         replay="harmless",
-    ),
-    "membership POST /matches/{match_id}/dismiss": Example(empty, replay="harmless"),
-    "membership POST /matches/{match_id}/merge": Example(
-        empty, replay="harmless", extra_scope="membership:personal"
     ),
     "membership PATCH /me": Example(
         lambda _: {

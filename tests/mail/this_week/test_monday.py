@@ -147,6 +147,7 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
     things = {
         "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats, may_act=True),
         " 4\n": Thing(kind="plan_course", count=4, day=DAY, may_act=True),
+        "list=expelled": Thing(kind="check_expelled", count=2, may_act=True),
         "21 ": Thing(kind="call_prospects", count=1, day=DAY, may_act=True),
         "2026": Thing(kind="plan_activity", day=DAY, may_act=True),
         PHRASES[language].roles["union_leader"]: Thing(kind="fill_role", role="union_leader"),

@@ -137,6 +137,13 @@ def test_own_things_come_first() -> None:
     ]
 
 
+@pytest.mark.parametrize(("role", "is_told"), [("registrar", True), ("welcome_officer", False)])
+def test_match_with_expelled_member_is_only_for_registrars(role: str, is_told: bool) -> None:
+    things = things_to_do(Facts(today=TODAY, people=people(like_expelled=2)))
+    told = [(each.kind, each.count, each.is_undone) for each in sort_for_roles(things, [role])]
+    assert told == ([("check_expelled", 2, False)] if is_told else [])
+
+
 def test_buttons_go_to_the_roles_with_their_scope() -> None:
     def roles_with(scope: str) -> set[str]:
         """A screen opens for its own scope only, not for a broader one."""
@@ -146,6 +153,7 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
         "membership:welcome": ("call_newcomers", "call_prospects", "call"),
         "training:write": ("invite_to_course", "plan_course", "offer_course", "teach"),
         "membership:appoint": ("fill_role",),
+        "membership:personal": ("check_expelled",),
         "campaign:activities": ("plan_activity", "plan"),
         "campaign:write": ("knock", "talk"),
         "metrics:targets": ("support_branches",),

@@ -230,6 +230,15 @@ def test_treasurers_file_reveals_no_former_or_foreign_member(do: Changes) -> Non
     assert upload.statuses[0] == "rejected"
 
 
+def test_row_with_only_a_name_pays_for_no_namesake(do: Changes) -> None:
+    add(do, 0)
+    add(do, 0, member_number=None, email="spy@example.se", paid_until=None)
+
+    upload = preview_rows(do, [row(0, member_number=None)], TREASURER)
+
+    assert upload.statuses == ["rejected"]
+
+
 def test_treasurer_cannot_fill_in_own_number(do: Changes) -> None:
     ada = add(do, 0, member_number=None, paid_until=None)
 

@@ -317,10 +317,10 @@ def test_former_member_rejoins_with_old_record_after_approval(
 ) -> None:
     member = register(session, vault)
     leave(session, member.id)
-    form = Form(session, vault, unit="1281", phone="+46701740606")
+    form = Form(session, vault, phone="+46701740606")
     assert (form.confirm(), member.status) == ("waiting", "left")
     form.approve()
-    assert (members(session), member.status, member.unit) == ([member], "member", "1281")
+    assert (members(session), member.status, member.unit) == ([member], "member", "1280")
     assert vault.decrypt(member.personal)["phone"] == "+46701740606"
 
 
@@ -334,11 +334,14 @@ def test_joining_code_removes_the_flag(session: Session, vault: Vault) -> None:
     assert not is_flagged(session, member)
 
 
-def test_person_erased_on_their_first_day_waits(session: Session, vault: Vault) -> None:
+@pytest.mark.parametrize(("unit", "status"), [("1280", "waiting"), ("1281", "joined")])
+def test_person_erased_on_their_first_day_waits_only_in_that_unit(
+    session: Session, vault: Vault, unit: str, status: str
+) -> None:
     member = register(session, vault, joined_on=clock.today())
     leave(session, member.id)
     erase_member(session, locked(session, Member, member.id), lambda _: True)
-    assert Form(session, vault).confirm() == "waiting"
+    assert Form(session, vault, unit=unit).confirm() == status
 
 
 @pytest.mark.parametrize("is_member", [True, False])
@@ -423,7 +426,7 @@ def test_invented_namesake_elsewhere_stops_no_joining(session: Session, vault: V
     with context.working_on(context.NOTHING.of("registrar", "1281")):
         register(session, vault, unit="1281")
     form = Form(session, vault)
-    assert (form.letter().code, form.confirm()) == (form.code, "waiting")
+    assert (form.letter().code, form.confirm()) == (form.code, "joined")
     form.approve()
     assert session.get_one(Member, form.row.id).unit == "1280"
 

@@ -11,7 +11,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock, context
-from infra.errors import Forbidden
+from infra.domain.correspondence.weeks import WeekRequest
+from infra.errors import Invalid
 from infra.events.outbox import OutboxRow
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import schema_of
@@ -19,28 +20,35 @@ from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.joining.applications.queries import list_waiting
 from services.membership.member_details.access_log import Access, accesses_to_member
-from services.membership.member_details.confirmation import (
-    LikelyMatch,
-    UndecidedMatch,
-    confirm_member,
-    log_comparison,
-)
+from services.membership.member_details.confirmation import confirm_member
+from services.membership.member_details.identities import MAX_SHARING
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
-from services.membership.register.duplicates import count_duplicates
+from services.membership.register import duplicates
+from services.membership.register.correspondence.weeks import count_people
+from services.membership.register.duplicates import (
+    DifferentRequest,
+    LikelyMatch,
+    PairResponse,
+    PairsQuery,
+)
 from services.membership.register.fee_system.changes import blind_index_of, read_replaced
-from services.membership.register.likely_matches import dismiss_match, list_matches, merge_match
 from services.membership.register.memberships import (
     DepartureRequest,
     RejoinRequest,
     end_membership,
     rejoin_member,
 )
-from services.membership.register.merges import merge_members, void_merge
+from services.membership.register.merges import (
+    MergeRequest,
+    merge_as_rejoin,
+    merge_members,
+    void_merge,
+)
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import RoleRequest, start_role
 from services.metrics.counting import goal_rules, schemas
@@ -49,7 +57,6 @@ from tests.membership.joining.applicants import (
     BORN,
     Form,
     leave,
-    published,
     register,
     require_approval,
 )
@@ -71,12 +78,19 @@ def pay(session: Session, vault: Vault, member: Member) -> None:
     update_member(session, member, MemberPatch(paid_until=clock.today()), vault)
 
 
-def only_match(session: Session) -> LikelyMatch:
-    return session.scalars(select(LikelyMatch)).one()
+def listed(session: Session, unit: str = "SE", **filters: Any) -> list[PairResponse]:
+    query = PairsQuery(unit=unit, **filters)
+    rows = duplicates.list_duplicates(session, lock_tree(session), query).items
+    return duplicates.describe_pairs(session, None, query, rows)
 
 
-def count_listed(session: Session, unit: str = "SE") -> int:
-    return list_matches(session, lock_tree(session), None, UnitPageQuery(unit=unit)).total
+def expel(session: Session, member: Member) -> None:
+    end_membership(session, member, DepartureRequest(left_on=clock.today(), reason="exclusion"))
+
+
+def merge_rejoining(session: Session, vault: Vault, member: Member, earlier: Member) -> None:
+    request = MergeRequest(into=earlier.id, rejoins=True)
+    merge_as_rejoin(session, lock_tree(session), vault, member.id, request, anywhere)
 
 
 @pytest.mark.parametrize(
@@ -113,31 +127,64 @@ def test_register_details_make_a_likely_match(
 ) -> None:
     register(session, vault, **{"birth_date": None, **stored})
     join_anew(session, vault, **typed)
-    assert session.scalar(select(LikelyMatch.reasons)) == reasons
+    assert [each.reasons for each in listed(session)] == ([reasons] if reasons else [])
 
 
-def test_joiner_sees_the_same_with_and_without_a_match(session: Session, vault: Vault) -> None:
-    register(session, vault, birth_date=BORN)
+@pytest.mark.parametrize("needs_approval", [False, True])
+@pytest.mark.parametrize("shared", ["name", "phone", "email", "name email"])
+def test_branch_and_joiner_see_the_same_with_and_without_a_match_elsewhere(
+    session: Session, vault: Vault, shared: str, needs_approval: bool
+) -> None:
+    expel(session, register(session, vault, unit="0180", birth_date=BORN))
+    require_approval(session, needs_approval)
     seen = []
-    for index, name in enumerate((ASA["name"], "Bo Ek")):
+    for name, unit, has_match in (("Bo Ek", "1280", True), ("Cia Alm", "1281", False)):
         session.flush()
         before = set(session.scalars(select(OutboxRow.id)))
-        member = join_anew(session, vault, name=name, email=f"{index}@example.se")
-        for match in session.scalars(select(LikelyMatch).filter_by(member_id=member.id)).all():
-            log_comparison(session, who="registrar", members=[member.id], purpose="x", what="list")
-            dismiss_match(session, match, anywhere)
+        details = {"name": name, "email": f"{unit}@example.se", "phone": f"+4670174{unit}"}
+        details |= {each: ASA[each] for each in shared.split() if has_match}
+        form = Form(session, vault, "", unit=unit, **details)
+        status = form.confirm()
+        with context.working_on(context.NOTHING.of("registrar", unit)):
+            waiting = list_waiting(session, form.tree, vault, UnitPageQuery(unit=unit)).items
+            hints = [
+                each.applicant and (each.applicant.known, each.applicant.likely) for each in waiting
+            ]
+            form.approve()
+            member = session.get_one(Member, form.row.id)
+            confirm_member(session, member)
+        [week] = count_people(session, form.tree, WeekRequest(unit=unit)).items
+        assert (len(listed(session)), member.confirmed_at is None) == (1, False)
+        for pair in listed(session):
+            ids = {"first": pair.first, "second": pair.second}
+            duplicates.log_comparison(
+                session, who="office", members=[*ids.values()], unit="SE", purpose="x", what="list"
+            )
+            if has_match:
+                duplicates.dismiss_duplicate(session, DifferentRequest(**ids), anywhere)
         events = select(OutboxRow.name).where(OutboxRow.id.not_in(before)).order_by(OutboxRow.id)
         export: Any = export_member(session, vault, member.id, is_own=True)
-        for row in export["address_changes"]:
-            del row["at"]
-        for row in export["applications"]:
-            del row["sent_at"]
-        export["member"] |= {"id": None, "personal": None}
+        sizes = {name: len(rows) for name, rows in export.items() if isinstance(rows, list)}
         log = accesses_to_member(session, [member.id], Paging()).items
-        seen.append((session.scalars(events).all(), export, log))
-    assert only_match(session).is_dismissed
+        seen.append((status, hints, week.like_expelled, session.scalars(events).all(), sizes, log))
+        if has_match:
+            duplicates.void_dismissal(session, DifferentRequest(**ids), anywhere)
     assert seen[0] == seen[1]
-    assert count_duplicates(session, lock_tree(session), "SE") == 0
+
+
+def test_shared_telephone_number_is_counted_only_within_the_unit(
+    session: Session, vault: Vault
+) -> None:
+    for number in range(MAX_SHARING):
+        register(session, vault, name=f"Påhittad {number}", email=None)
+    require_approval(session)
+    form = Form(session, vault, name="Bo Ek", email=NEW_ADDRESS)
+    form.confirm()
+    register(session, vault, unit="0180")
+    with context.working_on(context.NOTHING.of("registrar", "1280")):
+        [waiting] = list_waiting(session, form.tree, vault, UnitPageQuery(unit="1280")).items
+    assert waiting.applicant
+    assert len(waiting.applicant.likely) == MAX_SHARING
 
 
 def rejoin(session: Session, vault: Vault, member: Member) -> None:
@@ -157,30 +204,24 @@ def import_payment(session: Session, vault: Vault, member: Member) -> None:
     assert member.paid_until == clock.today()
 
 
-@pytest.mark.parametrize("action", [pay, import_payment, rejoin, absorb_confirmed])
-def test_nothing_confirms_an_undecided_match(
-    session: Session, vault: Vault, action: Callable[[Session, Vault, Member], None]
-) -> None:
-    register(session, vault, birth_date=BORN)
-    member = join_anew(session, vault)
-    action(session, vault, member)
-    assert (member.confirmed_at, published(session, "member_confirmed")) == (None, 0)
-    assert count_listed(session) == 1
-
-
-def test_undecided_match_gets_no_role(session: Session, vault: Vault) -> None:
-    register(session, vault, birth_date=BORN)
-    member = join_anew(session, vault)
+def appoint(session: Session, _: Vault, member: Member) -> None:
     request = RoleRequest(
         member_id=member.id, unit="1280", role="registrar", started_on=clock.today()
     )
-    with pytest.raises(UndecidedMatch):
-        start_role(session, lock_tree(session), request)
+    start_role(session, lock_tree(session), request)
 
 
-def test_approval_shows_the_match_and_confirms_after_dismissal(
-    session: Session, vault: Vault
+@pytest.mark.parametrize("action", [pay, import_payment, rejoin, absorb_confirmed, appoint])
+def test_match_delays_no_confirmation_and_stays_listed(
+    session: Session, vault: Vault, action: Callable[[Session, Vault, Member], None]
 ) -> None:
+    register(session, vault, name="Åsa Ek", birth_date=BORN)
+    member = join_anew(session, vault)
+    action(session, vault, member)
+    assert (member.confirmed_at is None, len(listed(session))) == (False, 1)
+
+
+def test_application_shows_a_match_in_the_registrars_units(session: Session, vault: Vault) -> None:
     require_approval(session)
     near = register(session, vault, birth_date=BORN)
     form = Form(session, vault, email=NEW_ADDRESS)
@@ -188,84 +229,75 @@ def test_approval_shows_the_match_and_confirms_after_dismissal(
     [waiting] = list_waiting(session, form.tree, vault, UnitPageQuery(unit="1280")).items
     assert waiting.applicant
     assert [each.member_id for each in waiting.applicant.likely] == [near.id]
-    form.approve()
-    assert published(session, "member_confirmed") == 0
-    assert session.get_one(Member, form.row.id).confirmed_at is None
-    dismiss_match(session, only_match(session), anywhere)
-    assert published(session, "member_confirmed") == 1
 
 
-@pytest.mark.parametrize("has_paid", [True, False])
-def test_last_dismissal_confirms_only_after_a_payment(
-    session: Session, vault: Vault, has_paid: bool
+@pytest.mark.parametrize("stored", [{"name": "Åsa Maria Öberg", "phone": None}, {"name": "Bo Ek"}])
+@pytest.mark.parametrize("is_expelled", [False, True])
+def test_match_reaches_only_the_units_that_contain_both(
+    session: Session, vault: Vault, stored: dict[str, Any], is_expelled: bool
 ) -> None:
-    register(session, vault, birth_date=BORN)
-    register(session, vault, name="Åsa Ek", birth_date=BORN)
+    earlier = register(session, vault, unit="1281", birth_date=BORN, **stored)
+    if is_expelled:
+        expel(session, earlier)
+    member, tree = join_anew(session, vault, phone=ASA["phone"]), lock_tree(session)
+
+    def to_do(unit: str) -> int:
+        return count_people(session, tree, WeekRequest(unit=unit)).items[0].like_expelled
+
+    units = ("1280", "1281", "skane")
+    assert [len(listed(session, unit)) for unit in units] == [0, 0, 1]
+    assert [to_do(unit) for unit in units] == [0, 0, is_expelled]
+    flagged = [each.expelled for each in listed(session, "skane", expelled=True)]
+    assert flagged == ([earlier.id] if is_expelled else [])
+    leave(session, member.id)
+    assert to_do("skane") == 0
+
+
+@pytest.mark.parametrize(
+    ("unit", "is_confirmed", "is_shown"),
+    [("1280", True, True), ("1280", False, False), ("skane", True, False)],
+)
+def test_log_shows_a_comparison_only_from_a_confirmed_members_own_unit(
+    session: Session, vault: Vault, unit: str, is_confirmed: bool, is_shown: bool
+) -> None:
     member = join_anew(session, vault)
-    if has_paid:
-        pay(session, vault, member)
-    states = []
-    for match in session.scalars(select(LikelyMatch)).all():
-        dismiss_match(session, match, anywhere)
-        states.append(member.confirmed_at is not None)
-    assert states == [False, has_paid]
+    if is_confirmed:
+        confirm_member(session, member)
+    duplicates.log_comparison(
+        session, who="registrar", members=[member.id], unit=unit, purpose="x", what="list"
+    )
+    assert len(accesses_to_member(session, [member.id], Paging()).items) == is_shown
+    assert session.scalars(select(Access.counted_on)).all() == [clock.today()]
 
 
-def test_match_in_another_branch_is_only_for_those_above(session: Session, vault: Vault) -> None:
-    earlier = register(session, vault, unit="1281", birth_date=BORN)
-    form = Form(session, vault, email=NEW_ADDRESS)
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
-        form.row.set_status("waiting")
-        [waiting] = list_waiting(session, form.tree, vault, UnitPageQuery(unit="1280")).items
-        assert waiting.applicant
-        assert waiting.applicant.likely == []
-        form.row.set_status("unconfirmed")
-    form.confirm()
-    assert [count_listed(session, unit) for unit in ("1280", "1281", "SE")] == [0, 0, 1]
-
-    def only_malmo(unit: str) -> None:
-        if unit != "1280":
-            raise Forbidden("Outside the unit.")
-
-    with pytest.raises(Forbidden):
-        dismiss_match(session, only_match(session), only_malmo)
-    with pytest.raises(Forbidden):
-        merge_match(session, form.tree, vault, only_match(session), only_malmo)
-    pay(session, vault, session.get_one(Member, form.row.id))
-    assert session.scalars(select(Access.what).filter_by(member_id=earlier.id)).all() == [
-        "duplicate"
-    ]
-
-
-@pytest.mark.parametrize(("has_left", "unit"), [(False, "1281"), (True, "1280")])
-def test_merge_keeps_earlier_record_with_the_new_address(
-    session: Session, vault: Vault, has_left: bool, unit: str
+def test_returning_member_keeps_the_former_record_with_the_new_address(
+    session: Session, vault: Vault
 ) -> None:
     earlier, tree = register(session, vault, unit="1281", birth_date=BORN), lock_tree(session)
-    if has_left:
-        leave(session, earlier.id)
     member = join_anew(session, vault)
+    with pytest.raises(Invalid):
+        merge_rejoining(session, vault, member, earlier)
+    leave(session, earlier.id)
     pay(session, vault, member)
     for _ in range(2):
-        assert (
-            merge_match(session, tree, vault, only_match(session), anywhere).member_id == earlier.id
-        )
-    assert (earlier.status, earlier.unit, earlier.paid_until) == ("member", unit, clock.today())
+        merge_rejoining(session, vault, member, earlier)
+    assert (earlier.status, earlier.unit, earlier.paid_until) == ("member", "1280", clock.today())
     personal = vault.decrypt(earlier.personal)
     assert (personal["email"], personal["phone"]) == (NEW_ADDRESS, ASA["phone"])
-    assert (member.status, count_listed(session)) == ("merged", 0)
+    assert (member.status, listed(session)) == ("merged", [])
 
     void_merge(session, tree, vault, member.id, anywhere)
     assert vault.decrypt(earlier.personal)["email"] == ASA["email"]
-    assert (earlier.status, earlier.unit) == ("left" if has_left else "member", "1281")
-    assert (member.confirmed_at, count_listed(session)) == (None, 1)
+    assert (earlier.status, earlier.unit, member.status) == ("left", "1281", "member")
 
 
-def test_merging_earlier_record_into_the_new_confirms_it(session: Session, vault: Vault) -> None:
-    earlier = register(session, vault, birth_date=BORN)
-    member = join_anew(session, vault)
-    merge_members(session, vault, earlier.id, member.id, anywhere)
-    assert member.confirmed_at is not None
+def test_former_member_of_another_unit_joins_at_once_and_can_be_merged(
+    session: Session, vault: Vault
+) -> None:
+    earlier = register(session, vault, unit="1281", birth_date=BORN)
+    leave(session, earlier.id)
+    merge_rejoining(session, vault, join_anew(session, vault, email=ASA["email"]), earlier)
+    assert (earlier.status, earlier.unit) == ("member", "1280")
 
 
 @pytest.mark.parametrize("side", ["earlier", "new"])
@@ -275,20 +307,16 @@ def test_match_follows_a_merge_into_a_third_record(
     earlier = register(session, vault, birth_date=BORN)
     member = join_anew(session, vault)
     third = join_anew(session, vault, name="Bo Ek", email="bo@example.se")
-    merge_members(session, vault, (member if side == "new" else earlier).id, third.id, anywhere)
-    assert not confirm_member(session, third if side == "new" else member)
-    assert count_listed(session) == 1
+    merged, other = (member, earlier) if side == "new" else (earlier, member)
+    merge_members(session, vault, merged.id, third.id, anywhere)
+    assert [{each.first, each.second} for each in listed(session)] == [{third.id, other.id}]
 
 
-def test_erasing_the_earlier_record_releases_the_confirmation(
-    session: Session, vault: Vault
-) -> None:
+def test_erasure_deletes_the_match(session: Session, vault: Vault) -> None:
     earlier = register(session, vault, birth_date=BORN)
     leave(session, earlier.id)
-    member = join_anew(session, vault)
-    pay(session, vault, member)
+    join_anew(session, vault)
     erase_member(session, earlier, lambda _: True)
-    assert member.confirmed_at is not None
     assert session.scalar(select(LikelyMatch)) is None
 
 
@@ -296,8 +324,9 @@ def test_undone_match_restores_the_address_in_the_fee_system(
     session: Session, vault: Vault
 ) -> None:
     earlier, tree = register(session, vault, birth_date=BORN, street="Torget 1"), lock_tree(session)
+    leave(session, earlier.id)
     member = join_anew(session, vault, city="Lund")
-    merge_match(session, tree, vault, only_match(session), anywhere)
+    merge_rejoining(session, vault, member, earlier)
     void_merge(session, tree, vault, member.id, anywhere)
     personal = vault.decrypt(earlier.personal)
     assert (personal["street"], personal["city"]) == ("Torget 1", None)
@@ -334,24 +363,7 @@ def test_undoing_a_match_with_a_former_member_restores_the_counters(
     end_membership(session, earlier, DepartureRequest(**left))
     member = join_anew(session, vault)
     before = counted(session)
-    merge_match(session, tree, vault, only_match(session), anywhere)
+    merge_rejoining(session, vault, member, earlier)
     void_merge(session, tree, vault, member.id, anywhere)
     assert counted(session) == before
     assert (earlier.joined, earlier.left_on, earlier.reason) == (joined_on, *left.values())
-
-
-@pytest.mark.parametrize("way", ["approval", "rejoin"])
-def test_earlier_members_log_names_who_could_infer_the_match(
-    session: Session, vault: Vault, way: str
-) -> None:
-    earlier = register(session, vault, unit="0180", birth_date=BORN)
-    require_approval(session, way == "approval")
-    form = Form(session, vault, email=NEW_ADDRESS)
-    form.confirm()
-    with context.working_on(context.NOTHING.of("registrar", "1280")):
-        form.approve()
-        if way == "rejoin":
-            rejoin(session, vault, session.get_one(Member, form.row.id))
-    assert session.scalars(select(Access.who).filter_by(member_id=earlier.id)).all() == [
-        "registrar"
-    ]

@@ -9,16 +9,15 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.errors import Forbidden, Invalid
-from infra.validation.query_strings import UnitPageQuery
-from services.membership.member_details.identities import erase_identity_indexes
+from services.membership.member_details.identities import MAX_SHARING, erase_identity_indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.duplicates import (
-    MAX_SHARING,
     REASONS,
     DifferentRequest,
+    PairsQuery,
     dismiss_duplicate,
     list_duplicates,
 )
@@ -41,7 +40,7 @@ def join_all_in(session: Session, vault: Vault, *requests: MemberRequest) -> lis
 def duplicate_pairs(session: Session, unit: str = "SE", limit: int = 100) -> list[tuple[Any, ...]]:
     """Return (first id, second id, reasons) for each probable duplicate pair in the unit."""
     rows: list[tuple[Any, ...]] = []
-    query = UnitPageQuery(unit=unit, limit=limit, cursor=None)
+    query = PairsQuery(unit=unit, limit=limit, cursor=None)
     tree = lock_tree(session)
     while True:
         page = list_duplicates(session, tree, query)
@@ -81,6 +80,18 @@ def test_duplicate_check_derives_birth_date_from_personal_number(
     first, second = join_all_in(session, vault, *requests)
 
     assert duplicate_pairs(session) == [(first, second, ["name_and_birth_date"])]
+
+
+def test_members_with_different_personal_numbers_are_no_pair(
+    session: Session, vault: Vault
+) -> None:
+    numbers = (personal_number_of("19800102"), personal_number_of("19800103"))
+    couple = (join_request(**FAMILY, birth_date=None, personal_number=each) for each in numbers)
+    join_all_in(session, vault, *couple)
+    assert duplicate_pairs(session) == []
+
+    join_all_in(session, vault, join_request(**FAMILY))
+    assert len(duplicate_pairs(session)) == 2
 
 
 def test_pair_is_listed_once_with_all_reasons(session: Session, vault: Vault) -> None:

@@ -86,7 +86,8 @@ def test_batch_rejects_second_occurrence_of_same_person(membership: Client) -> N
 
 def test_pair_is_listed_until_dismissed(membership: Client) -> None:
     ids = sorted(
-        post_person(membership, unit="1060", email="vi@example.se")["id"] for _ in range(2)
+        post_person(membership, unit="1060", email="vi@example.se", personal_number=None)["id"]
+        for _ in range(2)
     )
     pair = {"first": ids[0], "second": ids[1]}
 
@@ -101,7 +102,10 @@ def test_pair_is_listed_until_dismissed(membership: Client) -> None:
 
 
 def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) -> None:
-    bodies = [post_person(membership, unit="0860", email="tre@example.se") for _ in range(3)]
+    bodies = [
+        post_person(membership, unit="0860", email="tre@example.se", personal_number=None)
+        for _ in range(3)
+    ]
     names = {body["id"]: body["name"] for body in bodies}
 
     page = membership.get("/duplicates?unit=0860&limit=2", purpose="Städning")
@@ -109,6 +113,20 @@ def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) 
     pair, _ = page["items"]
     assert (page["total"], pair["names"]) == (3, [names[pair["first"]], names[pair["second"]]])
     assert membership.access_log(pair["first"])[0]["purpose"] == "Städning"
+
+
+def test_comparing_across_branches_is_withheld_from_both_members(membership: Client) -> None:
+    same = {"email": "granne@example.se", "personal_number": None}
+    first, second = sorted(post_person(membership, unit=u, **same)["id"] for u in ("0880", "0881"))
+    path = f"/duplicates?first={first}&second={second}"
+
+    [pair] = membership.get(f"{path}&unit=SE", purpose="Jämföra")["items"]
+
+    assert [each["personal"]["email"] for each in pair["members"]] == [same["email"]] * 2
+    logs = (membership.access_log(each) for each in (first, second))
+    assert [entry["is_withheld"] for log in logs for entry in log] == [True, True]
+    assert membership.get(f"{path}&unit=0880", purpose="Jämföra")["items"] == []
+    assert "members" not in membership.get(f"{path}&unit=SE")["items"][0]
 
 
 @pytest.mark.parametrize("stale", ["revision", "into_revision"])
@@ -155,7 +173,10 @@ def test_invalid_merge_target_returns_422(membership: Client, into: Any) -> None
 
 
 def test_listing_duplicates_is_treated_as_personal_data_access(membership: Client) -> None:
-    ids = [post_person(membership, unit="1081", email="du@example.se")["id"] for _ in range(2)]
+    ids = [
+        post_person(membership, unit="1081", email="du@example.se", personal_number=None)["id"]
+        for _ in range(2)
+    ]
     token = membership.token("membership:read membership:write")
     path = "/duplicates?unit=1081"
     assert membership.send("GET", path, token=token).status_code == 403

@@ -11,7 +11,6 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Invalid
-from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.identities import Duplicate, update_identity_indexes
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
@@ -24,6 +23,7 @@ from services.membership.organisation.units import (
 from services.membership.register import new_memberships
 from services.membership.register.duplicates import (
     DifferentRequest,
+    PairsQuery,
     dismiss_duplicate,
     list_duplicates,
 )
@@ -168,7 +168,7 @@ def test_duplicate_list_is_paginated_on_postgresql(
 
     with small_postgresql.read_only() as session:
         tree = load_tree(session)
-        query = UnitPageQuery(unit="syd", limit=1, cursor=None)
+        query = PairsQuery(unit="syd", limit=1, cursor=None)
         first = list_duplicates(session, tree, query)
         second = list_duplicates(session, tree, replace(query, cursor=first.next))
 

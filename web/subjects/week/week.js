@@ -18,6 +18,7 @@ import { nameOf } from "../goals/goal_card.js";
 const MAX_THINGS = 3;
 /** @type {Record<Thing["kind"], IconName>} */
 const ICONS = {
+  check_expelled: "users",
   call_newcomers: "phone",
   call_prospects: "phone",
   invite_to_course: "graduation-cap",
@@ -59,6 +60,7 @@ function reasonOf(thing) {
     const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
     return t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
   }
+  if (kind === "check_expelled") return t("week.why.expelled");
   if (kind === "fill_role") return t("week.why.willing", { count });
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
@@ -68,6 +70,7 @@ function reasonOf(thing) {
 
 /** The address of the list that a thing has counted. @param {Thing} thing */
 function listOf({ kind }) {
+  if (kind === "check_expelled") return addressOf("/members/duplicates", { list: "expelled" });
   if (kind === "call_newcomers") return addressOf("/calls", { list: "newcomers" });
   if (kind === "call_prospects") return addressOf("/calls", { list: "prospects" });
   if (kind === "support_branches") return addressOf("/", { list: "unplanned" });

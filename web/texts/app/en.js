@@ -81,10 +81,9 @@ export default {
   "applications.likely": "May be in the register",
   "applications.member": "Is already a member",
   "applications.none":
-    "Nobody is waiting. People who join on the web come here if {party.the} requires approval, or if their e-mail address is already in the register.",
+    "Nobody is waiting. People who join on the web come here if {party.the} requires approval, or if a present or former member here has their e-mail address.",
   "applications.same_address": "Same e-mail as somebody in the register",
   "applications.sent": "Applied",
-  "applications.undecided": { one: "{count} waits for your decision.", other: "{count} wait for your decision." },
   "applications.waiting": "Waiting for approval",
 
   "associations.close": "Close down",
@@ -759,7 +758,9 @@ export default {
   "doors.zoom_out": "Zoom out",
 
   "duplicates.about": "Members who may be the same person.",
+  "duplicates.about_expelled": "Members who may be the same person as an expelled member.",
   "duplicates.address": "Address",
+  "duplicates.all": "Show all possible duplicates",
   "duplicates.and": "and",
   "duplicates.birth_date": "Date of birth",
   "duplicates.compare": "Compare",
@@ -771,6 +772,8 @@ export default {
   "duplicates.email": "E-mail",
   "duplicates.ends_membership":
     "The record that you keep has left {party.the}, so the person is not a member afterwards, and their roles end.",
+  "duplicates.erased": "Erased member",
+  "duplicates.expelled": "Expelled",
   "duplicates.gone": "One of them has already been merged or erased.",
   "duplicates.joined_on": "Joined",
   "duplicates.keep": "Keep record {number}",
@@ -781,9 +784,12 @@ export default {
   "duplicates.merge": "Merge",
   "duplicates.merged": "The records are merged.",
   "duplicates.name": "Name",
+  "duplicates.name_and_address": "Name and address",
   "duplicates.name_and_birth_date": "Name and date of birth",
+  "duplicates.name_and_branch": "Name and {branch.one}",
   "duplicates.none":
     "No possible duplicates. Members appear here if they share a number, an e-mail address, a telephone, or both name and date of birth.",
+  "duplicates.none_expelled": "No member resembles an expelled member.",
   "duplicates.other_numbers": "They have different personal numbers, so they are probably two people.",
   "duplicates.paid_until": "Paid until",
   "fees.confirms":
@@ -840,10 +846,13 @@ export default {
   "duplicates.personal_number": "Personal number",
   "duplicates.phone": "Telephone",
   "duplicates.question": "Is this the same person?",
+  "duplicates.rejoins":
+    "The former member rejoins with the new contact details, and whoever reads that e-mail address can sign in. Anybody can type another person's name, so first check by the former telephone number or postal address.",
   "duplicates.same_record": "This is the same record twice. Choose another member.",
   "duplicates.shared": "Share",
   "duplicates.stale": "Somebody changed the details while you compared, so nothing was merged. Read them again.",
   "duplicates.status": "Membership",
+  "duplicates.unlisted": "They are no longer listed as possible duplicates.",
   "duplicates.union": "Trade union",
   "duplicates.unit": "Unit",
 
@@ -1699,31 +1708,6 @@ export default {
   "mailings.unit": "Unit",
   "mailings.when": "Start",
   "mailings.will_get": { one: "{count} member will get it", other: "{count} members will get it" },
-
-  "matches.about":
-    "They joined on the web, and stay unconfirmed until you decide. Anybody can type another person's name, so check by the earlier record's telephone or address.",
-  "matches.born": "Born {day}",
-  "matches.decision": "Decision",
-  "matches.dismiss": "Two people",
-  "matches.dismiss_about":
-    "{name} keeps the new record. A payment or a welcome call then confirms it, also one that has already happened. This cannot be undone.",
-  "matches.dismiss_title": "Are they two people?",
-  "matches.earlier": "In the register",
-  "matches.merge": "Same person",
-  "matches.merge_about":
-    "The earlier record of {name} remains, with the new contact details. Whoever reads {email} can then sign in to it.",
-  "matches.merge_action": "Merge",
-  "matches.merge_former": "The person is a member again, in {unit}.",
-  "matches.merge_present": "The person stays in {unit}, and does not count as a recruit.",
-  "matches.merge_title": "Is it the same person?",
-  "matches.new": "Joined now",
-  "matches.reason.name_and_address": "Name and address",
-  "matches.reason.name_and_birth_date": "Name and date of birth",
-  "matches.reason.name_and_branch": "Name and {branch.one}",
-  "matches.reason.phone": "Telephone",
-  "matches.reasons": "In common",
-  "matches.title": "May already be in the register",
-  "matches.typed": "Typed in the form",
 
   "me.visibility.off": "Not shown",
   "me.visibility.on": "Shown",
@@ -3615,6 +3599,10 @@ export default {
   "week.missing": "A part of Samtal does not answer, so there may be more to do than is shown.",
   "week.more": "Show {count} more",
   "week.fewer": "Show only three",
+  "week.check_expelled": {
+    one: "Check a match with an expelled member",
+    other: "Check {count} matches with expelled members",
+  },
   "week.call_newcomers": { one: "Call a new member", other: "Call {count} new members" },
   "week.call_prospects": { one: "Call a prospect", other: "Call {count} prospects" },
   "week.offer_course": "{count} must be offered member education",
@@ -3627,6 +3615,7 @@ export default {
     other: "{count} {branch.other} have nothing planned",
   },
   "week.why.waiting": { one: "Has waited since {day}.", other: "One of them has waited since {day}." },
+  "week.why.expelled": "A current member resembles somebody who was expelled.",
   "week.why.today": "Due for a call today.",
   "week.why.deadline": "The first by {day}.",
   "week.why.late": "The first deadline passed on {day}.",

@@ -80,10 +80,9 @@ export default {
   "applications.likely": "Kan finnas i registret",
   "applications.member": "Är redan medlem",
   "applications.none":
-    "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande eller om deras e-postadress redan finns i registret.",
+    "Ingen väntar. Hit kommer de som går med på webben, om {party.the} kräver godkännande eller om en nuvarande eller tidigare medlem här har deras e-postadress.",
   "applications.same_address": "Samma e-post som någon i registret",
   "applications.sent": "Ansökte",
-  "applications.undecided": { one: "{count} väntar på ditt beslut.", other: "{count} väntar på ditt beslut." },
   "applications.waiting": "Väntar på godkännande",
 
   "associations.close": "Lägg ner",
@@ -750,7 +749,9 @@ export default {
   "doors.zoom_out": "Längre bort",
 
   "duplicates.about": "Medlemmar som kan vara samma person.",
+  "duplicates.about_expelled": "Medlemmar som kan vara samma person som en utesluten medlem.",
   "duplicates.address": "Adress",
+  "duplicates.all": "Visa alla möjliga dubbletter",
   "duplicates.and": "och",
   "duplicates.birth_date": "Födelsedatum",
   "duplicates.compare": "Jämför",
@@ -762,6 +763,8 @@ export default {
   "duplicates.email": "E-post",
   "duplicates.ends_membership":
     "Posten som du behåller har lämnat {party.the}, så personen är inte medlem efteråt, och uppdragen avslutas.",
+  "duplicates.erased": "Raderad medlem",
+  "duplicates.expelled": "Utesluten",
   "duplicates.gone": "En av dem har redan slagits ihop eller raderats.",
   "duplicates.joined_on": "Gick med",
   "duplicates.keep": "Behåll post {number}",
@@ -772,9 +775,12 @@ export default {
   "duplicates.merge": "Slå ihop",
   "duplicates.merged": "Posterna är sammanslagna.",
   "duplicates.name": "Namn",
+  "duplicates.name_and_address": "Namn och adress",
   "duplicates.name_and_birth_date": "Namn och födelsedatum",
+  "duplicates.name_and_branch": "Namn och {branch.one}",
   "duplicates.none":
     "Inga möjliga dubbletter. Här visas medlemmar med samma nummer, e-post eller telefon, eller samma namn och födelsedatum.",
+  "duplicates.none_expelled": "Ingen medlem liknar en utesluten medlem.",
   "duplicates.other_numbers": "De har olika personnummer, så de är troligen två personer.",
   "duplicates.paid_until": "Betald till",
   "fees.confirms":
@@ -832,10 +838,13 @@ export default {
   "duplicates.personal_number": "Personnummer",
   "duplicates.phone": "Telefon",
   "duplicates.question": "Är det samma person?",
+  "duplicates.rejoins":
+    "Den tidigare medlemmen går med igen med de nya kontaktuppgifterna, och den som läser den e-postadressen kan logga in. Vem som helst kan skriva någon annans namn, så kontrollera först via det tidigare telefonnumret eller postadressen.",
   "duplicates.same_record": "Det är samma post två gånger. Välj en annan medlem.",
   "duplicates.shared": "Har samma",
   "duplicates.stale": "Någon ändrade uppgifterna medan du jämförde, så inget är sammanslaget. Läs dem igen.",
   "duplicates.status": "Medlemskap",
+  "duplicates.unlisted": "De visas inte längre som möjliga dubbletter.",
   "duplicates.union": "Fackförbund",
   "duplicates.unit": "Enhet",
 
@@ -1692,31 +1701,6 @@ export default {
   "mailings.unit": "Enhet",
   "mailings.when": "Start",
   "mailings.will_get": { one: "{count} medlem får mejlet", other: "{count} medlemmar får mejlet" },
-
-  "matches.about":
-    "De gick med på webben, och är obekräftade tills du har avgjort. Vem som helst kan skriva någon annans namn, så kontrollera via telefonen eller adressen i den tidigare posten.",
-  "matches.born": "Född {day}",
-  "matches.decision": "Beslut",
-  "matches.dismiss": "Två personer",
-  "matches.dismiss_about":
-    "{name} behåller den nya posten. En betalning eller en välkomstringning bekräftar den då, också om det redan har skett. Det går inte att ångra.",
-  "matches.dismiss_title": "Är det två personer?",
-  "matches.earlier": "I registret",
-  "matches.merge": "Samma person",
-  "matches.merge_about":
-    "Den tidigare posten för {name} blir kvar, med de nya kontaktuppgifterna. Den som läser {email} kan då logga in på den.",
-  "matches.merge_action": "Slå ihop",
-  "matches.merge_former": "Personen blir medlem igen, i {unit}.",
-  "matches.merge_present": "Personen hör fortfarande till {unit}, och räknas inte som värvad.",
-  "matches.merge_title": "Är det samma person?",
-  "matches.new": "Gick med nu",
-  "matches.reason.name_and_address": "Namn och adress",
-  "matches.reason.name_and_birth_date": "Namn och födelsedag",
-  "matches.reason.name_and_branch": "Namn och {branch.one}",
-  "matches.reason.phone": "Telefon",
-  "matches.reasons": "Gemensamt",
-  "matches.title": "Kan redan finnas i registret",
-  "matches.typed": "Skrev i formuläret",
 
   "me.visibility.off": "Visas inte",
   "me.visibility.on": "Visas",
@@ -3589,6 +3573,10 @@ export default {
   "week.missing": "En del av Samtal svarar inte, så det kan finnas mer att göra än vad som visas.",
   "week.more": "Visa {count} till",
   "week.fewer": "Visa bara tre",
+  "week.check_expelled": {
+    one: "Kontrollera en träff på en utesluten medlem",
+    other: "Kontrollera {count} träffar på uteslutna medlemmar",
+  },
   "week.call_newcomers": { one: "Ring en ny medlem", other: "Ring {count} nya medlemmar" },
   "week.call_prospects": { one: "Ring en intresserad", other: "Ring {count} intresserade" },
   "week.offer_course": "{count} ska erbjudas medlemsutbildning",
@@ -3601,6 +3589,7 @@ export default {
     other: "{count} {branch.other} har inget planerat",
   },
   "week.why.waiting": { one: "Har väntat sedan {day}.", other: "En av dem har väntat sedan {day}." },
+  "week.why.expelled": "En nuvarande medlem liknar någon som har uteslutits.",
   "week.why.today": "Dags att ringa i dag.",
   "week.why.deadline": "Den första senast {day}.",
   "week.why.late": "Tiden för den första gick ut {day}.",

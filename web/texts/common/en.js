@@ -307,7 +307,6 @@ export default {
     "{Party.the} cannot be without its {role.leadership}. Appoint a successor first, and then end this role.",
   "refusal.later_merge_exists": "The remaining record has since been merged with another. Undo that merge first.",
   "refusal.malformed": "Samtal could not read the request. Reload the page and try again.",
-  "refusal.match_outdated": "The match has already been decided, or the new member has left. Reload the page.",
   "refusal.member_erased_or_merged": "The member has been erased, or merged with another record.",
   "refusal.member_has_roles_in_unit": "The member has roles in the unit that was wrong. End or void them first.",
   "refusal.member_holds_role":
@@ -387,8 +386,6 @@ export default {
     "The member is not owed this training, or belongs to a unit that you do not have access to.",
   "refusal.unauthorized": "You are no longer signed in. Reload the page and sign in.",
   "refusal.unavailable": "Samtal is not available right now. Try again in a moment.",
-  "refusal.undecided_match":
-    "The person may already be in the register. The {role.register} must decide that first, under Applications. If they are not listed there, ask the {role.register} of the level above.",
   "refusal.unit_closed":
     "The unit has been closed down. Use a unit that is open. A former member can rejoin in another unit.",
   "refusal.unit_code_in_use": "Another unit has the same code. Choose another name.",

@@ -313,7 +313,6 @@ export default {
   "refusal.later_merge_exists":
     "Den kvarvarande posten har sedan slagits ihop med en annan. Ångra den sammanslagningen först.",
   "refusal.malformed": "Samtal kunde inte läsa det som skickades. Ladda om sidan och försök igen.",
-  "refusal.match_outdated": "Träffen är redan avgjord, eller så har den nya medlemmen gått ur. Ladda om sidan.",
   "refusal.member_erased_or_merged": "Medlemmen har raderats, eller slagits ihop med en annan post.",
   "refusal.member_has_roles_in_unit": "Medlemmen har uppdrag i den felaktiga enheten. Avsluta eller stryk dem först.",
   "refusal.member_holds_role":
@@ -393,8 +392,6 @@ export default {
     "Medlemmen ska inte erbjudas den här utbildningen, eller hör till en enhet som du inte har tillgång till.",
   "refusal.unauthorized": "Du är inte längre inloggad. Ladda om sidan och logga in.",
   "refusal.unavailable": "Samtal går inte att nå just nu. Försök igen om en stund.",
-  "refusal.undecided_match":
-    "Personen kan redan finnas i registret. En {role.register} måste först avgöra det, under Ansökningar. Står personen inte där får du fråga en {role.register} på nivån ovanför.",
   "refusal.unit_closed":
     "Enheten är nedlagd. Använd en som finns kvar. En tidigare medlem kan gå med igen i en annan enhet.",
   "refusal.unit_code_in_use": "En annan enhet har samma kod. Välj ett annat namn.",

@@ -66,7 +66,6 @@ export default {
   "title.merged": "Merged duplicates",
   "title.unsent_changes": "Changes that the fee system may lack",
   "title.merges": "Details before a merge",
-  "title.not_duplicates": "Other members who resemble you",
   "title.obligations": "Training that you are owed",
   "title.offer_to_lead": "Offer to lead activities",
   "title.offers": "Offers",

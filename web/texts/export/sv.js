@@ -66,7 +66,6 @@ export default {
   "title.merged": "Sammanslagna dubbletter",
   "title.unsent_changes": "Ändringar som avgiftssystemet kan sakna",
   "title.merges": "Uppgifter före sammanslagning",
-  "title.not_duplicates": "Andra medlemmar som liknar dig",
   "title.obligations": "Utbildning du har rätt till",
   "title.offer_to_lead": "Erbjudande att leda möten",
   "title.offers": "Erbjudanden",

@@ -16,7 +16,6 @@ export default {
   "purpose.leader": "Choosing an activity's leader",
   "purpose.letters": "Letters to members without e-mail",
   "purpose.list": "List of members",
-  "purpose.matches": "Comparing a new member with the register",
   "purpose.mentor_choice": "Choosing a mentor",
   "purpose.mentorships": "Mentorships",
   "purpose.missed": "Who did not get a mailing",

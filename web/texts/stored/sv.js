@@ -16,7 +16,6 @@ export default {
   "purpose.leader": "Val av ledare för ett möte",
   "purpose.letters": "Brev till medlemmar utan e-post",
   "purpose.list": "Medlemslista",
-  "purpose.matches": "Jämförelse av en ny medlem med registret",
   "purpose.mentor_choice": "Val av mentor",
   "purpose.mentorships": "Mentorskap",
   "purpose.missed": "Vilka ett utskick inte nådde",

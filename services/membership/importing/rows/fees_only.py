@@ -17,7 +17,6 @@ from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.confirmation import undecided_matches
 from services.membership.member_details.formats import fold_name, typed_words
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
@@ -50,17 +49,18 @@ class FeesImport(RegisterImport):
         ]
 
     def _find_by_name(self, row: RegisterRow) -> Member | None:
-        """Search the members who lack a member number for the one with the row's name.
+        """Return the member with the row's name, if they lack a member number.
 
-        The row's unit must match too, or else its joining date. Returns None unless one matches.
+        The row's unit must match too, or else its joining date. Returns None if the row could mean
+        several members, because anybody can join under a paying member's name.
         """
         if not row.name:
             return None
         query = select(Member).where(
-            Member.is_current(),
-            Member.member_number_index.is_(None),
-            *may_have_name(self.vault, Member, typed_words(row.name)),
+            Member.is_current(), *may_have_name(self.vault, Member, typed_words(row.name))
         )
+        if row.member_number:
+            query = query.where(Member.member_number_index.is_(None))
         namesakes = [
             member
             for member in self.session.scalars(query)
@@ -72,12 +72,7 @@ class FeesImport(RegisterImport):
             )
             and fold_name(self.vault.decrypt(member.personal)["name"]) == fold_name(row.name)
         ]
-        if len(namesakes) != 1:
-            return None
-        # Wait for the registrar's decision, since anybody can join under a paying member's name.
-        if matches := undecided_matches(self.session, namesakes[0]):
-            # The new member's own access log must not reveal whether there is a match.
-            self.revealed.update([namesakes[0].id], (each.earlier_id for each in matches))
+        if len(namesakes) != 1 or namesakes[0].member_number_index is not None:
             return None
         return namesakes[0]
 

@@ -4,7 +4,6 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import count
-from uuid import UUID
 
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
@@ -18,7 +17,6 @@ from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.files.places import LOCAL_KINDS
 from services.membership.importing.files.spellings import WORDS
 from services.membership.importing.rows.schemas import RegisterRow, RowRole, is_for_one
-from services.membership.member_details.confirmation import UndecidedMatch
 from services.membership.member_details.member import Member
 from services.membership.roles.held_roles import RoleRequest, single_role_of, start_role
 from services.membership.roles.holders import APPOINT_SCOPE
@@ -35,7 +33,6 @@ class RowRoles:
     tree: Tree
     reaches: Callable[[str], bool]
     answers: Mapping[str, str]
-    revealed: set[UUID]
 
     def start(self, member: Member, row: RegisterRow) -> Iterator[Finding]:
         """Give the member the row's roles that they lack, and yield import notes on those roles."""
@@ -116,9 +113,7 @@ class RowRoles:
                     is_start_known=day == since,
                     veteran=not since or clock.add_months(since, NEW_ROLE_MONTHS) < clock.today(),
                 )
-        except Problem as problem:
-            if isinstance(problem, UndecidedMatch):
-                self.revealed.update(problem.member_ids)
+        except Problem:
             return Finding("role_refused", "roles", question.detail)
         return question
 

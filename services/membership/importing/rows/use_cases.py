@@ -73,8 +73,6 @@ class RegisterImport:
     """The fields that the rows have changed, by member id."""
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended."""
-    revealed: set[UUID] = field(default_factory=set)
-    """The members whose existence an error message reveals to the importer, for the access log."""
 
     people: list[Indexes] = field(default_factory=list)
     """The blind indexes of each row that was passed to `store`, in order."""
@@ -220,7 +218,7 @@ class RegisterImport:
 
     def _appoint(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
         member = self.session.get_one(Member, outcome.id)
-        roles = RowRoles(self.session, self.tree, self.reaches, self.answers, self.revealed)
+        roles = RowRoles(self.session, self.tree, self.reaches, self.answers)
         findings = list(roles.start(member, row))
         self.findings[n] += findings
         if outcome.created or all(each.answer in (None, SKIP) for each in findings):

@@ -1,16 +1,17 @@
 """Finds an applicant's existing records in the register.
 
 Only the confirmed e-mail address, or an earlier form's token, identifies an applicant. Anybody can
-type a stranger's name and birthday, so those only make a likely match for a registrar to decide.
+type a stranger's name and birthday, so those only make a likely match, for the duplicates list.
 """
 
 from datetime import date
+from uuid import UUID
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
+from infra.domain.tree import ROOT, Tree
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import (
     Application,
@@ -18,10 +19,9 @@ from services.membership.joining.applications.models import (
     blind_index_of_email,
     details_of,
 )
-from services.membership.joining.applications.schemas import KnownMember
+from services.membership.joining.applications.schemas import KnownMember, Reason
 from services.membership.joining.prospects.models import InterestToken, Prospect
 from services.membership.joining.prospects.queries import without_members
-from services.membership.member_details.confirmation import Reason
 from services.membership.member_details.formats import (
     birth_date_of,
     fold_name,
@@ -30,15 +30,13 @@ from services.membership.member_details.formats import (
 )
 from services.membership.member_details.identities import (
     LONG_PREFIX,
+    MAX_SHARING,
     NameWord,
     blocks,
     caller_unit,
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
-
-MAX_SHARING_PHONE = 10
-"""A phone number is ignored in matching if more members than this share it, as in an office."""
 
 
 def find_member(
@@ -100,27 +98,43 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
 
 def find_likely_members(
     session: Session, tree: Tree, vault: Vault, application: Application
-) -> dict[Member, list[Reason]]:
-    """Return the present and former members in any unit who may be the applicant, and why."""
+) -> dict[UUID, list[Reason]]:
+    """Return the ids of the members in the caller's units who may be the applicant, and why."""
+    unit = caller_unit() or ROOT
+    likely = find_similar_names(session, tree, vault, application, unit)
+    if phone := details_of(vault, application)["phone"]:
+        sharing = _members_of(tree, unit).where(Member.phone_index == vault.index("phone", phone))
+        members = session.scalars(sharing.limit(MAX_SHARING + 1)).all()
+        for member in members if len(members) <= MAX_SHARING else ():
+            likely.setdefault(member.id, []).append("phone")
+    return likely
+
+
+def find_similar_names(
+    session: Session, tree: Tree, vault: Vault, application: Application, unit: str
+) -> dict[UUID, list[Reason]]:
+    """Return the ids of the members in `unit` whose name and one more detail fit the applicant."""
     details = details_of(vault, application)
     branches = (
         each for each in tree.path(application.unit) if tree.check_known(each).kind == "branch"
     )
     branch = next(branches, application.unit)
-    others = select(Member).where(
-        Member.status.in_(("member", "left")), ~Member.has_code_name, Member.id != application.id
-    )
-    likely: dict[Member, list[Reason]] = {}
-    for member in session.scalars(others.where(_shares_name(tree, vault, details["name"], branch))):
+    named = _members_of(tree, unit).where(_shares_name(tree, vault, details["name"], branch))
+    likely = {}
+    for member in session.scalars(named):
         is_in_branch = tree.within(member.unit, branch)
         if reasons := _compare(details, vault.decrypt(member.personal), is_in_branch=is_in_branch):
-            likely[member] = reasons
-    if phone := details["phone"]:
-        sharing = others.where(Member.phone_index == vault.index("phone", phone))
-        members = session.scalars(sharing.limit(MAX_SHARING_PHONE + 1)).all()
-        for member in members if len(members) <= MAX_SHARING_PHONE else ():
-            likely.setdefault(member, []).append("phone")
+            likely[member.id] = reasons
     return likely
+
+
+def _members_of(tree: Tree, unit: str) -> Select[Member]:
+    """Select the present and former members of a unit and its descendants."""
+    return select(Member).where(
+        Member.status.in_(("member", "left")),
+        ~Member.has_code_name,
+        is_within(Member.unit, tree, unit),
+    )
 
 
 def _shares_name(tree: Tree, vault: Vault, name: str, branch: str) -> ColumnElement[bool]:

@@ -82,11 +82,10 @@ def list_waiting(
 
 def _applicant(session: Session, tree: Tree, vault: Vault, application: Application) -> Applicant:
     details = details_of(vault, application)
-    known, top = find_member(session, tree, vault, application), caller_unit()
+    known = find_member(session, tree, vault, application)
     likely = [
-        LikelyMember(member_id=member.id, reasons=reasons)
-        for member, reasons in find_likely_members(session, tree, vault, application).items()
-        if top is None or tree.within(member.unit, top)
+        LikelyMember(member_id=member_id, reasons=reasons)
+        for member_id, reasons in find_likely_members(session, tree, vault, application).items()
     ]
     return Applicant(
         name=details["name"],

@@ -12,10 +12,12 @@ from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import Text, UnitCode
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
-from services.membership.member_details.confirmation import Reason
 from services.membership.member_details.formats import Gender, PastedEmail, Phone, PostalCode
 
 EARLIEST_BIRTH = date(1900, 1, 1)
+
+Reason = Literal["name_and_birth_date", "name_and_address", "name_and_branch", "phone"]
+"""What an applicant has in common with a member who may be the same person."""
 
 
 @dataclass(frozen=True, kw_only=True)

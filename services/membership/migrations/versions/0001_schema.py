@@ -26,6 +26,7 @@ def upgrade() -> None:
         sa.Column("purpose", sa.String(200), nullable=False),
         sa.Column("what", sa.String(10), nullable=False),
         sa.Column("counted_on", sa.Date),
+        sa.Column("is_withheld", sa.Boolean, nullable=False, server_default=sa.false()),
     )
     op.create_index("access_log_by_member", "access_log", ["member_id", "id"])
     op.create_index(
@@ -143,6 +144,12 @@ def upgrade() -> None:
         "member_by_merge", "member", ["merged_into"], **where("merged_into IS NOT NULL")
     )
     op.create_index("member_by_departure", "member", ["left_on"], **where("left_on IS NOT NULL"))
+    op.create_index(
+        "member_by_departure_reason",
+        "member",
+        ["departure_reason"],
+        **where("departure_reason IS NOT NULL"),
+    )
     op.create_index(
         "member_by_personal_number_index",
         "member",
@@ -425,15 +432,11 @@ def upgrade() -> None:
     )
     op.create_table(
         "likely_match",
-        sa.Column("id", sa.Uuid, primary_key=True),
-        sa.Column("member_id", sa.Uuid, nullable=False),
-        sa.Column("earlier_id", sa.Uuid, nullable=False),
-        sa.Column("reasons", sa.JSON, nullable=False),
-        sa.Column("is_dismissed", sa.Boolean, nullable=False),
-        sa.Column("holds_confirmation", sa.Boolean, nullable=False),
+        sa.Column("first", sa.Uuid, primary_key=True),
+        sa.Column("second", sa.Uuid, primary_key=True),
+        sa.Column("reason", sa.String(20), primary_key=True),
     )
-    op.create_index("ix_likely_match_member_id", "likely_match", ["member_id"])
-    op.create_index("ix_likely_match_earlier_id", "likely_match", ["earlier_id"])
+    op.create_index("ix_likely_match_second", "likely_match", ["second"])
     op.create_table(
         "journey",
         sa.Column("member_id", sa.Uuid, primary_key=True),

@@ -125,7 +125,8 @@ def get_recipients(
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
         if isinstance(outcome, Recipient):
             person = people[person_id]
-            others = [each for each in households.get(person.email_index, ()) if each != person.id]
+            household = households.get((person.email_index, person.unit), ())
+            others = [each for each in household if each != person.id]
             text = texts.get(person.id)
             recipients.append(replace(outcome, housemate_ids=others, welcome_text=text))
         else:
@@ -136,16 +137,21 @@ def get_recipients(
     return RecipientsResponse(recipients=recipients, unreachable=unreachable)
 
 
-def _find_households(session: Session, people: Iterable[Person]) -> dict[bytes | None, list[UUID]]:
-    """Return the ids of the current members at each e-mail address, keyed by the address's hash."""
+def _find_households(
+    session: Session, people: Iterable[Person]
+) -> dict[tuple[bytes | None, str], list[UUID]]:
+    """Return the ids of the current members in each household, by e-mail address hash and unit.
+
+    A household never spans units. An officer could otherwise invent a member with somebody's e-mail
+    address, and tell from the deliveries and mail choices that they are a member elsewhere.
+    """
     blind_indexes = {each.email_index for each in people if each.email_index}
-    query = select(Member.email_index, Member.id).where(Member.email_index.in_(blind_indexes))
+    query = select(Member.email_index, Member.unit, Member.id)
+    query = query.where(Member.email_index.in_(blind_indexes), Member.is_current())
     households = defaultdict(list)
-    for blind_index, member_id in session.execute(query.where(Member.is_current())):
-        households[blind_index].append(member_id)
-    return {
-        blind_index: ids for blind_index, ids in households.items() if len(ids) <= MAX_HOUSEHOLD
-    }
+    for blind_index, unit, member_id in session.execute(query):
+        households[blind_index, unit].append(member_id)
+    return {key: ids for key, ids in households.items() if len(ids) <= MAX_HOUSEHOLD}
 
 
 def find_people(

@@ -25,6 +25,7 @@ from infra.domain.tree import Tree
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
+from services.membership.register.duplicates import PairsQuery, count_duplicates
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
@@ -43,6 +44,8 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     ended_on = {(unit, role): day for unit, role, day in rows}
     started = _units_with_members(session, tree, request.unit)
     not_new = _units_with_members(session, tree, request.unit, clock.today() - timedelta(days=7))
+    expelled = PairsQuery(unit=request.unit, expelled=True)
+    like_expelled = 0 if request.children else count_duplicates(session, tree, expelled)
     items = []
     for unit in units:
         below, vacant = tree.subtree(unit), vacancies.get(unit, [])
@@ -51,6 +54,7 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
         items.append(
             PeopleFacts(
                 unit=unit,
+                like_expelled=like_expelled,
                 vacancies=vacant,
                 vacated_on=vacated_on,
                 without_members=[code for code in below if code not in started],

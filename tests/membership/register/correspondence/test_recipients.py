@@ -134,11 +134,12 @@ def test_board_and_holders_are_selected_by_role(database: Database, vault: Vault
     assert audience(database, units=["skane"], role="chair").reachable == [chair]
 
 
-def test_housemates_are_current_members_at_the_address(database: Database, vault: Vault) -> None:
+def test_housemates_are_the_units_members_at_the_address(database: Database, vault: Vault) -> None:
     own, spouse, left = (
         seed_member(database, vault, name=f"{name} Berg", email="berg@example.se")
         for name in ("Ada", "Bo", "Cia")
     )
     leave(database, left, clock.today())
+    seed_member(database, vault, unit="1281", email="berg@example.se")
     people = recipients(database, vault, own, seed_member(database, vault)).recipients
     assert [each.housemate_ids for each in people] == [[spouse], []]

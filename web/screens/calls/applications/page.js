@@ -5,16 +5,14 @@ import { get, post } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { confirm } from "../../../parts/dialog.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, mailLink, page, phoneLink, total } from "../../../parts/layout.js";
-import { load, loadPages, part } from "../../../parts/loading.js";
+import { button, card, empty, mailLink, page, phoneLink } from "../../../parts/layout.js";
+import { loadPages, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { posterButton } from "../poster.js";
-import { count as countUndecided } from "./count.js";
-import { matchesCard } from "./matches.js";
 
 /** @typedef {Membership["ApplicationResponse"]} Application */
 
@@ -46,7 +44,7 @@ function who({ applicant }) {
   const match =
     known && html`<a href=${addressOf(`/members/${known.member_id}`)}>${t(`applications.${known.relation}`)}</a>`;
   const likely = applicant?.likely.map(({ member_id, reasons }) => {
-    const shared = reasons.map((each) => t(`matches.reason.${each}`)).join(", ");
+    const shared = reasons.map((each) => t(`duplicates.${each}`)).join(", ");
     const link = html`<a href=${addressOf(`/members/${member_id}`)}>${t("applications.likely")}</a>`;
     return html`<small class="detail">${link}: ${shared}</small>`;
   });
@@ -90,12 +88,7 @@ export default function applications({ unit }) {
     ],
   });
   const heading = { title: t("calls.title"), more: [posterButton(unit)] };
-  const undecided = load(() => countUndecided(unit));
   const list = () => part(waiting, ({ items, more }) => table.view(items, { total: applicants, more }));
-  const matches = matchesCard(unit);
-  // The tab counts both lists, so their sum comes first.
-  const content = (/** @type {number} */ count) => html`
-    ${count ? total(count, t("applications.undecided", { count })) : nothing}
-    ${matches()}${card({ title: t("applications.waiting") }, list())}<p class="soft">${t("applications.kept")}</p>`;
-  return () => page(heading, part(undecided, content));
+  const kept = html`<p class="soft">${t("applications.kept")}</p>`;
+  return () => page(heading, html`${card({ title: t("applications.waiting") }, list())}${kept}`);
 }

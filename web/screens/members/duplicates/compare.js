@@ -10,7 +10,7 @@ import { loadOnce, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { t } from "../../../texts/app/index.js";
 import { storedText } from "../../../texts/stored/index.js";
-import { comparison, nameOf } from "./details.js";
+import { comparison, isRejoin, nameOf } from "./details.js";
 
 await loadStyles(new URL("duplicates.css", import.meta.url));
 
@@ -21,6 +21,18 @@ export const PURPOSE = storedText("purpose.duplicates");
 
 /** @param {string} id */
 const getMember = (id) => get("/membership/members/{member_id}", { path: { member_id: id }, purpose: PURPOSE });
+
+/**
+ * Reads both members. A listed pair is read through its list, so that neither member's log reveals the other.
+ * @param {Pair} pair
+ * @param {string | undefined} unit
+ * @returns {Promise<Member[]>}
+ */
+async function getBoth({ first, second }, unit) {
+  if (!unit) return Promise.all([getMember(first), getMember(second)]);
+  const { items } = await get("/membership/duplicates", { query: { unit, first, second }, purpose: PURPOSE });
+  return items[0]?.members ?? [];
+}
 
 /** @param {Pair} pair */
 const listAgain = (pair) => post("/membership/duplicates/dismiss/void", { body: pair });
@@ -38,7 +50,8 @@ export const dismiss = ({ first, second }) =>
  */
 async function merge(kept, dropped) {
   const path = { member_id: dropped.id };
-  const body = { into: kept.id, revision: dropped.revision, into_revision: kept.revision };
+  const rejoins = isRejoin(kept, dropped);
+  const body = { into: kept.id, revision: dropped.revision, into_revision: kept.revision, rejoins };
   await post("/membership/members/{member_id}/merge", { path, body });
   const undo = async () => {
     await post("/membership/members/{member_id}/merge/void", { path, body: {} });
@@ -56,20 +69,33 @@ async function merge(kept, dropped) {
 const rank = (member) => `${member.status === "member" ? 0 : 1} ${(member.joined_on ?? "0000").padEnd(10, "z")}`;
 
 /**
+ * Returns the member to keep unless the user chooses. Somebody who has come back keeps their former record.
+ * @param {Member} first
+ * @param {Member} second
+ */
+function suggest(first, second) {
+  if (isRejoin(first, second)) return first;
+  return isRejoin(second, first) || rank(second) < rank(first) ? second : first;
+}
+
+/**
  * @param {Member} kept
  * @param {Member} dropped
  */
 function warnings(kept, dropped) {
+  const rejoins = isRejoin(kept, dropped);
   const numbers = new Set([kept, dropped].map((each) => each.personal?.personal_number).filter(Boolean));
   const sentences = [
     numbers.size > 1 && t("duplicates.other_numbers"),
-    kept.status === "left" && dropped.status === "member" && t("duplicates.ends_membership"),
+    rejoins && t("duplicates.rejoins"),
+    !rejoins && kept.status === "left" && dropped.status === "member" && t("duplicates.ends_membership"),
   ];
   return sentences.map((each) => (each ? html`<p class="ds-alert" data-color="warning">${each}</p>` : nothing));
 }
 
 /** Returns why the members cannot be merged, if they cannot. @param {Member[]} members */
 function obstacle(members) {
+  if (!members.length) return t("duplicates.unlisted");
   if (members[0]?.id === members[1]?.id) return t("duplicates.same_record");
   if (members.some((each) => !["member", "left"].includes(each.status))) return t("duplicates.gone");
   return null;
@@ -79,10 +105,11 @@ function obstacle(members) {
  * Opens the dialog. When it has closed, returns the id of the member who remains, or undefined if nothing was merged.
  * @param {string} firstId
  * @param {string} secondId
+ * @param {string} [unit] The unit whose list of duplicates has the pair, if it was opened from there.
  * @returns {Promise<string | undefined>}
  */
-export async function compareAndMerge(firstId, secondId) {
-  const members = loadOnce(() => Promise.all([getMember(firstId), getMember(secondId)]));
+export async function compareAndMerge(firstId, secondId, unit) {
+  const members = loadOnce(() => getBoth({ first: firstId, second: secondId }, unit));
   /** @type {string | undefined} */
   let keptId;
   /** @type {string | undefined} */
@@ -93,7 +120,7 @@ export async function compareAndMerge(firstId, secondId) {
   /** Returns the member to keep, and then the other. @returns {[Member, Member]} */
   function chosen() {
     const [first, second] = /** @type {[Member, Member]} */ (members.value);
-    keptId ??= (rank(second) < rank(first) ? second : first).id;
+    keptId ??= suggest(first, second).id;
     return keptId === first.id ? [first, second] : [second, first];
   }
 

@@ -11,6 +11,20 @@ import { formatDay, formatPhone } from "../../../texts/formats.js";
 /** @param {Member} member */
 export const nameOf = (member) => member.personal?.name ?? "–";
 
+/**
+ * Whether the dropped record is a new membership of the former member who is kept.
+ * @param {Member} kept
+ * @param {Member} dropped
+ */
+export const isRejoin = (kept, dropped) =>
+  kept.status === "left" && dropped.status === "member" && (dropped.joined_on ?? "") >= (kept.left_on ?? "");
+
+/** @param {Member} member */
+const status = ({ left_on, reason }) =>
+  left_on && reason
+    ? `${t("duplicates.left", { day: formatDay(left_on) })}: ${t(`members.reason.${reason}`)}`
+    : t("duplicates.member");
+
 /** @param {string | null | undefined} day */
 const dayOrNothing = (day) => day && formatDay(day);
 
@@ -20,23 +34,21 @@ const address = ({ personal }) =>
 
 /**
  * A merge keeps the remaining member's value, or else takes the other's. It takes the later of two fees.
- * @type {[string, (member: Member) => string | null | undefined, "isLatest"?][]}
+ * At a rejoin, the values marked `isRenewed` come from the dropped record instead.
+ * @type {[string, (member: Member) => string | null | undefined, ("isLatest" | "isRenewed")?][]}
  */
 const DETAILS = [
   [t("duplicates.name"), nameOf],
   [t("duplicates.personal_number"), ({ personal }) => formatPersonalNumber(personal?.personal_number ?? "")],
   [t("duplicates.birth_date"), ({ personal }) => dayOrNothing(personal?.birth_date)],
-  [t("duplicates.email"), ({ personal }) => personal?.email],
-  [t("duplicates.phone"), ({ personal }) => personal?.phone && formatPhone(personal.phone)],
-  [t("duplicates.address"), address],
+  [t("duplicates.email"), ({ personal }) => personal?.email, "isRenewed"],
+  [t("duplicates.phone"), ({ personal }) => personal?.phone && formatPhone(personal.phone), "isRenewed"],
+  [t("duplicates.address"), address, "isRenewed"],
   [t("duplicates.member_number"), ({ personal }) => personal?.member_number],
   [t("duplicates.union"), ({ personal }) => personal?.union?.organisation],
-  [t("duplicates.unit"), (member) => unitName(member.unit)],
-  [t("duplicates.joined_on"), (member) => dayOrNothing(member.joined_on) ?? t("person.unknown")],
-  [
-    t("duplicates.status"),
-    ({ left_on }) => (left_on ? t("duplicates.left", { day: formatDay(left_on) }) : t("duplicates.member")),
-  ],
+  [t("duplicates.unit"), (member) => unitName(member.unit), "isRenewed"],
+  [t("duplicates.joined_on"), (member) => dayOrNothing(member.joined_on) ?? t("person.unknown"), "isRenewed"],
+  [t("duplicates.status"), status, "isRenewed"],
   [t("duplicates.paid_until"), (member) => dayOrNothing(member.paid_until), "isLatest"],
 ];
 
@@ -48,9 +60,10 @@ const DETAILS = [
  */
 export function comparison(members, kept, dropped, keep) {
   /** @param {typeof DETAILS[number]} detail */
-  function row([label, read, isLatest]) {
+  function row([label, read, rule]) {
     if (!read(kept) && !read(dropped)) return nothing;
-    const loser = isLatest && (kept.paid_until ?? "") < (dropped.paid_until ?? "") ? kept : dropped;
+    const isOutdated = rule === "isLatest" && (kept.paid_until ?? "") < (dropped.paid_until ?? "");
+    const loser = isOutdated || (rule && isRejoin(kept, dropped)) ? kept : dropped;
     const differs = read(kept) && read(dropped) && read(kept) !== read(dropped);
     const cells = members.map((member) => {
       const lost = html`<del>${read(member)}</del><span class="ds-sr-only">${t("duplicates.lost")}</span>`;

@@ -67,6 +67,7 @@ ConflictCode = Literal[
     "already_joined",
     "application_declined",
     "petition_closed",
+    "petition_mailbox_full",
     "petition_open",
     "petition_outcome_sent",
     "petition_reworded",

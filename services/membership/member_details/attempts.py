@@ -10,6 +10,8 @@ from infra.database import Base, BigKey, Instant
 from infra.domain.retention import RETENTION
 from services.membership.member_details.vault import Vault
 
+GMAIL_DOMAINS = ("gmail.com", "googlemail.com")
+
 
 class FormAttempt(Base):
     """One form submission that counts towards a daily rate limit.
@@ -42,6 +44,13 @@ def delete_expired_attempts(session: Session) -> None:
 
 
 def mailbox_of(email: str) -> str:
-    """Normalise an e-mail address by removing dots and any `+tag`, which many providers ignore."""
+    """Return one spelling for all the e-mail addresses that lead to the same mailbox.
+
+    Case and a `+tag` are ignored. Dots are ignored only at Gmail, because at most other providers
+    `anna.berg` and `annaberg` can belong to two people.
+    """
     name, _, domain = email.casefold().rpartition("@")
-    return f"{name.partition('+')[0].replace('.', '')}@{domain}"
+    name = name.partition("+")[0]
+    if domain in GMAIL_DOMAINS:
+        return f"{name.replace('.', '')}@gmail.com"
+    return f"{name}@{domain}"

@@ -137,9 +137,7 @@ def test_unconfirmed_form_expires_and_is_deleted(
 
 def test_mailbox_has_limits_however_it_is_spelled(session: Session, vault: Vault) -> None:
     names = ("asa", "ASA", "a.sa", "asa+1")
-    sent = [
-        Form(session, vault, one, email=f"{name}@example.se") for one in "abc" for name in names
-    ]
+    sent = [Form(session, vault, one, email=f"{name}@gmail.com") for one in "abc" for name in names]
     assert [each.is_mailed for each in sent] == [True, True, True, False] * 2 + [False] * 4
     assert published(session, "application_submitted") == 6
     assert sent[-1].confirm() is None

@@ -70,6 +70,12 @@ class Drive:
         query = select(Signature).filter_by(petition_id=self.petition.id)
         return list(self.session.scalars(query.order_by(Signature.id)))
 
+    def links(self) -> list[str]:
+        """Return the token in each row's mailed link."""
+        ids = [each.id for each in self.rows()]
+        letters = (signing.letters_to(self.session, self.vault, [each])[0] for each in ids)
+        return [each.path.partition("#s=")[2] for each in letters]
+
     def names(self) -> list[str]:
         page = signers.list_signers(self.session, self.vault, self.petition, Paging())
         return [each.name for each in page.items]
@@ -111,10 +117,50 @@ def test_signature_counts_only_with_the_right_code(drive: Drive) -> None:
     assert (drive.petition.online, drive.names()) == (1, [ASA["name"]])
 
 
-def test_mailbox_signs_once_however_it_is_spelt(drive: Drive) -> None:
-    for email in ("asa@example.se", "A.sa@example.se", "asa+2@example.se"):
-        drive.sign(email=email, name=email[:4])
-    assert (drive.petition.online, drive.names(), len(drive.rows())) == (1, ["asa+"], 1)
+@pytest.mark.parametrize(
+    ("first", "second", "count"),
+    [
+        ("asa@example.se", "Asa+2@example.se", 1),
+        ("asa.oberg@gmail.com", "as.aoberg+2@googlemail.com", 1),
+        ("asa.oberg@example.se", "asaoberg@example.se", 2),
+    ],
+)
+def test_only_the_same_mailbox_replaces_a_signature(
+    drive: Drive, first: str, second: str, count: int
+) -> None:
+    drive.sign(email=first)
+    drive.sign(email=second, name=ASA["name"].upper())
+    assert (drive.petition.online, len(drive.rows())) == (count, count)
+    assert len(set(drive.links())) == count
+
+
+def test_four_people_sign_from_one_mailbox_with_their_own_links(
+    session: Session, drive: Drive
+) -> None:
+    names = ["Ada", "Bo", "Cia", "Dan"]
+    for form in [drive.submit(name, name=name) for name in names]:
+        assert drive.confirm(*form)
+    links = drive.links()
+    drive.sign(client="again", name="Bo")
+    assert (drive.names(), drive.links()) == (names, links)
+    fifth = drive.submit("Eva", name="Eva")
+    with pytest.raises(Conflict, match="signed from this mailbox"):
+        drive.confirm(*fifth)
+
+    signature = signers.find_by_link(session, links[1])
+    assert signature
+    signers.withdraw_signature(session, signature)
+    assert drive.confirm(*fifth)
+    assert (drive.petition.online, drive.names()) == (4, ["Ada", "Cia", "Dan", "Eva"])
+
+
+def test_link_cannot_be_computed_from_the_signers_details(session: Session, drive: Drive) -> None:
+    drive.sign()
+    [link] = drive.links()
+    signers.withdraw_signature(session, drive.rows()[0])
+    drive.sign()
+    assert signers.find_by_link(session, link) is None
+    assert signers.find_by_link(session, drive.links()[0])
 
 
 def test_strangers_form_changes_no_signature(session: Session, drive: Drive) -> None:

@@ -348,6 +348,8 @@ export default {
   "refusal.person_registered":
     "The person is already in the register, as a current or former member. Search for the name or the number.",
   "refusal.petition_closed": "The petition is closed.",
+  "refusal.petition_mailbox_full":
+    "Four people have already signed with this e-mail address. Sign with another e-mail address.",
   "refusal.petition_open": "The petition is still open. Close it first.",
   "refusal.petition_outcome_sent": "Those who signed have already been told the outcome.",
   "refusal.petition_reworded": "The petition has been reworded. Read it again before you sign.",

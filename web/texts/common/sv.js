@@ -354,6 +354,8 @@ export default {
   "refusal.person_registered":
     "Personen finns redan i registret, som nuvarande eller tidigare medlem. Sök på namnet eller numret.",
   "refusal.petition_closed": "Uppropet är avslutat.",
+  "refusal.petition_mailbox_full":
+    "Fyra personer har redan skrivit under med den här e-postadressen. Skriv under med en annan adress.",
   "refusal.petition_open": "Uppropet pågår fortfarande. Avsluta det först.",
   "refusal.petition_outcome_sent": "De som skrev under har redan fått veta hur det gick.",
   "refusal.petition_reworded": "Uppropet har formulerats om. Läs det igen innan du skriver under.",

@@ -179,7 +179,7 @@ export default {
   "petition.signed": { one: "{count} has signed", other: "{count} have signed" },
   "petition.signed_on": "Signed on",
   "petition.thanks": "Thank you for signing!",
-  "petition.thanks_about": "You have signed “{title}”. Each e-mail address counts once.",
+  "petition.thanks_about": "You have signed “{title}”. Up to four people can sign with one e-mail address.",
   "petition.to_petition": "Go to the petition",
   "petition.withdraw": "Remove my signature",
   "petition.withdraw_about":

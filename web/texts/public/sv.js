@@ -179,7 +179,7 @@ export default {
   "petition.signed": { one: "{count} har skrivit under", other: "{count} har skrivit under" },
   "petition.signed_on": "Skrev under",
   "petition.thanks": "Tack för din underskrift!",
-  "petition.thanks_about": "Du har skrivit under ”{title}”. Varje e-postadress räknas en gång.",
+  "petition.thanks_about": "Du har skrivit under ”{title}”. Upp till fyra personer kan använda samma e-postadress.",
   "petition.to_petition": "Till uppropet",
   "petition.withdraw": "Ta bort min underskrift",
   "petition.withdraw_about":

@@ -126,7 +126,10 @@ class PetitionEntrypoints(EntrypointsBase):
 
     @route("POST", "/signatures/confirm", None, max_body=MAX_BODY)
     def confirm_signature(self, vault: Vault, body: schemas.SignatureCodeRequest) -> NoContent:
-        """Confirm a signature with any code mailed to the signer for it in the last 30 minutes."""
+        """Confirm a signature with any code mailed to the signer for it in the last 30 minutes.
+
+        Up to four differently named people can sign from one mailbox. A fifth gets status 409.
+        """
         # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
             is_right = signing.has_right_code(session, vault, body)

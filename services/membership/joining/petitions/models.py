@@ -57,12 +57,17 @@ class Petition(Replayable):
 
 
 class SignerData(TypedDict):
-    """A signer's details, stored encrypted. `via` is a recruiter's token, kept until confirmed."""
+    """A signer's details, stored encrypted.
+
+    `link_token` is the random token in the link that is mailed to the signer. `via` is a
+    recruiter's token, which is kept until the signature is confirmed.
+    """
 
     name: str
     email: str
     may_contact: bool
     language: str
+    link_token: str
     via: NotRequired[str | None]
 
 
@@ -71,8 +76,8 @@ class Signature(MailedCode):
 
     `personal` holds the encrypted SignerData. `token_digest` and `link_digest` are hashes of two
     tokens: one in the signer's browser, and one in a link mailed to them. `mailbox_index` is a hash
-    that limits each mailbox to one signature. Exporting or erasing a person's data finds the row by
-    the hashes `email_index` and `first_name_index`.
+    of the petition and the mailbox, and `signer_index` of those and the name. Exporting or erasing
+    a person's data finds the row by the hashes `email_index` and `first_name_index`.
     """
 
     __tablename__ = "signature"
@@ -82,6 +87,7 @@ class Signature(MailedCode):
     token_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     link_digest: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     mailbox_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
+    signer_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     email_index: Mapped[bytes] = mapped_column(LargeBinary, index=True)
     first_name_index: Mapped[bytes] = mapped_column(LargeBinary)
     is_mailed: Mapped[bool]

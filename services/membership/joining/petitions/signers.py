@@ -62,7 +62,8 @@ def describe_own(session: Session, vault: Vault, signature: Signature | None) ->
         raise NotFound("There is no such signature. It is unconfirmed, withdrawn or deleted.")
     readings = session.scalars(select(Access.at).filter_by(member_id=signature.id))
     read_on = sorted({clock.day_of(each) for each in readings})
-    details = vault.decrypt_as(SignerData, signature.personal)
+    details = dict(vault.decrypt_as(SignerData, signature.personal))
+    del details["link_token"]
     return from_attributes(OwnSignature, signature, **details, read_on=read_on)
 
 

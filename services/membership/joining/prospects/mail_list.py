@@ -1,7 +1,7 @@
 """The prospects who get invitations and mailings, and how they withdraw their consent.
 
 Anybody can enter an e-mail address in the public form, for many units and in variants such as
-`a.b+1@example.org`. So a mailbox gets one copy of a message, and one withdrawal covers every unit.
+`ab+1@example.org`. So a mailbox gets one copy of a message, and one withdrawal covers every unit.
 """
 
 from sqlalchemy import ColumnElement, exists, func, or_, select
@@ -49,7 +49,7 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
     """Erase every prospect with this e-mail address, and block the address from resubscribing.
 
-    Unverified prospects with a variant of the address (extra dots or a `+tag`) are erased too.
+    Unverified prospects with a variant of the address (see `mailbox_of`) are erased too.
     """
     session.add(
         FormAttempt(

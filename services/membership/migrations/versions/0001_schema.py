@@ -413,6 +413,7 @@ def upgrade() -> None:
         sa.Column("token_digest", sa.LargeBinary, nullable=False),
         sa.Column("link_digest", sa.LargeBinary, nullable=False),
         sa.Column("mailbox_index", sa.LargeBinary, nullable=False),
+        sa.Column("signer_index", sa.LargeBinary, nullable=False),
         sa.Column("email_index", sa.LargeBinary, nullable=False),
         sa.Column("first_name_index", sa.LargeBinary, nullable=False),
         sa.Column("is_mailed", sa.Boolean, nullable=False),
@@ -421,7 +422,14 @@ def upgrade() -> None:
         sa.Column("signed_on", sa.Date),
         sa.Column("counted_in", sa.String(64)),
     )
-    for column in ("petition_id", "token_digest", "link_digest", "mailbox_index", "email_index"):
+    for column in (
+        "petition_id",
+        "token_digest",
+        "link_digest",
+        "mailbox_index",
+        "signer_index",
+        "email_index",
+    ):
         op.create_index(f"ix_signature_{column}", "signature", [column])
     op.create_table(
         "joining_settings",

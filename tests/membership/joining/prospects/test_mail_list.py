@@ -72,9 +72,9 @@ def test_withdrawn_request_takes_a_guest_off_the_list(session: Session, vault: V
 
 
 def test_mailbox_gets_one_copy_in_any_spelling(session: Session, vault: Vault) -> None:
-    for unit, email in (("1280", "a.sa@example.se"), ("1281", "asa+1@example.se")):
+    for unit, email in (("1280", "a.sa@gmail.com"), ("1281", "asa+1@gmail.com")):
         show_interest(session, vault, unit=unit, email=email)
-    asa = enter(session, vault, name="Bo")
+    asa = enter(session, vault, name="Bo", email="asa@gmail.com")
     everybody = [*session.scalars(select(Prospect.id))]
     assert listed(session) == listed(session, member_ids=everybody) == [asa.id]
     assert listed(session, member_ids=[each for each in everybody if each != asa.id]) == []
@@ -109,10 +109,16 @@ def test_withdrawal_erases_the_address_in_every_unit(session: Session, vault: Va
     asa = enter(session, vault)
     show_interest(session, vault)
     show_interest(session, vault, email="asa+1@example.se")
-    other_spelling = enter(session, vault, name="Bo", email="a.sa@example.se", phone=None)
+    other_spelling = enter(session, vault, name="Bo", email="asa+2@example.se", phone=None)
     apply_withdrawals(session, [withdrawal_of(asa)] * 2)
     stored = select(Prospect.id).where(Prospect.personal.is_not(None))
     assert session.scalars(stored).all() == [other_spelling.id]
+
+
+def test_withdrawal_spares_a_mailbox_that_differs_by_a_dot(session: Session, vault: Vault) -> None:
+    show_interest(session, vault, email="a.sa@example.se", phone=None)
+    apply_withdrawals(session, [withdrawal_of(enter(session, vault))])
+    assert len(listed(session)) == 1
 
 
 def test_officer_cannot_withdraw_for_another_address(session: Session, vault: Vault) -> None:
@@ -126,7 +132,7 @@ def test_officer_cannot_withdraw_for_another_address(session: Session, vault: Va
 
 def test_form_cannot_list_a_withdrawn_mailbox_again(session: Session, vault: Vault) -> None:
     apply_withdrawals(session, [withdrawal_of(enter(session, vault))])
-    for email in (ASA["email"], "a.sa+2@example.se"):
+    for email in (ASA["email"], "Asa+2@example.se"):
         show_interest(session, vault, email=email)
     assert listed(session) == []
     on_paper = enter(session, vault)

@@ -20,10 +20,11 @@ export const isRejoin = (kept, dropped) =>
   kept.status === "left" && dropped.status === "member" && (dropped.joined_on ?? "") >= (kept.left_on ?? "");
 
 /** @param {Member} member */
-const status = ({ left_on, reason }) =>
-  left_on && reason
-    ? `${t("duplicates.left", { day: formatDay(left_on) })}: ${t(`members.reason.${reason}`)}`
-    : t("duplicates.member");
+function status({ left_on, reason }) {
+  if (!left_on) return t("duplicates.member");
+  const left = t("duplicates.left", { day: formatDay(left_on) });
+  return reason ? `${left}: ${t(`members.reason.${reason}`)}` : left;
+}
 
 /** @param {string | null | undefined} day */
 const dayOrNothing = (day) => day && formatDay(day);

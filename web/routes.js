@@ -136,6 +136,12 @@ const MEMBERS = {
       screen: () => import("./screens/members/union_officials.js"),
     },
     {
+      path: "/members/voting-roll",
+      title: "roll.title",
+      scope: "membership:roll",
+      screen: () => import("./screens/members/voting_roll.js"),
+    },
+    {
       path: "/members/import",
       title: "import.title",
       scope: "membership:fees",
@@ -472,6 +478,12 @@ const BOARD = {
       title: "place.board",
       scope: "membership:organise",
       screen: () => import("./screens/board/commitments.js"),
+    },
+    {
+      path: "/roles/new-board",
+      title: "board.new",
+      scope: "membership:appoint",
+      screen: () => import("./screens/board/new_board.js"),
     },
     {
       path: "/roles/log",

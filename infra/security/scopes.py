@@ -8,6 +8,7 @@ SCOPES = (
     "membership:names",
     "membership:export",
     "membership:letters",
+    "membership:roll",
     "membership:welcome",
     "membership:organise",
     "membership:union",

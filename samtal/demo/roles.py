@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
 
+from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import ASSOCIATIONS, Member
@@ -22,7 +23,6 @@ COUNTS_OF_ROLE = {
     "welcome_officer": ("welcome_officers",),
     "programme_officer": ("programme_officers", "planning.programme_officer"),
     "union_leader": ("union_leaders", "union.appoint_leaders"),
-    ELECTED: ("leader_education.due",),
     **dict.fromkeys(("mentor", *FIRST_TASKS), ("organise.delegate_roles",)),
 }
 OPEN_TASKS = (
@@ -44,6 +44,14 @@ class HeldRole(NamedTuple):
     path: Path
     started_on: date
     title: str = ""
+
+    @property
+    def is_elected(self) -> bool:
+        role = PROGRAMME.roles.get(self.role)
+        return role.elected if role else self.role == ELECTED
+
+    def id_in(self, plan: Plan) -> str:
+        return plan.id("role", self.member.id, self.role, self.path[0])
 
 
 def generate(plan: Plan, members: dict[Branch, list[Member]]) -> list[HeldRole]:
@@ -75,8 +83,6 @@ def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[Hel
         yield HeldRole(
             member, role, path, plan.welcomes_from(branch) if is_recent else annual_meeting
         )
-    if branch in plan.featured:
-        yield HeldRole(active[0], ELECTED, branch.path, annual_meeting, "Ordförande")
     if branch.is_demo:
         for title in ELECTED_IN_DEMO:
             yield HeldRole(active.pop(), ELECTED, branch.path, annual_meeting, title)
@@ -91,15 +97,16 @@ def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[Hel
 def appointment(plan: Plan, held_role: HeldRole) -> Fact:
     member, role, path, day, title = held_role
     body = {
-        "id": plan.id("role", member.id, role, path[0]),
+        "id": held_role.id_in(plan),
         "member_id": member.id,
         "unit": path[0],
         "role": role,
         "started_on": day,
     }
     if title:
-        mandate = {"mandate_until": date(plan.started_on.year + 1, 3, 31)}
-        body |= {"title": title, "sphere": ELECTED_IN_DEMO.get(title, "party"), **mandate}
+        body |= {"title": title, "sphere": ELECTED_IN_DEMO[title]}
+    if held_role.is_elected:
+        body["mandate_until"] = date(plan.started_on.year + 1, 3, 31)
     counts = [Count(name, day, path) for name in COUNTS_OF_ROLE.get(role, ())]
     if role == "welcome_officer" and path[0] in ASSOCIATIONS:
         counts = []  # The goal leaves associations out.

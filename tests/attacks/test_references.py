@@ -38,6 +38,7 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
     "members": lambda given: given.membership.member(),
     "mentee_id": lambda given: given.membership.member(),
     "mentor_id": lambda given: given.membership.mentor_id,
+    "outgoing": lambda given: given.membership.held_role(),
     "parent": lambda given: given.home,
     "prospects": lambda given: given.membership.prospect(),
     "required": lambda given: given.training.course(),

@@ -17,6 +17,7 @@ TIMERS = {
     "membership.reading_limit_passed.v1",
     "campaign.consultation_closed.v1",
     "campaign.year_counted.v1",
+    "membership.role_term_changed.v1",
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",
     "training.obligation_overdue.v1",

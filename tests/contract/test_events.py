@@ -147,6 +147,7 @@ HELD_ROLE: Body = {
     "unit": "unit",
     "role": ROLES,
     "sphere?": ("party", "public"),
+    "elected?": bool,
     "first": bool,
     "days_since_joined": int,
     "revision?": int,
@@ -271,6 +272,15 @@ EVENTS: dict[str, Body] = {
         "veteran?": bool,
     },
     "membership.role_ended.v1": {**HELD_ROLE, "ended_on": "day"},
+    "membership.role_term_changed.v1": {
+        "role_id": "id",
+        "member_id": "id",
+        "unit": "unit",
+        "role": ROLES,
+        "elected?": bool,
+        "term_changes": list,
+        "revision?": int,
+    },
     "membership.role_voided.v1": {**HELD_ROLE, "started_on": "day", "ended_on?": "day"},
     "membership.mentorship_started.v1": {
         "mentorship_id": "id",
@@ -392,6 +402,7 @@ IN_THEIR_TIME = {
     "campaign.year_counted.v1",
     "membership.commitment_reopened.v1",
     "membership.reading_limit_passed.v1",
+    "membership.role_term_changed.v1",
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",
 }

@@ -49,6 +49,7 @@ def test_subscriptions_are_discovered_in_every_service() -> None:
         "merge_voided",
         "role_started",
         "role_ended",
+        "role_term_changed",
         "role_voided",
         "member_erased",
         "course_offered",

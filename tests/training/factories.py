@@ -169,7 +169,7 @@ HANDLERS: list[tuple[Callable[[Session, list[Event[Any]]], None], tuple[str, ...
     (SERVICE.move_obligations, ("member_transferred",)),
     (SERVICE.merge_members, ("member_merged",)),
     (SERVICE.void_merges, ("merge_voided",)),
-    (SERVICE.follow_offices, ("role_started", "role_ended", "role_voided")),
+    (SERVICE.follow_offices, ("role_started", "role_ended", "role_term_changed", "role_voided")),
     (SERVICE.erase_members, ("member_erased",)),
     (SERVICE.record_mailed_offers, ("course_offered",)),
     (SERVICE.withdraw_bounced_offers, ("course_offer_bounced",)),

@@ -124,10 +124,10 @@ def test_chair_records_election_and_candidate(page: Page, embedded: System) -> N
     expect(row_of(page, "Utanför styrelsen", member.name)).to_contain_text("Revisor")
     open_tab(page, "Valberedning")
     choose_list(page, "Förtroendevalda")
-    expect(page.get_by_role("button", name="Förtroendevalda (1)")).to_be_visible()
+    expect(page.get_by_role("button", name="Förtroendevalda (2)")).to_be_visible()
     choose_more(row_of(page, "Förtroendevalda", member.name), "Avsluta")
     click(dialog, "Avsluta uppdraget")
-    expect(page.get_by_text("Inga förtroendevalda är registrerade")).to_be_visible()
+    expect(page.get_by_role("rowheader")).to_have_text([chair.name])
 
 
 def test_chair_ticks_a_commitment_from_the_board(page: Page, embedded: System) -> None:

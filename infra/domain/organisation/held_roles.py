@@ -3,11 +3,13 @@
 Events can arrive in any order.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 from uuid import UUID
 
+from sqlalchemy import JSON
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.domain.programme.vocabulary import ELECTED_OFFICE
@@ -24,6 +26,7 @@ class RoleData:
     unit: UnitCode
     role: Annotated[str, Text(1, 40)]
     revision: int = 0
+    elected: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -37,13 +40,19 @@ class EndedData(RoleData):
     ended_on: date
 
 
+@dataclass(frozen=True, kw_only=True)
+class TermData(RoleData):
+    term_changes: list[date]
+
+
 def may_owe_training(data: RoleData) -> bool:
     """Whether a role event can affect who must be offered the course for elected officials.
 
-    Only elected offices count. A start event marked `veteran` (the holder's earlier training is
-    unknown) is ignored.
+    Only elected offices and roles marked `elected` count. A start event marked `veteran` (the
+    holder's earlier training is unknown) is ignored.
     """
-    return data.role == ELECTED_OFFICE and not (isinstance(data, StartedData) and data.veteran)
+    is_elected = data.elected or data.role == ELECTED_OFFICE
+    return is_elected and not (isinstance(data, StartedData) and data.veteran)
 
 
 class RolePeriod:
@@ -73,3 +82,29 @@ class RolePeriod:
         if isinstance(event.data, EndedData):
             self.ended_on = event.data.ended_on
         return isinstance(event.data, StartedData)
+
+
+class ElectedPeriod(RolePeriod):
+    """Mixin that also follows the days on which a role's term expired and was renewed.
+
+    `term_changes` has those days in ISO format, as the event `role_term_changed` lists them.
+    """
+
+    term_changes: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
+
+    @property
+    def term_days(self) -> list[date]:
+        return [date.fromisoformat(day) for day in self.term_changes or ()]
+
+    def apply(self, event: Event[RoleData]) -> bool:
+        if not isinstance(event.data, TermData):
+            return super().apply(event)
+        # The list only grows, so the longest is the latest. A correction leaves it unchanged.
+        if len(event.data.term_changes) > len(self.term_days):
+            self.term_changes = [str(day) for day in event.data.term_changes]
+        return False
+
+
+def has_expired(term_changes: Sequence[date], day: date = date.max) -> bool:
+    """Whether a role's holder lacks a valid term on `day`, by default after the latest change."""
+    return sum(each <= day for each in term_changes) % 2 == 1

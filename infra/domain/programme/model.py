@@ -134,6 +134,8 @@ class Role:
     """The role's responsibilities. A role without any is shown and counted, but grants nothing."""
     board: bool = True
     """Whether the role's holders sit on their unit's board."""
+    elected: bool = True
+    """Whether the role is filled by election, so that its holders are owed leader education."""
     expected_in: list[LevelKey] = field(default_factory=list)
     """The kinds of units that are listed as needing support while nobody holds this role."""
     single: bool = False

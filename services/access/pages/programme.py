@@ -39,6 +39,7 @@ def programme_tag(*, with_details: bool) -> bytes:
             "name": role.name,
             "responsibilities": sorted(PROGRAMME.responsibilities_of(key)),
             "board": role.board,
+            "elected": role.elected,
             "expected_in": role.expected_in,
             "single": role.single,
         }

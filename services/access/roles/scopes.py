@@ -19,15 +19,15 @@ _DOORS = f"campaign:read campaign:write access:invite {_ACTIVITIES}"
 SCOPES_OF_RESPONSIBILITIES = {
     LEADERSHIP: "membership:appoint metrics:targets access:settings mail:templates",
     "activities": f"{_ACTIVITIES} mail:invite",
-    "mailings": "mail:send membership:letters campaign:calendar",
-    "fees": "membership:fees",
+    "mailings": "mail:send membership:letters membership:roll campaign:calendar",
+    "fees": "membership:fees membership:roll",
     "welcome": "membership:contacts membership:welcome training:offer campaign:read "
     "campaign:calendar mail:invite",
     "campaigns": f"{_DOORS} membership:organise",
     "training": "training:read training:write mail:invite",
     "union": f"{_DOORS} membership:union",
     "register": "membership:write membership:personal membership:erase membership:export "
-    "membership:fees",
+    "membership:fees membership:roll",
     "nominations": "membership:nominations",
 }
 

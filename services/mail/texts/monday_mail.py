@@ -19,6 +19,7 @@ PAGES = {
     "check_expelled": "/members/duplicates?list=expelled&",
     "call_newcomers": "/calls?list=newcomers&",
     "call_prospects": "/calls?list=prospects&",
+    "confirm_board": "/roles/new-board?",
     "call": "/calls?list=prospects&",
     "knock": "/doors?",
     "talk": "/doors/reports?",

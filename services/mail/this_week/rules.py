@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from math import ceil
 from typing import Literal
+from uuid import UUID
 
 from infra.domain.correspondence.weeks import (
     WEEKLY_COUNTERS,
@@ -27,6 +28,9 @@ Kind = Literal[
     "plan_course",
     "offer_course",
     "fill_role",
+    "confirm_board",
+    "confirm_boards_below",
+    "confirm_departure",
     "plan_activity",
     "support_branches",
     "catch_up",
@@ -50,6 +54,7 @@ class Thing:
     count: int = 0
     day: date | None = None
     role: str | None = None
+    member_id: UUID | None = None
     branches: list[UnitCode] = field(default_factory=list)
     seats: Seats | None = None
     goal: GoalPace | None = None
@@ -103,6 +108,9 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "plan_course": ("training",),
     "offer_course": ("training",),
     "fill_role": (LEADERSHIP,),
+    "confirm_board": (LEADERSHIP,),
+    "confirm_boards_below": (LEADERSHIP,),
+    "confirm_departure": (LEADERSHIP,),
     "plan_activity": ("activities", "union"),
     "support_branches": (LEADERSHIP,),
     "call": ("welcome",),
@@ -184,6 +192,36 @@ def fill_role(facts: Facts) -> Thing | None:
     return Thing(kind="fill_role", count=people.willing.count, role=role, is_undone=is_undone)
 
 
+def confirm_board(facts: Facts) -> Thing | None:
+    """Ask the chair to confirm or replace the board, if any of its terms has expired."""
+    if not facts.people or not (expired := facts.people.expired_terms):
+        return None
+    is_undone = expired.first_on + WEEK < facts.today
+    return Thing(
+        kind="confirm_board", count=expired.count, day=expired.first_on, is_undone=is_undone
+    )
+
+
+def confirm_boards_below(facts: Facts) -> Thing | None:
+    """Ask the unit above to see to the boards whose terms have expired."""
+    if not facts.people or not (units := facts.people.expired_boards):
+        return None
+    return Thing(kind="confirm_boards_below", count=len(units), branches=units)
+
+
+def confirm_departure(facts: Facts) -> Thing | None:
+    """Ask the chair about role holders whose scheduled departure is due."""
+    if not facts.people or not (leaving := facts.people.leaving):
+        return None
+    return Thing(
+        kind="confirm_departure",
+        count=leaving.count,
+        day=leaving.first_on,
+        member_id=facts.people.leaving_id,
+        is_undone=leaving.first_on + WEEK < facts.today,
+    )
+
+
 def plan_activity(facts: Facts) -> Thing | None:
     """Suggest planning an activity, if nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
@@ -214,11 +252,14 @@ def catch_up(facts: Facts) -> Thing | None:
 
 RULES = (
     check_expelled,
+    confirm_board,
+    confirm_departure,
     call_newcomers,
     offer_course,
     call_prospects,
     plan_activity,
     fill_role,
+    confirm_boards_below,
     support_branches,
     catch_up,
 )

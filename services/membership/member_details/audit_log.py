@@ -24,6 +24,7 @@ AUDIT_KINDS = (
     "role_ended",
     "role_voided",
     "role_resumed",
+    "role_renewed",
     "recipient_named",
     "invitation_issued",
     "passkeys_reset",

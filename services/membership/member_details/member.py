@@ -92,6 +92,8 @@ class Member(Joining, Base):
     `filed_on` is the day on which a fee file first listed a member who lacks a member number or a
     payment. `missing_since` is the day since which imported files have lacked the member.
 
+    `leaves_on` and `leaving_reason` describe a departure that is scheduled for a later day.
+
     `confirmed_at` is None until the party has verified a member who joined through the public form.
     """
 
@@ -110,6 +112,8 @@ class Member(Joining, Base):
     moved_on: Mapped[date | None]
     left_on: Mapped[date | None]
     departure_reason: Mapped[str | None] = mapped_column(String(20))
+    leaves_on: Mapped[date | None]
+    leaving_reason: Mapped[str | None] = mapped_column(String(20))
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
     merged_into: Mapped[UUID | None]
@@ -179,6 +183,7 @@ class Member(Joining, Base):
             return False
         self.check_departure_day(left_on)
         self.status, self.left_on, self.departure_reason = "left", left_on, reason
+        self.leaves_on = self.leaving_reason = None
         return True
 
     def move(self, tree: Tree, unit: str, on: date) -> None:
@@ -205,6 +210,7 @@ class Member(Joining, Base):
         self.joined, self.source = joined, source
         self.confirmed_at = clock.now()
         self.moved_on = self.left_on = self.departure_reason = self.paid_until = None
+        self.leaves_on = self.leaving_reason = None
         self.missing_since = None
 
     def check_home(self, tree: Tree) -> None:
@@ -320,6 +326,8 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
     "filed_on": Column(merge=combine, erased=True),
     "missing_since": Column(erased=True),
+    "leaves_on": Column(merge=combine, erased=True),
+    "leaving_reason": Column(merge=combine, erased=True),
     "prospect_id": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),
     "digest": Column(exported=False, erased=True),

@@ -31,6 +31,7 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import (
     MemberRequest,
     MemberResponse,
+    Revised,
     RevisedMemberPatch,
     changed_fields,
     check_revision,
@@ -42,6 +43,7 @@ from services.membership.register import (
     duplicates,
     merges,
     movers,
+    scheduled_departures,
     union_contacts,
 )
 from services.membership.register.addresses import (
@@ -149,6 +151,31 @@ class RegisterEntrypoints(EntrypointsBase):
         check_revision(member, body.revision)
         end_membership(session, member, body)
         return describe_member(MemberResponse, member)
+
+    @route("POST", "/members/<uuid:member_id>/leave/schedule", "membership:write")
+    def schedule_departure(
+        self, session: Session, member: Member, body: scheduled_departures.ScheduleRequest
+    ) -> MemberResponse:
+        """Schedule the end of a membership for a later day, in place of any earlier schedule.
+
+        If the member holds a role on that day, the departure waits until a chair confirms it.
+        """
+        check_revision(member, body.revision)
+        scheduled_departures.schedule_departure(session, member, body.left_on, body.reason)
+        return describe_member(MemberResponse, member)
+
+    @route("POST", "/members/<uuid:member_id>/leave/cancel", "membership:write")
+    def cancel_departure(self, session: Session, member: Member, body: Revised) -> MemberResponse:
+        """Cancel a scheduled departure that has not taken effect."""
+        check_revision(member, body.revision)
+        scheduled_departures.cancel_departure(session, member)
+        return describe_member(MemberResponse, member)
+
+    @job(60)
+    def end_due_memberships(self) -> bool:
+        with self.database.transaction() as session:
+            ended = scheduled_departures.end_due_memberships(session)
+        return ended == scheduled_departures.BATCH_SIZE
 
     @route("POST", "/members/<uuid:member_id>/leave/void", "membership:write")
     def void_departure(

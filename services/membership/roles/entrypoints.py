@@ -26,10 +26,12 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse
 from services.membership.register.segments import published_numbers
 from services.membership.roles import (
+    boards,
     held_roles,
     nominations,
     nominees,
     tasks,
+    terms,
     willingness,
 )
 from services.membership.roles.holders import APPOINT_SCOPE, check_still_holder, find_sharing
@@ -106,6 +108,25 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         self._check_appointer(held_role.role)
         held_roles.void_role(session, held_role)
         return held_role
+
+    @route("POST", "/boards", APPOINT_SCOPE)
+    def record_board(
+        self, session: Session, tree: Tree, body: boards.BoardRequest
+    ) -> boards.BoardResponse:
+        """Record a unit's newly elected board: who was re-elected, who is new and who steps down.
+
+        Either everything is saved or nothing is. An officer must have confirmed their identity
+        recently. New officers are invited as for any appointment.
+        """
+        self.caller.require_confirmation()
+        board = boards.record_board(session, tree, body)
+        items = [from_attributes(held_roles.RoleResponse, each) for each in board]
+        return boards.BoardResponse(items=items)
+
+    @job(60)
+    def expire_terms(self) -> bool:
+        with self.database.transaction() as session:
+            return terms.expire_terms(session) == terms.BATCH_SIZE
 
     @route("GET", "/roles", "membership:read", public=True)
     def list_roles(

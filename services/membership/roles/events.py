@@ -29,7 +29,8 @@ class RoleStarted(MembershipFact, subject="role/{role_id}"):
     join date, and is omitted if they were imported or the date is unknown. `uninvited` is true if
     the member gets no invitation to sign in, because the role was imported or their e-mail address
     is shared. `veteran` is true for an imported role that may be over six months old, so nobody
-    knows whether the member was trained for it.
+    knows whether the member was trained for it. `elected` is true for one of the party's own roles
+    that is filled by election. The role `elected_office` always is, and lacks the field.
     """
 
     role_id: UUID
@@ -37,6 +38,7 @@ class RoleStarted(MembershipFact, subject="role/{role_id}"):
     unit: UnitCode
     role: Role
     sphere: Sphere | None = None
+    elected: bool | None = None
     started_on: date
     first: bool
     days_since_joined: int | None = None
@@ -57,9 +59,29 @@ class RoleEnded(MembershipFact, subject="role/{role_id}"):
     unit: UnitCode
     role: Role
     sphere: Sphere | None = None
+    elected: bool | None = None
     ended_on: date
     first: bool
     days_since_joined: int | None = None
+    revision: Revision | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleTermChanged(MembershipFact, subject="role/{role_id}"):
+    """The term of a member's role expired, or the member was re-elected after it had expired.
+
+    The member keeps the role and its access, but does not count as elected without a valid term.
+    `term_changes` lists all such days in order: the first day without a term, the first day of the
+    next term, and so on. The list only grows, so the longest is the latest. It also applies to
+    later revisions of the role.
+    """
+
+    role_id: UUID
+    member_id: UUID
+    unit: UnitCode
+    role: Role
+    elected: bool | None = None
+    term_changes: list[date]
     revision: Revision | None = None
 
 
@@ -77,6 +99,7 @@ class RoleVoided(MembershipFact, subject="role/{role_id}"):
     unit: UnitCode
     role: Role
     sphere: Sphere | None = None
+    elected: bool | None = None
     started_on: date
     first: bool
     days_since_joined: int | None = None

@@ -49,7 +49,7 @@ from services.membership.roles.tasks import lock_task_of_unit
 FIELDS_OF_ROLES = {
     "title": ("elected_office", "local"),
     "sphere": ("elected_office",),
-    "mandate_until": ("elected_office",),
+    "mandate_until": ("elected_office", *PROGRAMME.roles),
     "task_id": ("local",),
 }
 """Fields that only some roles have."""
@@ -84,7 +84,7 @@ class RoleRequest:
     started_on: date
     """The role's first day."""
     mandate_until: date | None = None
-    """The last day of an elected office's mandate."""
+    """The last day of the term. The role does not end by itself. A volunteer task has no term."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -144,6 +144,8 @@ class RolesQuery(UnitPageQuery):
     """Whether the role is an officer's role, which grants permissions."""
     leaders: QueryFlag | None = None
     """Whether the role allows its holder to appoint officers."""
+    elected: QueryFlag | None = None
+    """Whether the holder counts as elected today, which needs a term that has not expired."""
     tasks: QueryFlag | None = None
     """Whether the role is a volunteer task."""
     role: Annotated[str | None, Word(*ROLES)] = None
@@ -212,6 +214,7 @@ def select_roles(tree: Tree, query: RolesQuery) -> Select[HeldRole]:
         agrees(HeldRole.unit.in_(children), query.children),
         agrees(HeldRole.role.in_(OFFICER_ROLES), query.officers),
         agrees(HeldRole.role.in_(LEADERS), query.leaders),
+        agrees(HeldRole.is_elected(), query.elected),
         agrees(HeldRole.role.in_(TASK_ROLES), query.tasks),
         *matches(HeldRole, query, "role", "member_id"),
     )
@@ -228,6 +231,8 @@ def start_role(
 ) -> tuple[HeldRole, bool]:
     requested = HeldRole(**vars(request), single_role=single_role_of(request), voided=False)
     requested.is_start_known, requested.veteran = is_start_known, veteran or None
+    is_elected = request.role in PROGRAMME.roles and PROGRAMME.roles[request.role].elected
+    requested.elected, requested.is_expiry_published = is_elected or None, False
     try:
         held_role, new = create_one(
             session,
@@ -250,6 +255,8 @@ def start_role(
         )
         outbox.append(session, event)
         record_roles(session, "role_started", held_role)
+        # The role takes the place of a title such as "Treasurer", which gave no access.
+        end_roles(session, _other_records(session, held_role), held_role.started_on)
         confirm_member(session, session.get_one(Member, held_role.member_id))
         note_changes(session, [(held_role.unit, EVER)])
     return held_role, new
@@ -297,7 +304,7 @@ def export_roles(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
     for held_role in session.scalars(query.order_by(HeldRole.started_on, HeldRole.id)):
         row = dict(vars(from_attributes(RoleResponse, held_role)))
         del row["member_id"]
-        rows.append(row)
+        rows.append(row | {"term_changes": held_role.term_changes})
     return rows
 
 
@@ -317,9 +324,35 @@ def _check_start(session: Session, tree: Tree, request: RoleRequest, held_role: 
         task = lock_task_of_unit(session, request.task_id, request.unit)
         held_role.title = request.title or task.title
     check_role_is_free(session, held_role)
+    if request.role == "elected_office" and _other_records(session, held_role):
+        raise Conflict("role_already_held", "The member already holds the role with this name.")
     earlier = exists().where(HeldRole.member_id == member.id, ~HeldRole.voided)
     held_role.first = not session.scalar(select(earlier))
     held_role.days_since_joined = member.days_since_joined(request.started_on)
+
+
+def _other_records(session: Session, held_role: HeldRole) -> list[HeldRole]:
+    """Return the member's other records of the same office in the unit, as a role or a title."""
+    if (role := _programme_role(held_role)) is None:
+        return []
+    others = lock_open_roles(session, held_role.member_id)
+    return [
+        each
+        for each in others
+        if each.id != held_role.id and (each.unit, _programme_role(each)) == (held_role.unit, role)
+    ]
+
+
+def _programme_role(held_role: HeldRole) -> str | None:
+    """Return the key of the programme's role that is held, or that a title on the board names."""
+    if held_role.role in PROGRAMME.roles:
+        return held_role.role
+    if held_role.sphere == "party" and held_role.title:
+        for key, role in PROGRAMME.roles.items():
+            names = (*role.name.values(), *role.spellings)
+            if held_role.title.casefold() in map(str.casefold, names):
+                return key
+    return None
 
 
 def _with_title_of_task(request: RoleRequest, stored: HeldRole) -> RoleRequest:

@@ -1,12 +1,14 @@
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import ForeignKey, String, false, true
+from sqlalchemy import JSON, ColumnElement, ForeignKey, String, false, or_, true
 from sqlalchemy.orm import Mapped, mapped_column
 
+from infra import clock
 from infra.database.idempotent_create import Replayable
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import ELECTED_OFFICE
 from infra.errors import Conflict
 
 UNIT_KINDS_OF_ROLE = {
@@ -50,6 +52,10 @@ class HeldRole(Period, Replayable):
     member's first role. `grade` and `experience` say how the role went. If `is_start_known` is
     false, `started_on` is the day on which the role was imported. `veteran` marks an imported role
     that may be over six months old, so that nobody knows whether the member was trained for it.
+
+    `elected` is copied from the programme at the appointment, so that all the role's events agree.
+    `term_changes` has the days of `RoleTermChanged` in ISO format, and `is_expiry_published` is
+    true while the latest of them is an expiry.
     """
 
     __tablename__ = "held_role"
@@ -65,6 +71,9 @@ class HeldRole(Period, Replayable):
     task_id: Mapped[UUID | None]
     single_role: Mapped[str | None] = mapped_column(String(255))
     mandate_until: Mapped[date | None]
+    elected: Mapped[bool | None]
+    term_changes: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
+    is_expiry_published: Mapped[bool] = mapped_column(server_default=false())
     first: Mapped[bool]
     days_since_joined: Mapped[int | None]
     grade: Mapped[int | None]
@@ -73,3 +82,10 @@ class HeldRole(Period, Replayable):
     revision: Mapped[int | None]
     is_start_known: Mapped[bool] = mapped_column(server_default=true())
     veteran: Mapped[bool | None]
+
+    @classmethod
+    def is_elected(cls) -> ColumnElement[bool]:
+        """SQL condition: the role is filled by election, has not ended, and has a valid term."""
+        has_term = or_(cls.mandate_until.is_(None), cls.mandate_until >= clock.today())
+        is_by_election = cls.elected.is_not(None) | (cls.role == ELECTED_OFFICE)
+        return is_by_election & cls.ended_on.is_(None) & has_term

@@ -15,7 +15,7 @@ from infra.domain.tree import Tree
 from infra.validation.fields import QueryCount, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
-from services.membership.roles.events import SPHERES
+from services.membership.roles.events import SPHERES, Role
 from services.membership.roles.held_roles import RolesQuery, select_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.willingness import TaskConsent, consenting_members
@@ -26,22 +26,23 @@ MAX_CANDIDATES = 50
 
 @dataclass(frozen=True, kw_only=True)
 class NominationsQuery(UnitPageQuery):
-    """Selects the elected offices whose terms end within `months` months."""
+    """Selects the roles and elected offices whose terms end within `months` months."""
 
     months: Annotated[int, QueryCount(0, 120)] = 12
 
 
 @dataclass(frozen=True, kw_only=True)
 class Mandate:
-    """An elected office whose term ends soon.
+    """A role or an elected office whose term ends soon, or has expired.
 
     The holder's `name` requires the `X-Purpose` header and the scope `membership:names`.
     """
 
     id: UUID
     unit: UnitCode
-    title: str
-    sphere: Annotated[str, Word(*SPHERES)]
+    role: Role
+    title: str | None
+    sphere: Annotated[str | None, Word(*SPHERES)]
     member_id: UUID
     mandate_until: date
     name: str | None = UNSET
@@ -88,11 +89,12 @@ class NominationsResponse:
 
 def select_ending_mandates(tree: Tree, query: NominationsQuery) -> Select[HeldRole]:
     until = clock.add_months(clock.today(), query.months)
-    return select_elected(tree, query.unit).where(HeldRole.mandate_until <= until)
+    held = select_roles(tree, RolesQuery(unit=query.unit, open=True))
+    return held.where(HeldRole.mandate_until <= until)
 
 
 def ending_mandates(session: Session, tree: Tree, query: NominationsQuery) -> Page[HeldRole]:
-    """Return elected offices in the unit's subtree whose mandates end soon, earliest first."""
+    """Return the subtree's roles whose terms end soon or have expired, earliest first."""
     order = (HeldRole.mandate_until, HeldRole.id)
     return page(session, select_ending_mandates(tree, query), order, query, ascending=True)
 
@@ -110,4 +112,4 @@ def candidates_by_competence(session: Session, tree: Tree, unit: str) -> list[Ca
 
 
 def select_elected(tree: Tree, unit: str) -> Select[HeldRole]:
-    return select_roles(tree, RolesQuery(unit=unit, role="elected_office", open=True))
+    return select_roles(tree, RolesQuery(unit=unit, elected=True))

@@ -20,7 +20,7 @@ class TaskCounts:
     """The length of each list of volunteer tasks, mentors and nominations for elected offices.
 
     `willing` counts the members who are open to tasks, and `candidates` those open to elected
-    offices. `ending_mandates` counts the elected offices that end within twelve months.
+    offices. `ending_mandates` counts the terms that end within twelve months or have expired.
     """
 
     open_tasks: int
@@ -49,7 +49,7 @@ def count_lists(session: Session, tree: Tree, unit: str) -> TaskCounts:
         willing=count(select_willing(tree, unit).where(TaskConsent.tasks)),
         mentors=held_roles(role="mentor", open=True),
         mentorships=count(select_mentorships(tree, MentorshipsQuery(unit=unit, open=True))),
-        elected_offices=held_roles(role="elected_office", open=True),
+        elected_offices=held_roles(elected=True),
         ending_mandates=count(select_ending_mandates(tree, NominationsQuery(unit=unit))),
         nominees=count(select_nominations(unit)),
         candidates=count(select_willing(tree, unit).where(TaskConsent.offices)),

@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.domain.organisation import units
-from infra.domain.organisation.held_roles import EndedData, RoleData
+from infra.domain.organisation.held_roles import EndedData, RoleData, TermData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData, VersionCache
 from infra.events.event import Event
@@ -29,10 +29,10 @@ from services.metrics.counting.counters import (
 from services.metrics.counting.figure_rules import increments_of
 from services.metrics.counting.intervals import unit_states
 from services.metrics.counting.latest_state import apply_latest
-from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_offices
+from services.metrics.counting.leader_education import apply_merges, apply_offers, apply_roles
 from services.metrics.counting.measures import check_all_claimed
 from services.metrics.counting.obligations import LEADER_EDUCATION, CountedObligation
-from services.metrics.counting.officers import apply_officers, units_with_officers
+from services.metrics.counting.officers import units_with_officers
 from services.metrics.counting.panel_answers import apply_answers
 from services.metrics.counting.prospects_asked import apply_asks
 from services.metrics.counting.reported_totals import store_segments, store_years
@@ -100,10 +100,10 @@ class CountingEntrypoints(Service):
 
     @subscribe_rules(figure_rules.TASK_RULES)
     @subscribe("membership.role_ended.v1", EndedData)
+    @subscribe("membership.role_term_changed.v1", TermData)
     def count_roles(self, session: Session, events: list[Event[RoleData]]) -> None:
         history = self._lock_units(session)
-        increments = [*apply_officers(session, events), *apply_offices(session, events)]
-        add_increments(session, history, [*increments, *increments_of(events)])
+        add_increments(session, history, [*apply_roles(session, events), *increments_of(events)])
 
     @subscribe("membership.commitment_fulfilled.v1", schemas.CommitmentData)
     @subscribe("membership.commitment_reopened.v1", schemas.ReopenedData)

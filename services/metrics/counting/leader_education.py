@@ -10,7 +10,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
-from infra.domain.organisation.held_roles import RoleData, may_owe_training
+from infra.domain.organisation.held_roles import RoleData, has_expired, may_owe_training
 from infra.domain.organisation.merges import Merge, MergeData, follow_merges, store_merges
 from infra.events.event import Event
 from services.metrics.counting import obligations
@@ -18,7 +18,7 @@ from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.latest_state import LatestState, store_latest
 from services.metrics.counting.measures import Measure
 from services.metrics.counting.obligations import CANCELLED_EVENT, LEADER_EDUCATION
-from services.metrics.counting.officers import CountedRole, lock_roles, store_roles
+from services.metrics.counting.officers import CountedRole, apply_officers, lock_roles, store_roles
 from services.metrics.counting.schemas import ObligationData
 
 
@@ -66,21 +66,26 @@ class ElectedOffice(NamedTuple):
     id: UUID
     unit: str
     ended_on: date | None
+    term_changes: list[date]
 
     def is_held(self, day: date) -> bool:
-        return self.started_on <= day and (self.ended_on is None or day < self.ended_on)
+        is_open = self.started_on <= day and (self.ended_on is None or day < self.ended_on)
+        return is_open and not has_expired(self.term_changes, day)
 
 
-def apply_offices(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
+def apply_roles(session: Session, events: Sequence[Event[RoleData]]) -> list[Increment]:
+    """Store the events about roles, and return the changes to filled roles and elected members."""
     elected = [event for event in events if may_owe_training(event.data)]
     if not elected:
-        return []
+        return apply_officers(session, events)
     lock_roles(session)
     current_ids = resolve_merged_ids(session, {event.data.member_id for event in elected})
     members = {*current_ids.values(), *_holders(session, elected)}
     before = counted_leaders(session, members)
+    # Both counts read an elected officer's row, so each must be taken before the row changes.
+    filled = apply_officers(session, events)
     store_roles(session, elected, current_ids)
-    return [*reversed_increments(before), *counted_leaders(session, members)]
+    return [*filled, *reversed_increments(before), *counted_leaders(session, members)]
 
 
 def apply_offers(session: Session, events: Sequence[Event[ObligationData]]) -> list[Increment]:
@@ -149,7 +154,7 @@ def _increments(
         return {(unit, measure) for measure in (DUE, *reached)}
 
     days = {day for office in offices for day in (office.started_on, office.ended_on)}
-    days.update(first_days.values())
+    days.update(first_days.values(), *(office.term_changes for office in offices))
     before: set[tuple[str, Measure]] = set()
     for day in sorted(day for day in days if day is not None):
         after = measures_on(day)
@@ -160,16 +165,10 @@ def _increments(
 
 def _offices(session: Session, members: Collection[UUID]) -> dict[UUID, list[ElectedOffice]]:
     offices: dict[UUID, list[ElectedOffice]] = defaultdict(list)
-    query = select(
-        CountedRole.member_id,
-        CountedRole.started_on,
-        CountedRole.id,
-        CountedRole.unit,
-        CountedRole.ended_on,
-    ).where(CountedRole.member_id.in_(members))
-    for member_id, started_on, office_id, unit, ended_on in session.execute(query):
-        if member_id is not None and started_on is not None:
-            offices[member_id].append(ElectedOffice(started_on, office_id, unit, ended_on))
+    for row in session.scalars(select(CountedRole).where(CountedRole.member_id.in_(members))):
+        if row.member_id is not None and row.started_on is not None:
+            office = ElectedOffice(row.started_on, row.id, row.unit, row.ended_on, row.term_days)
+            offices[row.member_id].append(office)
     return offices
 
 

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock
 from infra.database.queries import rows_by_id
-from infra.domain.organisation.held_roles import RoleData, RolePeriod
+from infra.domain.organisation.held_roles import ElectedPeriod, RoleData
 from infra.domain.programme.vocabulary import BUILT_IN_ROLES
 from infra.events.event import Event
 from services.metrics.counting.counters import ROLES, Increment, reversed_increments
@@ -19,10 +19,10 @@ from services.metrics.counting.measures import MeasureFamily
 FILLED_ROLES = MeasureFamily(ROLES)
 
 
-class CountedRole(RolePeriod, Base):
+class CountedRole(ElectedPeriod, Base):
     """A role that a member holds, stored for counting.
 
-    Member ids are stored only for elected offices. `holder_id` is the member id given in the event.
+    Member ids are stored only for elected roles. `holder_id` is the member id given in the event.
     `member_id` is the same, unless that member was merged. Then it is the surviving member's id.
     """
 

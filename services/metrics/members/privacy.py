@@ -9,7 +9,13 @@ from services.metrics.counting.prospects_asked import CountedAsk
 
 SECTIONS = {
     "roles": Section(
-        select(CountedRole.started_on, CountedRole.ended_on, CountedRole.role, CountedRole.unit),
+        select(
+            CountedRole.started_on,
+            CountedRole.ended_on,
+            CountedRole.term_changes,
+            CountedRole.role,
+            CountedRole.unit,
+        ),
         CountedRole.member_id,
         CountedRole.holder_id,
     ),

@@ -1,7 +1,7 @@
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.departures import LeftData
-from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData
+from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData, TermData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
 from infra.domain.privacy.sections import read_sections
@@ -71,6 +71,7 @@ class MemberEntrypoints(TokenRevocations):
 
     @subscribe("membership.role_started.v1", StartedData)
     @subscribe("membership.role_ended.v1", EndedData)
+    @subscribe("membership.role_term_changed.v1", TermData)
     @subscribe("membership.role_voided.v1")
     def follow_offices(self, session: Session, events: list[Event[RoleData]]) -> None:
         recompute_leader_education(session, store_offices(session, events))

@@ -60,7 +60,12 @@ SECTIONS = {
         Completion.member_id,
     ),
     "roles": Section(
-        select(ElectedOffice.started_on, ElectedOffice.ended_on, ElectedOffice.unit),
+        select(
+            ElectedOffice.started_on,
+            ElectedOffice.ended_on,
+            ElectedOffice.term_changes,
+            ElectedOffice.unit,
+        ),
         ElectedOffice.member_id,
         ElectedOffice.holder_id,
     ),

@@ -1,4 +1,4 @@
-"""The elected offices that members hold."""
+"""The elected offices and elected roles, such as chair, that members hold."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -10,12 +10,17 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.database.queries import rows_by_id
-from infra.domain.organisation.held_roles import RoleData, RolePeriod, may_owe_training
+from infra.domain.organisation.held_roles import (
+    ElectedPeriod,
+    RoleData,
+    has_expired,
+    may_owe_training,
+)
 from infra.events.event import Event
 from services.training.known_members import lock_members, resolve_merged_ids
 
 
-class ElectedOffice(RolePeriod, Base):
+class ElectedOffice(ElectedPeriod, Base):
     """The period during which a member holds an elected office.
 
     `holder_id` is the member id given in the event. `member_id` is the same id, unless that member
@@ -35,8 +40,8 @@ class OfficeSummary:
     """A summary of all elected offices that one member holds or has held.
 
     `since` is the start date of the member's first office. `current` is true if the member still
-    holds an office. `unit` is the unit of the oldest office still held. If all offices have ended,
-    it is the unit of the most recent office.
+    holds an office whose term has not expired. `unit` is the unit of the oldest such office, or
+    else of the most recent office.
     """
 
     since: date
@@ -88,7 +93,6 @@ def elected_offices(session: Session, members: Collection[UUID]) -> dict[UUID, O
         summary = summaries.get(office.member_id)
         if office.started_on is not None and (summary is None or not summary.current):
             since = summary.since if summary else office.started_on
-            summaries[office.member_id] = OfficeSummary(
-                since, office.unit, current=office.ended_on is None
-            )
+            current = office.ended_on is None and not has_expired(office.term_days)
+            summaries[office.member_id] = OfficeSummary(since, office.unit, current)
     return summaries

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64encode
+from datetime import timedelta
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 from uuid import UUID, uuid4
@@ -341,6 +342,16 @@ def _held_role(given: Given) -> Body:
     }
 
 
+def _board(given: Given) -> Body:
+    """Return a board that was elected so long ago that no invitation is sent to its chair."""
+    member_id = given.membership.member(joined_on=str(LONG_AGO))
+    chair = {"member_id": member_id, "role": "chair"}
+    auditor = {"member_id": member_id, "role": "elected_office"}
+    auditor |= {"title": letters_only(), "sphere": "party"}
+    seats = [{**each, "mandate_until": str(TOMORROW)} for each in (auditor, chair)]
+    return {"unit": given.home, "elected_on": str(LONG_AGO), "seats": seats, "outgoing": []}
+
+
 def _nomination(given: Given) -> Body:
     texts = {"name": "Kim Norr", "role": "Revisor", "reason": "Är noggrann."}
     return {"id": str(uuid4()), "unit": given.home, **texts}
@@ -502,6 +513,7 @@ EXAMPLES = {
     "membership POST /applications/{application_id}/approve": Example(empty, replay="harmless"),
     "membership POST /applications/{application_id}/decline": Example(empty, replay="harmless"),
     "membership POST /asks/{ask_id}/void": Example(empty, replay="harmless"),
+    "membership POST /boards": Example(_board, replay="harmless"),
     "membership POST /roles": Example(
         _held_role, conflict={"area": "Ett annat"}, extra_scope="membership:appoint"
     ),
@@ -728,6 +740,11 @@ EXAMPLES = {
             "reason": "unpaid",
         },
         conflict={"reason": "death"},
+    ),
+    "membership POST /members/{member_id}/leave/cancel": Example(empty, replay="harmless"),
+    "membership POST /members/{member_id}/leave/schedule": Example(
+        lambda _: {"left_on": str(TODAY + timedelta(days=30)), "reason": "own_request"},
+        replay="harmless",
     ),
     "membership POST /members/{member_id}/leave/void": Example(
         lambda _: {"left_on": str(TODAY)},

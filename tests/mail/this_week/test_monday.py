@@ -150,6 +150,9 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
         "list=expelled": Thing(kind="check_expelled", count=2, may_act=True),
         "21 ": Thing(kind="call_prospects", count=1, day=DAY, may_act=True),
         "2026": Thing(kind="plan_activity", day=DAY, may_act=True),
+        "/roles/new-board?unit=1280": Thing(kind="confirm_board", day=DAY, may_act=True),
+        "1. 7 ": Thing(kind="confirm_boards_below", count=7, may_act=True),
+        " 8 ": Thing(kind="confirm_departure", count=8, day=DAY, may_act=True),
         PHRASES[language].roles["union_leader"]: Thing(kind="fill_role", role="union_leader"),
     }
     goal = weeks.GoalPace(

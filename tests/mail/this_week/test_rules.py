@@ -127,6 +127,13 @@ def test_remedy_follows_from_the_goals_counter(counts: str, remedy: str) -> None
     assert [thing.remedy for thing in things_to_do(Facts(today=TODAY, goals=[goal]))] == [remedy]
 
 
+def test_chair_is_asked_about_expired_terms_and_waiting_departures() -> None:
+    assert kinds(people=people(expired_terms=group(-1))) == [("confirm_board", False)]
+    assert kinds(people=people(expired_terms=group(-8))) == [("confirm_board", True)]
+    assert kinds(people=people(expired_boards=["0581-a"])) == [("confirm_boards_below", False)]
+    assert kinds(people=people(leaving=group(0))) == [("confirm_departure", False)]
+
+
 def test_own_things_come_first() -> None:
     things = sort_for_roles(
         [Thing(kind="call_newcomers"), Thing(kind="plan_activity")], ["union_leader"]
@@ -152,8 +159,13 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
     needed = {
         "membership:welcome": ("call_newcomers", "call_prospects", "call"),
         "training:write": ("invite_to_course", "plan_course", "offer_course", "teach"),
-        "membership:appoint": ("fill_role",),
         "membership:personal": ("check_expelled",),
+        "membership:appoint": (
+            "fill_role",
+            "confirm_board",
+            "confirm_boards_below",
+            "confirm_departure",
+        ),
         "campaign:activities": ("plan_activity", "plan"),
         "campaign:write": ("knock", "talk"),
         "metrics:targets": ("support_branches",),

@@ -2,9 +2,11 @@
 
 from collections import Counter
 from datetime import date, timedelta
+from itertools import permutations
 from tempfile import TemporaryDirectory
 from uuid import UUID, uuid4
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -238,6 +240,34 @@ def test_percentages_are_correct_despite_shuffled_and_duplicate_events(
         deliver_in_batches(metrics, order, duplicates, batch)
         assert counted(metrics, ("leader_education.",), day) == recount(events, day)
         metrics.database.close()
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))))
+def test_officer_counts_as_elected_only_during_a_term(
+    metrics: Metrics, order: tuple[int, ...]
+) -> None:
+    name, start = role_started(ROLE_IDS[0], "1001", "union_leader", DAYS[0])
+    start["elected"] = True
+    role = {key: value for key, value in start.items() if key != "started_on"}
+    days = [str(DAYS[3]), str(DAYS[8])]
+    events = [(name, start)]
+    events += [("role_term_changed", {**role, "term_changes": days[:n]}) for n in (1, 2)]
+
+    def history() -> list[tuple[int, int]]:
+        edges = (DAYS[3] - timedelta(days=1), DAYS[3], DAYS[8] - timedelta(days=1), DAYS[8])
+        boards = [board(metrics, "SE", day.year, day) for day in edges]
+        return [
+            (each[GOAL].split.get("due", 0), int(each["union_leaders"].value or 0))
+            for each in boards
+        ]
+
+    deliver(metrics, *(events[index] for index in order))
+    assert history() == [(1, 1), (0, 1), (0, 1), (1, 1)]
+    rebuilds = Rebuilds(metrics.database, metrics.plan, lambda work: work())
+    rebuilds.begin(uuid4())
+
+    assert rebuilds.status().state == "done"
+    assert history() == [(1, 1), (0, 1), (0, 1), (1, 1)]
 
 
 def test_rebuild_reproduces_leader_education_shares(metrics: Metrics) -> None:

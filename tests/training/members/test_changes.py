@@ -6,6 +6,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.domain.organisation.held_roles import TermData
 from services.training.obligations.overdue import mark_overdue
 from services.training.obligations.use_cases import lock_obligations
 from tests.training.factories import (
@@ -18,6 +19,7 @@ from tests.training.factories import (
     get_obligation,
     joined,
     left,
+    membership_event,
     merged,
     obligation_statuses,
     offer_training,
@@ -99,9 +101,26 @@ def test_imported_veteran_is_owed_no_leader_education(session: Session) -> None:
 
 
 def test_non_elected_role_needs_no_leader_education(session: Session) -> None:
-    deliver(session, [elected(date(2026, 2, 1), OFFICE, role="welcome_officer")])
+    deliver(session, [elected(date(2026, 2, 1), OFFICE, role="registrar")])
 
     assert obligation_statuses(session) == {}
+
+
+def test_elected_officer_is_owed_leader_education_only_during_a_term(session: Session) -> None:
+    start = elected(date(2026, 2, 1), OFFICE, role="chair")
+    role = {name: getattr(start.data, name) for name in ("role_id", "member_id", "unit", "role")}
+    days = [date(2026, 4, 1), date(2026, 5, 1)]
+    expiry, renewal = (
+        membership_event("role_term_changed", TermData(**role, elected=True, term_changes=changes))
+        for changes in (days[:1], days)
+    )
+    deliver(session, [start._replace(data=replace(start.data, elected=True))])
+    assert obligation_statuses(session) == {LEADERS: "open"}
+    deliver(session, [expiry])
+    assert obligation_statuses(session) == {LEADERS: "cancelled"}
+    deliver(session, [renewal, expiry])
+
+    assert obligation_statuses(session) == {LEADERS: "open"}
 
 
 def test_leader_education_stays_open_only_while_member_holds_office(

@@ -17,7 +17,7 @@ import { isOnBoard, readOwnSeats, seatTitle } from "../../subjects/roles/holders
 import { t } from "../../texts/app/index.js";
 import { firstDay, formatNumber, formatShare, today } from "../../texts/formats.js";
 import { isInUse } from "../../texts/programme.js";
-import { chooseMember, endMenu, start } from "./held_roles.js";
+import { chooseMember, endMenu, start, titleOf } from "./held_roles.js";
 import { contactCell, nominees } from "./nominees.js";
 import { listsScreen, pagedList } from "./sections.js";
 import { addWilling, willingColumns } from "./willing.js";
@@ -90,15 +90,15 @@ function holderFacts({ holders }) {
 }
 
 /** @param {Mandate} mandate */
-const nameOf = (mandate) => ("role" in mandate ? mandate.contact?.name : mandate.name);
+const nameOf = (mandate) => ("started_on" in mandate ? mandate.contact?.name : mandate.name);
 
 /** @type {(unit: Place, canEnd: boolean) => Column<Mandate>[]} */
 const mandateColumns = (unit, canEnd) => [
   { label: t("roles.who"), cell: (each) => personLink(each.member_id, nameOf(each)) },
-  { label: t("roles.role"), cell: (each) => withUnit(each.title, each.unit, unit) },
+  { label: t("roles.role"), cell: (each) => withUnit(titleOf(each), each.unit, unit) },
   { label: t("nominations.sphere"), cell: ({ sphere }) => sphere && t(`nominations.sphere.${sphere}`) },
   { label: t("nominations.until"), cell: (each) => dayCell(each.mandate_until) },
-  { cell: (each) => canEnd && endMenu({ ...each, role: "elected_office" }, nameOf(each)) },
+  { cell: (each) => canEnd && each.title && endMenu(each, nameOf(each)) },
 ];
 
 /** @type {(unit: Place, canEnd: boolean) => ListView} */
@@ -111,7 +111,7 @@ const endingMandates = (unit, canEnd) =>
 
 /** @type {(unit: Place, canEnd: boolean) => ListView} */
 function electedOffices(unit, canEnd) {
-  const filter = /** @type {const} */ ({ unit: unit.code, role: "elected_office", open: true });
+  const filter = /** @type {const} */ ({ unit: unit.code, elected: true });
   return pagedList(
     "elected_offices",
     (paging) => get("/membership/roles", { query: { ...filter, ...paging }, purpose }),

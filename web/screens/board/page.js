@@ -23,7 +23,7 @@ import {
   seatTitle,
 } from "../../subjects/roles/holders.js";
 import { t } from "../../texts/app/index.js";
-import { formatDay, formatInstant } from "../../texts/formats.js";
+import { formatDay, formatInstant, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, responsibilitiesOf, roleTitle } from "../../texts/roles.js";
 import { endRole, inviteAgain } from "./changes.js";
@@ -65,8 +65,10 @@ export default function officers({ session, unit, query }) {
     if (isWaiting && !document.hidden) states.reload();
   }, REFRESH_MS);
 
-  const actions = button(t("roles.appoint_somebody"), () => appoint(unit), { variant: "primary", icon: "plus" });
+  const actions = html`${button(t("roles.appoint_somebody"), () => appoint(unit), { variant: "primary", icon: "plus" })}
+    ${button(t("board.new"), addressOf("/roles/new-board"))}`;
   const more = [
+    button(t("roll.title"), addressOf("/members/voting-roll")),
     programme.has_commitments && button(t("plan.commitments"), addressOf("/roles/commitments")),
     button(t("log.title"), addressOf("/roles/log")),
   ];
@@ -94,6 +96,14 @@ export default function officers({ session, unit, query }) {
 
 /** @type {(seats: Seat[] | undefined, table: Table<Seat>) => unknown} */
 const othersCard = (seats, table) => (seats?.length ? card({ title: t("roles.others") }, table.view(seats)) : nothing);
+
+/** @param {string | null | undefined} lastDay */
+function termLine(lastDay) {
+  if (!lastDay) return nothing;
+  const words = { day: formatDay(lastDay) };
+  if (lastDay < today()) return tag(t("roles.term_expired", words), "warning");
+  return html`<small class="detail">${t("roles.term_until", words)}</small>`;
+}
 
 function mailboxNotice() {
   const text = IS_DEMO
@@ -146,7 +156,8 @@ function holderColumns(session, states) {
   function nameCell({ holder }) {
     if (!holder) return html`<span class="soft">${t("roles.vacant")}</span>`;
     return html`${personLink(holder.member_id, holder.contact?.name)} ${holder.member_id === session.subject ? tag(t("roles.you")) : nothing}
-      ${holder.is_start_known ? html`<small class="detail">${t("roles.since", { day: formatDay(holder.started_on) })}</small>` : nothing}`;
+      ${holder.is_start_known ? html`<small class="detail">${t("roles.since", { day: formatDay(holder.started_on) })}</small>` : nothing}
+      ${termLine(holder.mandate_until)}`;
   }
   /** @param {Seat} seat */
   function stateCell(seat) {

@@ -3,6 +3,7 @@
 /** @import { Content, Screen } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";
 import { hasCode } from "../../api/requests.js";
+import { holdsScope } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, mailLink, page, phoneLink, rows, tag } from "../../parts/layout.js";
@@ -10,14 +11,14 @@ import { load, part } from "../../parts/loading.js";
 import { sharedLink } from "../../parts/share.js";
 import { changeActivity, copyActivity } from "../../subjects/activities/activity_form.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
-import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/activities/details.js";
+import { cancelReasonOf, gradeOf, hasRule, kindOf, placeOf } from "../../subjects/activities/details.js";
 import { leaderName, partnersOf, readLeaders } from "../../subjects/activities/hosts.js";
 import { readDates, seriesCard } from "../../subjects/activities/series.js";
 import { hoursOf } from "../../subjects/activities/times.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
 import { t } from "../../texts/app/index.js";
-import { capitalise, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
+import { capitalise, dayOf, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { addresses } from "../../texts/programme.js";
 import { reportAttendance } from "./attendance.js";
 import { inviteMembers } from "./invite.js";
@@ -99,6 +100,12 @@ function stageOf({ status, ends_at }) {
 /** @param {Activity} activity */
 const hasBegun = (activity) => Date.parse(activity.starts_at) <= Date.now();
 
+/** A meeting at which the members vote needs a voting roll. @param {Activity} activity */
+function rollButton({ kind, unit, starts_at, board_only }) {
+  if (!hasRule(kind, "decides") || board_only || !holdsScope("membership:roll")) return nothing;
+  return button(t("roll.title"), addressOf("/members/voting-roll", { unit, day: dayOf(starts_at) }));
+}
+
 /**
  * @param {Activity} activity
  * @param {Context} context
@@ -123,7 +130,10 @@ function actionsOf(activity, { canInvite, invitations }) {
     ${hasBegun(activity) ? button(t("activities.who_came"), () => reportAttendance(activity), primary) : invite}
     ${button(t("activities.change"), () => changeActivity(activity, hasInvited), { icon: "pencil" })}`;
   const cancel = t(stage === "upcoming" ? "activities.cancel" : "activities.missed");
-  return { actions, more: [copy, button(cancel, () => cancelActivity(activity, hasInvited), destructive)] };
+  return {
+    actions,
+    more: [copy, rollButton(activity), button(cancel, () => cancelActivity(activity, hasInvited), destructive)],
+  };
 }
 
 /** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean, canInvite: boolean}} Context */

@@ -111,6 +111,7 @@ function heading(list) {
       ...forWholeList(list).more,
       isRegistrar && button(t("members.to_import"), addressOf("/members/import")),
       list.may("membership:fees") && button(t("fees.title"), addressOf("/fees")),
+      list.may("membership:roll") && button(t("roll.title"), addressOf("/members/voting-roll")),
       hasOfficials && button(t("members.officials"), addressOf("/members/union-officials")),
     ],
   };

@@ -79,13 +79,15 @@ export function openAppointment(member, top, role) {
       ${f.select("role", t("roles.role"), roles, { value: role, hint: role ? null : others, onChange: chooseRole })}
       ${f.select("unit", t("roles.unit"), units(), { value: unit.code, onChange: chooseUnit })}
       ${succession?.view(f)}
+      ${f.input("mandate_until", t("roles.until"), { type: "date", isOptional: true, min: today() })}
       <div aria-live="polite">${role ? html`<p class="letter">${describeRights(name, role, unit)}</p>` : nothing}</div>
       ${role && !responsibilitiesOf(role).length ? nothing : part(address, addressFacts)}`,
     explain: (error) => explainRefusal(error, role),
     save: async (values) => {
       if (!role) return undefined;
       const known = /** @type {Membership["RoleRequest"]["role"]} */ (role);
-      const body = { id, member_id: member.id, role: known, unit: unit.code, started_on: today() };
+      const term = { started_on: today(), mandate_until: values.optional("mandate_until") };
+      const body = { id, member_id: member.id, role: known, unit: unit.code, ...term };
       const replaced = await succession?.save(values, () => post("/membership/roles", { body }));
       if (replaced && isSelf(replaced.member_id)) return leaveFor("/", t("roles.handed_over"));
       return describeOutcome(body, { name, unit, isShared: address.value?.is_shared, replaced });

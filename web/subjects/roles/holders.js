@@ -4,7 +4,7 @@
 import { getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { t } from "../../texts/app/index.js";
-import { capitalise, compareTexts } from "../../texts/formats.js";
+import { compareTexts } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, isLeader, ROLES, roleTitle } from "../../texts/roles.js";
 import { storedText } from "../../texts/stored/index.js";
@@ -51,10 +51,7 @@ function seatsOf(role, unit, holders) {
 export async function readOwnSeats(unit) {
   const holders = await readHolders("own", { unit: unit.code, open: true }, { purpose: PURPOSE });
   const roles = ROLES.flatMap((role) => seatsOf(role, unit, holders));
-  // An election to a role is also recorded as an elected office, for the sake of its mandate.
-  const isShown = (/** @type {Holder} */ { member_id, title }) =>
-    roles.some(({ role, holder }) => holder?.member_id === member_id && roleTitle(role) === capitalise(title ?? ""));
-  const titles = holders.filter((each) => each.title && !isShown(each));
+  const titles = holders.filter((each) => each.title);
   titles.sort((a, b) => compareTexts(a.title ?? "", b.title ?? ""));
   return [...roles, ...titles.map((holder) => ({ role: holder.role, unit, holder }))];
 }

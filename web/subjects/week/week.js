@@ -8,6 +8,7 @@ import { html, keyed, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
 import { button, card, countLink, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, formatNumber, thisYear, today } from "../../texts/formats.js";
 import { roleInSentence } from "../../texts/roles.js";
@@ -16,6 +17,7 @@ import { nameOf } from "../goals/goal_card.js";
 /** @typedef {Mail["Thing"]} Thing */
 
 const MAX_THINGS = 3;
+const MAX_NAMED_UNITS = 5;
 /** @type {Record<Thing["kind"], IconName>} */
 const ICONS = {
   check_expelled: "users",
@@ -25,6 +27,9 @@ const ICONS = {
   plan_course: "graduation-cap",
   offer_course: "graduation-cap",
   fill_role: "key-round",
+  confirm_board: "key-round",
+  confirm_boards_below: "network",
+  confirm_departure: "key-round",
   plan_activity: "calendar-days",
   support_branches: "network",
   catch_up: "target",
@@ -53,9 +58,19 @@ function courseReason({ kind, day, seats }) {
   return `${deadline} ${seats.free ? t("week.why.seats", { ...words, count: seats.free }) : t("week.why.room", words)}`;
 }
 
+/** The reason for a thing that the chair is asked to confirm. @param {Thing} thing */
+function confirmationReason({ kind, day, branches = [] }) {
+  if (day) return t(kind === "confirm_board" ? "week.why.expired" : "week.why.leaving", { day: dayText(day) });
+  const names = branches.slice(0, MAX_NAMED_UNITS).map((code) => unitName(code));
+  return t("week.why.expired_below", {
+    units: [...names, ...(branches.length > names.length ? ["…"] : [])].join(", "),
+  });
+}
+
 /** @param {Thing} thing */
 function reasonOf(thing) {
   const { kind, count = 0, day, goal } = thing;
+  if (["confirm_board", "confirm_boards_below", "confirm_departure"].includes(kind)) return confirmationReason(thing);
   if (goal) {
     const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
     return t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
@@ -78,7 +93,10 @@ function listOf({ kind }) {
 }
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
-function actionOf({ kind, remedy, role }, unit) {
+function actionOf({ kind, remedy, role, branches, member_id }, unit) {
+  if (kind === "confirm_board") return addressOf("/roles/new-board");
+  if (kind === "confirm_boards_below") return addressOf("/roles", { unit: branches?.[0] });
+  if (kind === "confirm_departure") return addressOf(`/members/${member_id}`);
   if (remedy === "call") return addressOf("/calls", { list: "prospects" });
   if (remedy === "knock") return addressOf("/doors");
   if (remedy === "talk") return addressOf("/doors/reports");

@@ -177,6 +177,7 @@ export default {
   "locked.sign_in": "Sign in for your role",
   "locked.title": { one: "One role is locked: {roles}", other: "{count} roles are locked: {roles}" },
 
+  "board.new": "New board",
   "log.title": "Log",
 
   "mailbox.title": "Mailbox",
@@ -211,6 +212,7 @@ export default {
   "activities.to": "To",
 
   "activities.together_with": "Together with {names}",
+  "roll.title": "Voting roll",
   "members.officials": "Union officials",
   "members.title": "Members",
 

@@ -179,6 +179,7 @@ export default {
   "locked.sign_in": "Logga in för ditt uppdrag",
   "locked.title": { one: "Ett uppdrag är låst: {roles}", other: "{count} uppdrag är låsta: {roles}" },
 
+  "board.new": "Ny styrelse",
   "log.title": "Logg",
 
   "mailbox.title": "Brevlåda",
@@ -213,6 +214,7 @@ export default {
   "activities.to": "Till",
 
   "activities.together_with": "Tillsammans med {names}",
+  "roll.title": "Röstlängd",
   "members.officials": "Fackliga uppdrag",
   "members.title": "Medlemmar",
 

@@ -14,6 +14,7 @@ export default {
   "purpose.history": "The person's history",
   "purpose.import": "Import of the register",
   "purpose.leader": "Choosing an activity's leader",
+  "purpose.voting_roll": "Voting roll for a meeting",
   "purpose.letters": "Letters to members without e-mail",
   "purpose.list": "List of members",
   "purpose.mentor_choice": "Choosing a mentor",

@@ -14,6 +14,7 @@ export default {
   "purpose.history": "Personens historik",
   "purpose.import": "Inläsning av registret",
   "purpose.leader": "Val av ledare för ett möte",
+  "purpose.voting_roll": "Röstlängd för ett möte",
   "purpose.letters": "Brev till medlemmar utan e-post",
   "purpose.list": "Medlemslista",
   "purpose.mentor_choice": "Val av mentor",

@@ -92,6 +92,8 @@ def upgrade() -> None:
         sa.Column("moved_on", sa.Date),
         sa.Column("left_on", sa.Date),
         sa.Column("departure_reason", sa.String(20)),
+        sa.Column("leaves_on", sa.Date),
+        sa.Column("leaving_reason", sa.String(20)),
         sa.Column("interests", sa.JSON, nullable=False),
         sa.Column("competences", sa.JSON, nullable=False),
         sa.Column("personal", sa.LargeBinary, nullable=False),
@@ -144,6 +146,7 @@ def upgrade() -> None:
         "member_by_merge", "member", ["merged_into"], **where("merged_into IS NOT NULL")
     )
     op.create_index("member_by_departure", "member", ["left_on"], **where("left_on IS NOT NULL"))
+    op.create_index("member_by_schedule", "member", ["leaves_on"], **where("leaves_on IS NOT NULL"))
     op.create_index(
         "member_by_departure_reason",
         "member",
@@ -222,6 +225,9 @@ def upgrade() -> None:
         sa.Column("single_role", sa.String(255)),
         sa.Column("started_on", sa.Date, nullable=False),
         sa.Column("mandate_until", sa.Date),
+        sa.Column("elected", sa.Boolean),
+        sa.Column("term_changes", sa.JSON),
+        sa.Column("is_expiry_published", sa.Boolean, nullable=False, server_default=sa.false()),
         sa.Column("ended_on", sa.Date),
         sa.Column("first", sa.Boolean, nullable=False),
         sa.Column("days_since_joined", sa.Integer),

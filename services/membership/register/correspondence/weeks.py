@@ -26,6 +26,7 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
 from services.membership.register.duplicates import PairsQuery, count_duplicates
+from services.membership.register.scheduled_departures import departures_to_confirm
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
@@ -46,23 +47,41 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     not_new = _units_with_members(session, tree, request.unit, clock.today() - timedelta(days=7))
     expelled = PairsQuery(unit=request.unit, expelled=True)
     like_expelled = 0 if request.children else count_duplicates(session, tree, expelled)
+    expired = _by_unit(session, _expired_terms(tree, request.unit))
+    departures = departures_to_confirm(session, tree)
     items = []
     for unit in units:
         below, vacant = tree.subtree(unit), vacancies.get(unit, [])
         sums = {name: _sum(map(by_unit.get, below)) for name, by_unit in groups.items()}
         vacated_on = max(filter(None, (ended_on.get((unit, r)) for r in vacant)), default=None)
+        leaving = departures.get(unit, [])
+        days = [each.leaves_on for each in leaving if each.leaves_on]
         items.append(
             PeopleFacts(
                 unit=unit,
                 like_expelled=like_expelled,
                 vacancies=vacant,
                 vacated_on=vacated_on,
+                expired_terms=expired.get(unit),
+                expired_boards=[code for code in tree.children(unit) if code in expired],
+                leaving=Group(count=len(days), first_on=days[0]) if days else None,
+                leaving_id=leaving[0].id if leaving else None,
                 without_members=[code for code in below if code not in started],
                 just_started=[code for code in below if code in started and code not in not_new],
                 **sums,
             )
         )
     return PeopleOfUnits(items=items)
+
+
+def _expired_terms(tree: Tree, unit: str) -> Select[str, int, Any]:
+    """Select (unit, count, earliest last day) for the expired terms, except in public offices."""
+    return (
+        select(HeldRole.unit, func.count(), func.min(HeldRole.mandate_until))
+        .where(is_within(HeldRole.unit, tree, unit), HeldRole.sphere.is_distinct_from("public"))
+        .where(HeldRole.mandate_until < clock.today(), HeldRole.ended_on.is_(None))
+        .group_by(HeldRole.unit)
+    )
 
 
 def _units_with_members(

@@ -32,7 +32,7 @@ from services.membership.member_details.views import contact_of
 from services.membership.register.correspondence import letters
 from services.membership.register.fee_system import outgoing
 from services.membership.register.fee_system.outgoing import FeeSystemQuery
-from services.membership.register.lists import fees, named_lists, profiles
+from services.membership.register.lists import fees, named_lists, profiles, voting_roll
 from services.membership.register.lists.fees import FEES_SCOPE
 from services.membership.register.lists.named_lists import describe_members
 from services.membership.register.lists.profiles import read_names
@@ -116,6 +116,24 @@ class ListEntrypoints(EntrypointsBase):
             report_export(session, tree, self.caller, query.unit)
         self._log_listed(rows, headers.purpose, "export")
         return workbook
+
+    @route("GET", "/voting-roll", "membership:roll")
+    def export_voting_roll(
+        self, tree: Tree, vault: Vault, query: voting_roll.RollQuery, headers: RequiredPurpose
+    ) -> voting_roll.VotingRoll:
+        """Export the names of a unit's members on a given day, and whether each has paid the fee.
+
+        An officer must have just used their passkey. The export is audited, and a chair is
+        notified.
+        """
+        self.caller.require_confirmation()
+        with self.database.read_only() as session:
+            reaches = partial(self.caller.reaches, tree)
+            roll = voting_roll.read_roll(session, tree, vault, query, reaches)
+        with self.database.transaction() as session:
+            report_export(session, tree, self.caller, query.unit)
+        self._log_listed((each.id for each in roll.voters), headers.purpose, "export")
+        return roll
 
     @route("GET", "/letters/<uuid:message_id>", "membership:letters", checks_itself=("message_id",))
     def export_letters(

@@ -83,6 +83,7 @@ class RelatedMember:
 class MemberProfile:
     """A member's profile. Fields for which the caller lacks the scope are null.
 
+    `leaves_on` is the day of a scheduled departure, and `reason` then says why the member leaves.
     `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
     `membership:personal`. `held_roles`, `mentor` and `recruiter` are limited to the caller's units.
     """
@@ -99,6 +100,7 @@ class MemberProfile:
     source: Source
     moved_on: date | None
     left_on: date | None
+    leaves_on: date | None
     interests: list[str]
     competences: list[str]
     held_roles: list[ProfileRole]
@@ -144,7 +146,7 @@ def describe_member_profile(
         held_roles=held_roles,
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
-        reason=member.reason if has_contacts else None,
+        reason=(member.reason or member.leaving_reason) if has_contacts else None,
         paid_until=member.paid_until if has_contacts else None,
         to_call=_read_contacts(view, tree, caller, member),
         personal=details if view.whole else None,

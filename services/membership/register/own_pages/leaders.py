@@ -84,7 +84,7 @@ class NamedSheet:
 
 def _is_public_office() -> ColumnElement[bool]:
     is_public = (HeldRole.role == ELECTED_OFFICE) & (HeldRole.sphere == "public")
-    return is_public & HeldRole.ended_on.is_(None)
+    return is_public & HeldRole.is_elected()
 
 
 def _titles(session: Session, member_id: UUID) -> list[str]:

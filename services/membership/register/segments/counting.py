@@ -145,9 +145,8 @@ def next_members(session: Session, last_id: UUID, limit: int) -> Sequence[Member
 
 
 def holders_of_offices(session: Session) -> set[UUID]:
-    """Return the ids of members who currently hold an elected office."""
-    is_held = (HeldRole.role == "elected_office", HeldRole.ended_on.is_(None))
-    return set(session.scalars(select(HeldRole.member_id).where(*is_held)))
+    """Return the ids of members who count as elected today."""
+    return set(session.scalars(select(HeldRole.member_id).where(HeldRole.is_elected())))
 
 
 def begin_run(session: Session, today: date, now: datetime) -> int | None:

@@ -50,6 +50,7 @@ def upgrade() -> None:
         sa.Column("ended_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("holder_id", sa.Uuid),
+        sa.Column("term_changes", sa.JSON),
     )
     op.create_index("ix_counted_role_unit_role", "counted_role", ["unit", "role"])
     op.create_index("ix_counted_role_member_id", "counted_role", ["member_id"])

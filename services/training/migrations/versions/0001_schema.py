@@ -200,6 +200,7 @@ def upgrade() -> None:
         sa.Column("ended_on", sa.Date),
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
         sa.Column("holder_id", sa.Uuid),
+        sa.Column("term_changes", sa.JSON),
     )
     op.create_index("elected_office_by_member", "elected_office", ["member_id"])
     op.create_table(

@@ -10,14 +10,14 @@ import { load, part } from "../../../parts/loading.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { Vocabulary } from "../../../subjects/members/vocabulary.js";
 import { t } from "../../../texts/app/index.js";
-import { formatDay } from "../../../texts/formats.js";
+import { formatDay, today } from "../../../texts/formats.js";
 import { historyCard } from "../history.js";
 import { memberActions, voidMerge } from "./actions.js";
 import { bounceBanner } from "./bounce.js";
 import { coursesCard, heldRolesCard, journeySteps } from "./cards.js";
 import { detailsCard } from "./details.js";
 import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
-import { confirmMember, restore } from "./membership.js";
+import { cancelDeparture, confirmMember, end, restore } from "./membership.js";
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
 function banners(member, canWrite) {
@@ -26,8 +26,17 @@ function banners(member, canWrite) {
   if (leftOn) {
     const text = t(`person.left.${reason ?? "unknown"}`, { day: formatDay(leftOn) });
     all.push(banner("info", text, canWrite ? button(t("person.restore"), () => restore(member, leftOn)) : nothing));
-  }
+  } else if (member.leaves_on) all.push(scheduleBanner(member, member.leaves_on, canWrite));
   return all;
+}
+
+/** @type {(member: Member, day: string, canWrite: boolean) => ReturnType<typeof banner>} */
+function scheduleBanner(member, day, canWrite) {
+  const isDue = day <= today();
+  const actions = html`<div class="buttons">${isDue ? button(t("person.confirm_departure"), () => end(member)) : nothing}
+    ${button(t("person.cancel_departure"), () => cancelDeparture(member, isDue))}</div>`;
+  const text = t(isDue ? "person.departure_waits" : "person.leaves", { day: formatDay(day) });
+  return banner(isDue ? "warning" : "info", text, canWrite ? actions : nothing);
 }
 
 /** @type {(member: Member, canConfirm: boolean) => Content} */

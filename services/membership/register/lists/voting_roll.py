@@ -1,0 +1,121 @@
+"""Lists who was or will be a member of a unit on a given day, for a meeting that votes."""
+
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, Select, case, func, null, or_, select, union_all
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.chunks import in_chunks
+from infra.domain.texts.sorting import name_key
+from infra.domain.tree import Tree
+from infra.errors import invalid
+from infra.validation.fields import UnitCode
+from infra.validation.query_strings import UnitQuery
+from services.membership.member_details.member import Member, PastMembership, Transfer
+from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
+from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, NAMES_PER_CHUNK
+
+MAX_MONTHS_AWAY = 12
+
+
+@dataclass(frozen=True, kw_only=True)
+class RollQuery(UnitQuery):
+    day: date = field(default_factory=clock.today)
+    """The day of the meeting, within twelve months of today. The default is today."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Voter:
+    """A member on the roll. `unit` is their unit on the roll's day.
+
+    `has_paid` says whether the recorded fee covers that day. It is null if no payment is recorded.
+    """
+
+    id: UUID
+    name: str
+    unit: UnitCode
+    has_paid: bool | None
+    paid_until: date | None
+    is_confirmed: bool
+
+
+@dataclass(frozen=True, kw_only=True)
+class VotingRoll:
+    """A unit's members on `day`, in order of name.
+
+    `unnamed` counts further members, who have since been erased or left the caller's units.
+    """
+
+    day: date
+    voters: list[Voter]
+    unnamed: int
+
+
+def read_roll(
+    session: Session, tree: Tree, vault: Vault, query: RollQuery, reaches: Reaches
+) -> VotingRoll:
+    """Return the voting roll of a unit and its descendants. The caller must audit the export."""
+    day, today = query.day, clock.today()
+    first, last = (clock.add_months(today, sign * MAX_MONTHS_AWAY) for sign in (-1, 1))
+    if not first <= day <= last:
+        raise invalid("day", f"Use a day within {MAX_MONTHS_AWAY} months of today.")
+    on_day = union_all(_latest_memberships(day), _earlier_memberships(day)).subquery()
+    statement = (
+        select(on_day, Member.unit, Member.status, Member.confirmed_at, Member.personal)
+        .join(Member, Member.id == on_day.c.id)
+        .where(on_day.c.home.in_(tree.subtree(query.unit)), Member.status != "merged")
+    )
+    rows = session.execute(statement.limit(MAX_EXPORTED_MEMBERS + 1)).all()
+    if len(rows) > MAX_EXPORTED_MEMBERS:
+        text = f"A roll has at most {MAX_EXPORTED_MEMBERS:,} members. Choose a smaller unit."
+        raise invalid("unit", text)
+    # A member whose earlier membership overlaps the latest, because of inexact dates, counts once.
+    members = {row.id: row for row in rows}.values()
+    named = [row for row in members if row.status != "erased" and reaches(row.unit)]
+    voters = []
+    for chunk in in_chunks(named, NAMES_PER_CHUNK):
+        for row in chunk:
+            voter = Voter(
+                id=row.id,
+                name=vault.decrypt(row.personal)["name"],
+                unit=row.home,
+                has_paid=row.paid_until and row.paid_until >= day,
+                paid_until=row.paid_until,
+                is_confirmed=row.confirmed_at is not None,
+            )
+            voters.append((name_key(voter.name), voter.id, voter))
+    ordered = [voter for *_, voter in sorted(voters)]
+    return VotingRoll(day=day, voters=ordered, unnamed=len(members) - len(named))
+
+
+def _latest_memberships(day: date) -> Select[UUID, str, Any]:
+    # A departure whose day has passed, but which waits for a chair, has not taken effect.
+    ends_on = func.coalesce(
+        Member.left_on, case((Member.leaves_on > clock.today(), Member.leaves_on))
+    )
+    moved_from = case(
+        (Member.moved_on > day, _unit_left_after(day, Transfer.member_id == Member.id))
+    )
+    home = func.coalesce(moved_from, Member.unit).label("home")
+    return select(Member.id, home, Member.paid_until).where(
+        Member.joined_on <= day, or_(ends_on.is_(None), ends_on > day)
+    )
+
+
+def _earlier_memberships(day: date) -> Select[UUID, str, Any]:
+    """Select the memberships of people who have since rejoined. Their fees are no longer known."""
+    past = PastMembership
+    is_own = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
+    home = func.coalesce(_unit_left_after(day, is_own), past.left_unit)
+    return select(past.member_id, home, null()).where(past.joined_on <= day, past.left_on > day)
+
+
+def _unit_left_after(day: date, is_own: ColumnElement[bool]) -> ColumnElement[str]:
+    """SQL expression: the unit that a member left with their first transfer after `day`."""
+    moves = select(Transfer.from_unit).where(is_own, Transfer.on > day)
+    return moves.order_by(Transfer.on, Transfer.id).limit(1).scalar_subquery()

@@ -1,0 +1,94 @@
+"""Tests who is on the voting roll of a day, and that making it counts as an export."""
+
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.domain.organisation.units import load_tree
+from infra.errors import Invalid
+from infra.security.caller import Person
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.register.lists.voting_roll import RollQuery, VotingRoll, read_roll
+from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.scheduled_departures import schedule_departure
+from tests.membership.client import Client, token_of_role
+from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
+from tests.membership.factories.members import leave, seed_member, transfer
+
+
+def day(offset: int) -> date:
+    return clock.today() + timedelta(days=offset)
+
+
+def roll(database: Database, vault: Vault, offset: int, reach: str = "SE") -> VotingRoll:
+    with database.read_only() as session:
+        tree, query = load_tree(session), RollQuery(unit="1280", day=day(offset))
+        return read_roll(session, tree, vault, query, lambda unit: tree.within(unit, reach))
+
+
+def test_roll_has_the_members_of_its_day(database: Database, vault: Vault) -> None:
+    def member(name: str, **changes: Any) -> UUID:
+        return seed_member(database, vault, name=name, **changes)
+
+    def names(offset: int, reach: str = "SE") -> tuple[list[str], int]:
+        result = roll(database, vault, offset, reach)
+        return [each.name for each in result.voters], result.unnamed
+
+    member("Joined", joined_on=day(-5))
+    leave(database, member("Left"), day(-5))
+    transfer(database, member("In", unit="1281"), "1280", day(-5))
+    transfer(database, member("Out"), "1281", day(-5))
+    erased, rejoined, leaving = member("Erased"), member("Rejoined"), member("Scheduled")
+    for each in (erased, rejoined):
+        leave(database, each, day(-5))
+    Changes(database, vault).erase(erased)
+    Changes(database, vault).merge(member("Duplicate"), leaving)
+    with database.transaction() as session:
+        again = RejoinRequest(unit="1280", joined_on=day(-2), source="digital")
+        rejoin_member(session, load_tree(session), locked(session, Member, rejoined), again)
+        schedule_departure(session, locked(session, Member, leaving), day(5), "own_request")
+
+    assert names(-6) == (["Left", "Out", "Rejoined", "Scheduled"], 1)
+    assert names(-6, reach="1280") == (["Left", "Rejoined", "Scheduled"], 2)
+    assert names(-5) == (["In", "Joined", "Scheduled"], 0)
+    assert names(4) == (["In", "Joined", "Rejoined", "Scheduled"], 0)
+    assert names(5) == (["In", "Joined", "Rejoined"], 0)
+
+
+def test_roll_marks_whose_fee_covers_its_day(database: Database, vault: Vault) -> None:
+    for name, paid_until in (("Åsa", day(9)), ("Bo", day(10)), ("Cia", None)):
+        seed_member(database, vault, name=name, paid_until=paid_until)
+
+    marks = [(each.name, each.has_paid) for each in roll(database, vault, 10).voters]
+
+    assert marks == [("Bo", True), ("Cia", None), ("Åsa", False)]
+
+
+def test_distant_day_is_refused(database: Database, vault: Vault) -> None:
+    with pytest.raises(Invalid) as refusal:
+        roll(database, vault, -400)
+
+    assert list(refusal.value.errors) == ["day"]
+
+
+def test_roll_needs_a_passkey_and_is_audited(membership: Client) -> None:
+    member = membership.post_member(name="Siv Röst")
+    stale = Person(uuid4(), uuid4(), (), None, clock.now() - timedelta(hours=1))
+    token = membership.token("membership:roll", "1280", subject=str(stale.member_id), person=stale)
+    assert membership.with_purpose("/voting-roll", token=token).json()["type"] == (
+        "confirmation_needed"
+    )
+
+    made = membership.with_purpose("/voting-roll", token=token_of_role("secretary")).json()
+
+    assert [each["name"] for each in made["voters"]] == ["Siv Röst"]
+    audit = membership.with_purpose("/audit?unit=1280").json()["items"]
+    assert [each["kind"] for each in audit] == ["list_exported"]
+    accesses = membership.get("/me/access-log", membership.sign_in(member))["items"]
+    assert [each["what"] for each in accesses] == ["export"]

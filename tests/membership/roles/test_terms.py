@@ -1,0 +1,192 @@
+"""Tests that terms expire and are renewed, and that a whole board is recorded at once."""
+
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.domain.correspondence.weeks import Group, WeekRequest
+from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid
+from services.membership.member_details.vault import Vault
+from services.membership.register.correspondence.weeks import count_people
+from services.membership.roles.boards import BoardRequest, BoardSeat, record_board
+from services.membership.roles.held_roles import end_role
+from services.membership.roles.holders import has_roles
+from services.membership.roles.models import HeldRole
+from services.membership.roles.nominations import select_elected
+from services.membership.roles.terms import expire_terms
+from tests.membership.concurrency import locked
+from tests.membership.factories.held_roles import create_role, elected_office_request, role_request
+from tests.membership.factories.members import (
+    clear_outbox,
+    published_events,
+    seed_member,
+    stored_member,
+)
+from tests.membership.factories.officers import acting
+
+
+def day(offset: int) -> date:
+    return clock.today() + timedelta(days=offset)
+
+
+def holder(database: Database, vault: Vault, role: str, **changes: Any) -> HeldRole:
+    request = role_request(seed_member(database, vault), role=role, **changes)
+    held_role, _ = create_role(database, request)
+    clear_outbox(database)
+    return held_role
+
+
+def seat(member_id: UUID, role: str = "chair", until: int = 365, **more: Any) -> BoardSeat:
+    return BoardSeat(member_id=member_id, role=role, mandate_until=day(until), **more)
+
+
+def elect(database: Database, *seats: BoardSeat, **changes: Any) -> list[UUID]:
+    request = BoardRequest(**{"unit": "1280", "elected_on": day(-2), **changes}, seats=[*seats])
+    with database.transaction() as session:
+        return [each.id for each in record_board(session, load_tree(session), request)]
+
+
+def expire(database: Database) -> int:
+    with database.transaction() as session:
+        return expire_terms(session)
+
+
+def held(database: Database) -> set[tuple[UUID, str]]:
+    with database.read_only() as session:
+        query = select(HeldRole.member_id, HeldRole.role).filter_by(ended_on=None)
+        return {(member_id, role) for member_id, role in session.execute(query)}
+
+
+def elected(database: Database) -> set[UUID]:
+    with database.read_only() as session:
+        return {each.id for each in session.scalars(select_elected(load_tree(session), "SE"))}
+
+
+def test_expired_holder_keeps_the_role_but_is_not_elected(database: Database, vault: Vault) -> None:
+    expired = holder(database, vault, "treasurer", mandate_until=day(-40))
+    current = holder(database, vault, "chair", mandate_until=day(0))
+    holder(database, vault, "registrar")
+
+    assert (expire(database), expire(database)) == (1, 0)
+
+    [(name, data)] = published_events(database)
+    assert (name, data["role_id"]) == ("role_term_changed", str(expired.id))
+    assert (data["term_changes"], data["elected"]) == ([str(day(-39))], True)
+    assert elected(database) == {current.id}
+    member = stored_member(database, expired.member_id)
+    with database.read_only() as session:
+        assert has_roles(session, member)
+
+
+@pytest.mark.parametrize(("ended", "expiries"), [(-10, 0), (-5, 1)])
+def test_ended_role_expires_only_if_it_outlasted_its_term(
+    database: Database, vault: Vault, ended: int, expiries: int
+) -> None:
+    role = holder(database, vault, "chair", mandate_until=day(-10))
+    with database.transaction() as session:
+        end_role(session, locked(session, HeldRole, role.id), day(ended))
+
+    assert expire(database) == expiries
+
+
+def test_expired_term_asks_the_unit_and_the_unit_above(database: Database, vault: Vault) -> None:
+    holder(database, vault, "treasurer", mandate_until=day(-1))
+    holder(database, vault, "elected_office", title="Råd", sphere="public", mandate_until=day(-9))
+
+    with database.read_only() as session:
+        request = WeekRequest(unit="skane", children=True)
+        facts = {
+            each.unit: each for each in count_people(session, load_tree(session), request).items
+        }
+
+    assert facts["1280"].expired_terms == Group(count=1, first_on=day(-1))
+    assert (facts["skane"].expired_terms, facts["skane"].expired_boards) == (None, ["1280"])
+
+
+@pytest.mark.parametrize("job_ran", [True, False])
+@pytest.mark.parametrize(("elected_on", "renewed_on"), [(-2, -2), (-20, -9)])
+def test_reelection_keeps_the_record_and_the_gap_between_terms(
+    database: Database, vault: Vault, job_ran: bool, elected_on: int, renewed_on: int
+) -> None:
+    chair = holder(database, vault, "chair", mandate_until=day(-10))
+    if job_ran:
+        expire(database)
+
+    assert elect(database, seat(chair.member_id), elected_on=day(elected_on)) == [chair.id]
+
+    events = published_events(database)
+    assert [name for name, _ in events] == ["role_term_changed"] * 2
+    assert events[-1][1]["term_changes"] == [str(day(-9)), str(day(renewed_on))]
+    assert (elected(database), expire(database)) == ({chair.id}, 0)
+
+
+def test_new_board_replaces_adds_and_vacates_once(database: Database, vault: Vault) -> None:
+    chair, single, vacated, other = (
+        holder(database, vault, role)
+        for role in ("chair", "welcome_officer", "treasurer", "registrar")
+    )
+    new = seed_member(database, vault)
+    seats = (
+        seat(chair.member_id),
+        seat(new, "welcome_officer"),
+        seat(single.member_id, "elected_office", title="Revisor", sphere="off_board"),
+    )
+
+    ids = elect(database, *seats, outgoing=[single.id, vacated.id])
+    events = published_events(database)
+
+    assert held(database) == {(each.member_id, each.role) for each in (*seats, other)}
+    assert [name for name, _ in events] == ["role_ended"] * 2 + ["role_started"] * 2
+    assert elect(database, *seats, outgoing=[single.id, vacated.id]) == ids
+    assert published_events(database) == events
+
+
+def test_partys_only_chair_can_hand_over(database: Database, vault: Vault) -> None:
+    chair, new = holder(database, vault, "chair", unit="SE"), seed_member(database, vault)
+
+    with acting(chair.member_id, "SE", "chair", reach="SE"):
+        elect(database, seat(new), unit="SE", outgoing=[chair.id])
+
+    assert held(database) == {(new, "chair")}
+
+
+def test_bad_board_is_refused_at_the_field_and_saves_nothing(
+    database: Database, vault: Vault
+) -> None:
+    chair, foreign = (holder(database, vault, "chair", unit=unit) for unit in ("1280", "skane"))
+    new, outsider = seed_member(database, vault), seed_member(database, vault, unit="1281")
+    before = held(database)
+    cases = [
+        ("seats", [seat(new, "treasurer")], chair),
+        ("seats.1.mandate_until", [seat(new), seat(new, "treasurer", until=-3)], chair),
+        ("seats.1.mandate_until", [seat(new), seat(chair.member_id, until=-3)], chair),
+        ("seats.1.member_id", [seat(new), seat(uuid4(), "treasurer")], chair),
+        ("seats.1.member_id", [seat(new), seat(outsider, "treasurer")], chair),
+        ("seats.1.member_id", [seat(new), seat(new)], chair),
+        ("outgoing", [seat(new)], foreign),
+    ]
+
+    for field, seats, outgoing in cases:
+        with pytest.raises(Invalid) as refusal:
+            elect(database, *seats, outgoing=[outgoing.id])
+        assert list(refusal.value.errors) == [field]
+
+    assert (held(database), published_events(database)) == (before, [])
+
+
+def test_officer_has_one_record_and_not_a_role_and_a_title(
+    database: Database, vault: Vault
+) -> None:
+    member_id = seed_member(database, vault)
+    create_role(database, elected_office_request(member_id, title="Kassör"))
+    create_role(database, role_request(member_id, role="treasurer"))
+
+    assert held(database) == {(member_id, "treasurer")}
+    with pytest.raises(Conflict, match="already holds"):
+        create_role(database, elected_office_request(member_id, title="treasurer"))

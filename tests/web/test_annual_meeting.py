@@ -1,0 +1,69 @@
+"""The voting roll before an annual meeting, the new board after it, and a scheduled departure."""
+
+from datetime import timedelta
+
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.client import Member, ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import row_of
+from tests.web.test_person import choose, manage, press, submit
+
+
+def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:
+    unit = "0665"
+    member = Member(embedded, unit, name="Siv Röstberg")
+    fee = {"paid_until": str(today() + timedelta(days=30))}
+    ok(embedded.call("PATCH", "membership", f"/members/{member.member_id}", fee))
+    sign_in(page, embedded, "secretary", unit)
+    page.goto("/members")
+    press(page, "Fler val")
+    page.get_by_role("link", name="Röstlängd").click()
+
+    press(page, "Ta fram röstlängden")
+
+    expect(page.get_by_role("row", name=member.name)).to_contain_text("Betald")
+    expect(page.locator(".sheet")).to_contain_text("Medlemmar: 2. Av dem har 1 betalat.")
+    check(page)
+
+
+def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) -> None:
+    unit = "0680"
+    old, new = (Member(embedded, unit, name=name) for name in ("Bo Avgår", "Amina Tillträder"))
+    old.appoint("secretary", unit)
+    chair = sign_in(page, embedded, "chair", unit)
+    page.goto("/roles/new-board")
+    chairs = page.get_by_role("group", name="Beslut om Ordförande")
+    chairs.get_by_label("Vakant").check()
+    page.get_by_role("group", name="Beslut om Sekreterare").get_by_label("Byt ut").check()
+    page.get_by_role("button", name="Välj en medlem").click()
+    choose(page, new.name, new.name)
+    press(page, "Spara den nya styrelsen")
+    expect(chairs).to_contain_text("En styrelse måste ha")
+
+    chairs.get_by_label("Omvald").check()
+    expect(page.locator("form")).to_contain_text(f"följde med platsen: {old.name}.")
+    check(page)
+    press(page, "Spara den nya styrelsen")
+
+    expect(row_of(page, "Styrelsen", new.name)).to_contain_text("Sekreterare")
+    expect(row_of(page, "Styrelsen", chair.name)).to_contain_text("Mandattid till")
+    expect(page.get_by_text(old.name)).to_have_count(0)
+
+
+def test_registrar_schedules_and_cancels_a_departure(page: Page, embedded: System) -> None:
+    unit = "0682"
+    member = Member(embedded, unit)
+    sign_in(page, embedded, "registrar", unit)
+    page.goto(f"/members/{member.member_id}")
+    manage(page, "Avsluta medlemskapet")
+    page.get_by_role("dialog").get_by_role("radio").first.check()
+    page.get_by_label("Sista dag").fill(str(today() + timedelta(days=9)))
+    submit(page, "Avsluta medlemskapet", "Utträdet är planerat")
+    expect(page.locator(".banner")).to_contain_text("Medlemskapet upphör")
+
+    press(page, "Ta bort utträdet")
+
+    expect(page.locator(".banner")).to_have_count(0)

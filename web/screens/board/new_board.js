@@ -1,0 +1,242 @@
+/** `/roles/new-board`: one form for everybody whom the annual meeting elected. */
+
+/** @import { Content, Screen } from "../../types.js" */
+/** @import { Fields, Values } from "../../parts/fields.js" */
+/** @import { Holder, Place, Seat } from "../../subjects/roles/holders.js" */
+import { post } from "../../api/client.js";
+import { ApiError } from "../../api/requests.js";
+import { isSelf } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { loadStyles, redraw } from "../../parts/drawing.js";
+import { Invalid } from "../../parts/errors.js";
+import { Form, openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, page } from "../../parts/layout.js";
+import { loadOnce, part } from "../../parts/loading.js";
+import { leaveFor } from "../../parts/notice.js";
+import { addressFacts, readAddress } from "../../subjects/roles/address.js";
+import { shown } from "../../subjects/roles/cells.js";
+import { nameOf, PURPOSE, readOwnSeats } from "../../subjects/roles/holders.js";
+import { isTextKey, t } from "../../texts/app/index.js";
+import { addDays, thisYear, today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+import { FIRST_LEADER, ROLES, responsibilitiesOf, roleTitle } from "../../texts/roles.js";
+import { chooseMember } from "./held_roles.js";
+
+await loadStyles(new URL("roles.css", import.meta.url));
+
+/**
+ * @typedef {object} Row A seat, and what the meeting decided about it.
+ * @property {number} key
+ * @property {string} role
+ * @property {string | null} title
+ * @property {Membership["Mandate"]["sphere"]} sphere
+ * @property {Holder | undefined} holder
+ * @property {string} decision "same", "new" or "vacant".
+ * @property {{id: string, name: string, address: ReturnType<typeof readAddress> | null}} [successor]
+ */
+
+/** A term with more days left than this was not up for election, so its last day is kept. */
+const RUNNING_TERM_DAYS = 183;
+/** The access service invites nobody by itself whose role started longer ago than this. */
+const INVITATION_DAYS = 30;
+const SPHERES = /** @type {const} */ (["party", "off_board"]);
+
+/** @param {Row} row */
+const titleOf = ({ role, title }) => title ?? roleTitle(role);
+/** @param {Row} row */
+const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
+/** @param {Row} row */
+function electedId({ decision, holder, successor }) {
+  if (decision === "same") return holder?.member_id;
+  return decision === "new" ? successor?.id : undefined;
+}
+
+/** @param {Seat} seat */
+function isUpForElection({ role, holder }) {
+  if (holder?.title) return holder.sphere !== "public";
+  return role === FIRST_LEADER || programme.roles[role]?.elected || Boolean(holder?.mandate_until);
+}
+
+/** @type {(seat: Seat, key: number) => Row} */
+const rowOf = ({ role, holder }, key) => ({
+  key,
+  role,
+  title: holder?.title ?? null,
+  sphere: holder?.sphere ?? null,
+  holder,
+  decision: holder ? "same" : "vacant",
+});
+
+/** Returns the last day of this month next year, unless the holder's term runs on. @param {Row} row */
+function suggestedEnd({ decision, holder }) {
+  const present = decision === "same" ? holder?.mandate_until : null;
+  if (present && present > addDays(today(), RUNNING_TERM_DAYS)) return present;
+  return new Date(Date.UTC(thisYear() + 1, Number(today().slice(5, 7)), 0)).toISOString().slice(0, 10);
+}
+
+/** @type {(fields: Fields, row: Row, unit: Place) => Content} */
+function successorField(fields, row, unit) {
+  const label = t("board.successor", { role: titleOf(row) });
+  const field = fields.declare(`member_id-${row.key}`, label, {});
+  const choose = async () => {
+    const member = await chooseMember(label, unit, PURPOSE);
+    if (!member) return;
+    const address = givesRights(row) ? readAddress(member.id) : null;
+    row.successor = { id: member.id, name: shown(member.contact.name), address };
+    redraw();
+  };
+  const { name = t("board.choose"), address } = row.successor ?? {};
+  return html`<div class="successor stack">
+    <div class="buttons"><button class="ds-button" type="button" data-variant="secondary" id=${field.id}
+      aria-label="${name}: ${titleOf(row)}" aria-describedby=${field.describedBy} @click=${choose}>${name}</button></div>
+    ${field.error}${address ? part(address, addressFacts) : nothing}</div>`;
+}
+
+/** @type {(fields: Fields, row: Row, unit: Place) => Content} */
+function seatView(fields, row, unit) {
+  const { key, holder, decision } = row;
+  const choices = [
+    ...(holder ? [{ value: "same", label: t("board.reelected") }] : []),
+    { value: "new", label: t(holder ? "board.replace" : "board.fill") },
+    { value: "vacant", label: t("roles.vacant") },
+  ];
+  const onChange = (/** @type {string} */ value) => {
+    row.decision = value;
+    redraw();
+  };
+  const words = { role: titleOf(row) };
+  const term = () =>
+    fields.input(`mandate_until-${key}`, t("board.until_of", words), { type: "date", value: suggestedEnd(row) });
+  return html`<li>
+    <div><b>${titleOf(row)}</b><small class="detail">${holder ? nameOf(holder) : t("roles.vacant")}</small></div>
+    ${fields.choices(`decision-${key}`, t("board.decision_of", words), choices, { value: decision, onChange })}
+    <div class="term">${decision === "vacant" ? html`<span class="soft">${t("board.nobody")}</span>` : term()}</div>
+    ${decision === "new" ? successorField(fields, row, unit) : nothing}
+  </li>`;
+}
+
+/** Adds a row for a further holder of a role, or for a title such as auditor. @param {Row[]} rows */
+function addSeat(rows) {
+  let choice = "party";
+  const choices = [
+    ...SPHERES.map((value) => ({ value, label: t(`board.title.${value}`) })),
+    ...ROLES.map((role) => ({ value: `role:${role}`, label: roleTitle(role) })),
+  ];
+  const onChange = (/** @type {string} */ value) => {
+    choice = value;
+    redraw();
+  };
+  const chosenSphere = () => SPHERES.find((each) => each === choice) ?? null;
+  const look = { maxLength: 80, hint: t("board.title_hint") };
+  return openForm({
+    title: t("board.add"),
+    submit: t("board.add_submit"),
+    fields: (f) => html`${f.select("role", t("roles.role"), choices, { value: choice, onChange })}
+      ${chosenSphere() ? f.input("title", t("board.title"), look) : nothing}`,
+    save: async (values) => {
+      const sphere = chosenSphere();
+      const role = sphere ? "elected_office" : choice.slice("role:".length);
+      rows.push({
+        key: rows.length,
+        role,
+        title: values.optional("title"),
+        sphere,
+        holder: undefined,
+        decision: "new",
+      });
+    },
+  });
+}
+
+/** Says what saving will do. @type {(rows: Row[], electedOn: string) => Content} */
+function summary(rows, electedOn) {
+  /** @param {string} decision */
+  const count = (decision) => rows.filter((row) => row.decision === decision).length;
+  const officers = rows.filter(givesRights);
+  const staying = new Set(officers.map(electedId));
+  const invited = officers.flatMap(({ decision, successor }) =>
+    decision === "new" && successor ? successor.name : [],
+  );
+  const leaving = officers.flatMap(({ holder }) => (holder && !staying.has(holder.member_id) ? nameOf(holder) : []));
+  /** @param {string[]} names */
+  const listed = (names) => ({ names: [...new Set(names)].join(", ") });
+  const isRecent = electedOn >= addDays(today(), -INVITATION_DAYS);
+  return html`<div aria-live="polite">
+    <p><b>${t("board.counts", { same: count("same"), fresh: count("new"), vacant: count("vacant") })}</b></p>
+    ${invited.length ? html`<p>${t(isRecent ? "board.invited" : "board.invite_later", listed(invited))}</p>` : nothing}
+    ${leaving.length ? html`<p>${t("board.lose_access", listed(leaving))}</p>` : nothing}</div>`;
+}
+
+/** Raises Invalid for a board without a chair, or with a seat for which nobody is chosen. @param {Row[]} rows */
+function checkBoard(rows) {
+  const errors = rows
+    .filter((row) => row.decision === "new" && !row.successor)
+    .map(({ key }) => [`member_id-${key}`, t("board.refused.unchosen")]);
+  const chairs = rows.filter(({ role }) => role === FIRST_LEADER);
+  if (chairs.every(({ decision }) => decision === "vacant"))
+    errors.push([`decision-${chairs[0]?.key}`, t("board.refused.no_chair")]);
+  if (errors.length) throw new Invalid(Object.fromEntries(errors));
+}
+
+/** Returns the API's refusal of a seat as an error at that row's field. @type {(error: unknown, sent: Row[]) => unknown} */
+function atField(error, sent) {
+  if (!(error instanceof ApiError)) return error;
+  const [list, index, name] = Object.keys(error.errors)[0]?.split(".") ?? [];
+  const row = list === "seats" ? sent[Number(index)] : undefined;
+  if (!row) return error;
+  if (name === "mandate_until") return new Invalid({ [`mandate_until-${row.key}`]: t("board.refused.term") });
+  const key = `refusal.${error.code}`;
+  const invalid = t(name === "title" ? "tasks.no_contact" : "board.refused.member");
+  const field = `${row.decision === "new" ? "member_id" : "decision"}-${row.key}`;
+  return new Invalid({ [field]: error.code !== "invalid" && isTextKey(key) ? t(key) : invalid });
+}
+
+/** @type {(rows: Row[], unit: Place, values: Values) => Promise<never>} */
+async function saveBoard(rows, unit, values) {
+  checkBoard(rows);
+  const sent = rows.filter(electedId);
+  const seats = sent.map((row) => ({
+    member_id: electedId(row) ?? "",
+    role: /** @type {Membership["BoardSeat"]["role"]} */ (row.role),
+    title: row.title,
+    sphere: row.sphere,
+    mandate_until: values.text(`mandate_until-${row.key}`),
+  }));
+  const ending = rows.flatMap(({ holder, decision }) => (holder && decision !== "same" ? holder : []));
+  const body = { unit: unit.code, elected_on: values.text("elected_on"), seats, outgoing: ending.map(({ id }) => id) };
+  await post("/membership/boards", { body }).catch((error) => {
+    throw atField(error, sent);
+  });
+  const isOwn = ending.some(({ member_id }) => isSelf(member_id));
+  return leaveFor(isOwn ? "/" : addressOf("/roles"), t("board.saved"));
+}
+
+/** @type {Screen} */
+export default function newBoard({ unit }) {
+  const seats = loadOnce(async () => (await readOwnSeats(unit)).filter(isUpForElection).map(rowOf));
+  let electedOn = today();
+  const onChange = (/** @type {string} */ value) => {
+    electedOn = value;
+    redraw();
+  };
+  /** @type {(fields: Fields, rows: Row[]) => Content} */
+  const view = (fields, rows) => html`
+    <div class="elected-on">
+      ${fields.input("elected_on", t("board.elected_on"), { type: "date", value: today(), max: today(), onChange })}</div>
+    <ul class="seats">
+      <li class="soft captions" aria-hidden="true">
+        <span>${t("board.seat")}</span><span>${t("board.decision")}</span><span>${t("roles.until")}</span></li>
+      ${rows.map((row) => seatView(fields, row, unit))}
+    </ul>
+    <div class="buttons">${button(t("board.add"), () => addSeat(rows), { variant: "tertiary", icon: "plus" })}</div>
+    ${summary(rows, electedOn)}`;
+  const form = new Form({
+    submit: t("board.save"),
+    fields: (fields) => view(fields, seats.value ?? []),
+    save: (values) => saveBoard(seats.value ?? [], unit, values),
+  });
+  const back = { label: t("place.board"), address: addressOf("/roles") };
+  const content = () => part(seats, () => form.view());
+  return () => page({ title: t("board.new"), subtitle: t("board.about"), back }, card({}, content()));
+}

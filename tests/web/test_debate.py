@@ -50,6 +50,18 @@ def test_proposal_is_shown_and_supported_until_consent_ends(
     expect(shown).to_have_count(0)
 
 
+def test_officer_deletes_a_proposal(page: Page, embedded: System) -> None:
+    body = {"unit": BRANCH, "topic": "skola", "text": "Fråga Siv om skolan.", "from": "meeting"}
+    ok(embedded.call("POST", "campaign", "/policy-inputs", body))
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    page.goto("/consultations/inputs")
+    press(page, f"Fler val: {body['text']}")
+    press(page, "Radera förslaget")
+    page.get_by_role("dialog").get_by_role("button", name="Radera förslaget").click()
+    expect(page.get_by_text("Förslaget är raderat.")).to_be_visible()
+    expect(page.get_by_text(body["text"])).to_have_count(0)
+
+
 def test_one_tap_reports_a_campaigns_online_conversation(page: Page, embedded: System) -> None:
     body = {
         "unit": BRANCH,

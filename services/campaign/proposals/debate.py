@@ -12,6 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base
 from infra.database.paging import Page, page
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.security.caller import Caller
@@ -20,6 +21,8 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import SignedInMember, own_ids
 from services.campaign.proposals.policy_inputs import STATUSES, PolicyInput
+
+DELETE_BATCH_SIZE = 100
 
 
 class Support(Base):
@@ -131,6 +134,22 @@ def _describe(tree: Tree, proposal: PolicyInput, *, is_supported: bool) -> Publi
     return from_attributes(
         PublishedProposal, proposal, to_unit_name=name, is_supported=is_supported
     )
+
+
+def delete_proposals(session: Session, ids: Collection[UUID]) -> None:
+    """Delete locked proposals with their answers and support. The counters stay as they are."""
+    session.execute(delete(Support).where(Support.input_id.in_(ids)))
+    session.execute(delete(PolicyInput).where(PolicyInput.id.in_(ids)))
+
+
+def delete_expired_proposals(session: Session) -> bool:
+    """Delete a batch of proposals past their retention period. Returns whether more may remain."""
+    expired = select(PolicyInput.id).where(
+        PolicyInput.received_at < clock.now() - RETENTION.proposals
+    )
+    ids = session.scalars(expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True)).all()
+    delete_proposals(session, ids)
+    return len(ids) == DELETE_BATCH_SIZE
 
 
 def erase_supporters(session: Session, member_ids: Collection[UUID]) -> None:

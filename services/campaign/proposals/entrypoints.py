@@ -8,6 +8,7 @@ from infra.domain.tree import Tree
 from infra.http import Created, route
 from infra.security.caller import Caller
 from infra.service import Service
+from infra.service.job import job
 from infra.validation.query_strings import Paging
 from services.campaign.conversations.permissions import lock_phone
 from services.campaign.known_members import lock_merges, signed_in_member
@@ -104,6 +105,23 @@ class ProposalEntrypoints(Service):
         """
         debate.set_audience(tree, self.caller, policy_input, body.unit)
         return describe_input(tree, policy_input)
+
+    @route("DELETE", "/policy-inputs/<uuid:input_id>", "campaign:write")
+    def delete_policy_input(
+        self, session: Session, tree: Tree, policy_input: Annotated[PolicyInput, check_addressed]
+    ) -> PolicyInputResponse:
+        """Delete a proposal with its answer, for example because it names a person, and return it.
+
+        The caller needs access to the unit that must answer (`to_unit`).
+        """
+        response = describe_input(tree, policy_input)
+        debate.delete_proposals(session, [policy_input.id])
+        return response
+
+    @job(3600)
+    def delete_expired_proposals(self) -> bool:
+        with self.database.transaction() as session:
+            return debate.delete_expired_proposals(session)
 
     @route("GET", "/policy-inputs", "campaign:read")
     def list_policy_inputs(

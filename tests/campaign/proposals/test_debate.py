@@ -11,6 +11,7 @@ from infra import clock
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.domain.privacy.schemas import PersonRequest
 from infra.domain.privacy.sections import read_sections
+from infra.domain.retention import RETENTION
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from infra.security.caller import Caller
 from infra.validation.query_strings import Paging
@@ -156,3 +157,17 @@ def test_proposal_follows_a_merge_of_units(session: Session, proposal: PolicyInp
 
     assert seen_by(session, uuid4(), "1281") == [(0, False)]
     assert (proposal.unit, proposal.to_unit) == ("1281", "1281")
+
+
+def test_erased_authors_proposal_is_deleted_after_its_retention_period(session: Session) -> None:
+    old, recent = propose(session, may_show=True), propose(session, may_show=True)
+    show(session, old, "1280")
+    support(session, old, BO)
+    erase_members(session, {ANNA})
+    old.received_at -= RETENTION.proposals + timedelta(minutes=1)
+    recent.received_at -= RETENTION.proposals - timedelta(minutes=1)
+
+    assert not debate.delete_expired_proposals(session)
+
+    assert session.scalars(select(PolicyInput.id)).all() == [recent.id]
+    assert session.scalars(select(debate.Support)).all() == []

@@ -612,6 +612,7 @@ EXAMPLES = {
         empty, path={"signup_id": lambda given: given.campaign.own_signup()}, replay="harmless"
     ),
     "campaign POST /policy-inputs": Example(_policy_input, conflict={"text": "Större klasser."}),
+    "campaign DELETE /policy-inputs/{input_id}": Example(replay="differs"),
     "campaign POST /policy-inputs/{input_id}/answer": Example(
         lambda _: {
             "text": "Det står i valmanifestet.",

@@ -1348,6 +1348,9 @@ export default {
   "inputs.answer_hint":
     "The sender sees the answer, and so does everybody who is shown the proposal. It cannot be changed afterwards.",
   "inputs.answered": "The answer has been sent.",
+  "inputs.delete": "Delete the proposal",
+  "inputs.delete_about": "The proposal, its answer and its support are deleted for everybody. This cannot be undone.",
+  "inputs.deleted": "The proposal has been deleted.",
   "inputs.hidden": "The proposal is no longer shown.",
   "inputs.hide": "Stop showing",
   "inputs.no_consent": "Cannot be shown without the member’s consent",

@@ -1338,6 +1338,9 @@ export default {
   "inputs.answer_hint":
     "Den som skickade förslaget ser svaret, och alla som det visas för. Det kan inte ändras efteråt.",
   "inputs.answered": "Svaret är skickat.",
+  "inputs.delete": "Radera förslaget",
+  "inputs.delete_about": "Förslaget, svaret och stödet raderas för alla. Det går inte att ångra.",
+  "inputs.deleted": "Förslaget är raderat.",
   "inputs.hidden": "Förslaget visas inte längre.",
   "inputs.hide": "Sluta visa",
   "inputs.no_consent": "Får inte visas utan medlemmens samtycke",

@@ -2,7 +2,7 @@
 
 /** @import { Screen, Unit } from "../../../types.js" */
 /** @import { Input } from "../../../subjects/consultations/views.js" */
-import { get, getAll, post, put } from "../../../api/client.js";
+import { get, getAll, post, put, remove } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { getUnit } from "../../../api/session.js";
 import { addressOf } from "../../../parts/address.js";
@@ -68,6 +68,15 @@ function takeUp({ id }) {
   });
 }
 
+/** @param {Input} input */
+function deleteInput({ id }) {
+  const title = t("inputs.delete");
+  return askAndAct({ title, consequence: t("inputs.delete_about"), action: title }, async () => {
+    await remove("/campaign/policy-inputs/{input_id}", { path: { input_id: id } });
+    return { done: t("inputs.deleted") };
+  });
+}
+
 /** @type {(input: Input, unit: Unit) => unknown} */
 const takeBack = (input, unit) =>
   act(async () => {
@@ -98,11 +107,12 @@ function audienceButton(input, unit, above) {
 function buttonsOf(input, unit, above) {
   const look = /** @type {const} */ ({ variant: "tertiary", about: input.text.slice(0, 60) });
   const audience = audienceButton(input, unit, above);
-  if (input.status === "answered") return audience;
-  if (input.to_unit !== unit.code) {
-    const canTakeBack = input.status === "received" && above.some(({ value }) => value === input.to_unit);
+  if (above.some(({ value }) => value === input.to_unit)) {
+    const canTakeBack = input.status === "received";
     return canTakeBack ? [audience, button(t("inputs.take_back"), () => takeBack(input, unit), look)] : audience;
   }
+  const deletion = button(t("inputs.delete"), () => deleteInput(input));
+  if (input.status === "answered" || input.to_unit !== unit.code) return [audience, moreMenu([deletion], look.about)];
   return [
     button(t("inputs.answer"), () => answer(input), { about: look.about }),
     audience,
@@ -110,6 +120,7 @@ function buttonsOf(input, unit, above) {
       [
         input.status === "received" && button(t("inputs.take_up"), () => takeUp(input)),
         above.length > 0 && button(t("inputs.pass"), () => passUpwards(input, above)),
+        deletion,
       ],
       look.about,
     ),

@@ -41,7 +41,9 @@ class RetentionPeriods:
     signatures: timedelta = timedelta(days=90)
     """A signer's details, counted from the petition's last day."""
     calls: timedelta = timedelta(days=_CHOSEN.calls_days)
-    """Who called a member or a prospect, and what a member answered."""
+    """Who called a member or a prospect, and what a member said about paying or leaving. The day,
+    and whether the person answered, stay for the statistics. The period also applies to an
+    officer's note on a support agreement or a canvass link, counted from when that ended."""
     nominations: timedelta = timedelta(days=365)
     proposals: timedelta = timedelta(days=_CHOSEN.proposals_days)
     """A proposal with its author, answer and supporters, counted from the day it was received."""

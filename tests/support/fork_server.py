@@ -25,6 +25,7 @@ from typing import Any
 import orjson
 
 from infra.config import SERVICES
+from tests.fixed_clock.sitecustomize import offset_seconds, shift_clock
 from tests.servers import free_ports
 from tests.support import process
 from tests.support.process import PROJECT, TIMEOUT_SECONDS, Running
@@ -255,8 +256,11 @@ def _become(arguments: list[str], env: dict[str, str], out: int, err: int, outco
     os.dup2(err, 2)
     for file in (out, err, outcome):
         os.close(file)
+    inherited_offset = offset_seconds()
     os.environ.clear()
     os.environ.update(env)
+    if offset_seconds() != inherited_offset:
+        shift_clock()
     time.tzset()
     sys.argv = arguments if arguments[0].endswith(".py") else ["samtal", *arguments]
 

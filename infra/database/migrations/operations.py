@@ -14,21 +14,29 @@ def where(condition: str) -> dict[str, Any]:
     return {"postgresql_where": sa.text(condition), "sqlite_where": sa.text(condition)}
 
 
-def forbid_changes(table: str, message: str) -> None:
-    """Make a table append-only: updates and deletes fail with `message`."""
-    name = f"{table}_is_append_only"
+def forbid_changes(table: str, message: str, *, deletable: str = "FALSE") -> None:
+    """Make a table append-only: updates and deletes fail with `message`.
+
+    `deletable` is an SQL condition on the row `OLD`, and allows deleting the rows that meet it.
+    """
+    name, is_kept = f"{table}_is_append_only", f"NOT coalesce({deletable}, FALSE)"
     if op.get_bind().dialect.name == "postgresql":
         op.execute(
-            f"CREATE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql "
-            f"AS $$ BEGIN RAISE EXCEPTION '{message}'; END $$"
+            f"CREATE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+            f"IF TG_OP <> 'DELETE' OR {is_kept} THEN RAISE EXCEPTION '{message}'; END IF; "
+            "RETURN OLD; END $$"
         )
-        op.execute(
-            f"CREATE TRIGGER {name} BEFORE UPDATE OR DELETE OR TRUNCATE ON {table} "
-            f"FOR EACH STATEMENT EXECUTE FUNCTION {name}()"
-        )
+        for suffix, verbs, each in (
+            ("", "UPDATE OR TRUNCATE", "STATEMENT"),
+            ("_row", "DELETE", "ROW"),
+        ):
+            op.execute(
+                f"CREATE TRIGGER {name}{suffix} BEFORE {verbs} ON {table} "
+                f"FOR EACH {each} EXECUTE FUNCTION {name}()"
+            )
         return
-    for verb in ("UPDATE", "DELETE"):
+    for verb, condition in (("UPDATE", "TRUE"), ("DELETE", is_kept)):
         op.execute(
-            f"CREATE TRIGGER {name}_{verb.lower()} BEFORE {verb} ON {table} "
+            f"CREATE TRIGGER {name}_{verb.lower()} BEFORE {verb} ON {table} WHEN {condition} "
             f"BEGIN SELECT RAISE(ABORT, '{message}'); END"
         )

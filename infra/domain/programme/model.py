@@ -156,11 +156,11 @@ class Obligation:
 class Retention:
     """The retention periods that the party decides, in days. See `infra/domain/retention.py`.
 
-    Calls and logs are kept for at least a year, because the statistics and the rules for former
-    officers look back that far.
+    Former members, calls and logs are kept for at least a year, because the current year's counts,
+    the call lists and the rules for former officers look back that far.
     """
 
-    former_members_days: Annotated[int, Count(90, 36_500)] = 730
+    former_members_days: Annotated[int, Count(365, 36_500)] = 730
     prospects_days: Annotated[int, Count(30, 36_500)] = 365
     calls_days: Annotated[int, Count(365, 36_500)] = 730
     proposals_days: Annotated[int, Count(30, 36_500)] = 730

@@ -14,6 +14,7 @@ from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.error_codes import ConflictCode
 from infra.errors import Conflict, NotFound, invalid
@@ -192,6 +193,14 @@ def end_links_of(session: Session, creator: str, *where: ColumnElement[bool]) ->
     """Expire the canvass links that `creator` made. Volunteers can still send queued reports."""
     links = update(CanvassLink).filter_by(creator=creator).where(gives_access(), *where)
     session.execute(links.values(until=clock.now()))
+
+
+def delete_expired_labels(session: Session) -> None:
+    """Delete the labels of links that expired long ago, because a label may name volunteers."""
+    is_expired = CanvassLink.label.is_not(None) & (
+        CanvassLink.until < clock.now() - RETENTION.calls
+    )
+    session.execute(update(CanvassLink).where(is_expired).values(label=None))
 
 
 def erase_creators(session: Session, creators: Collection[str]) -> None:

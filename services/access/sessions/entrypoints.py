@@ -14,6 +14,7 @@ from infra.service import Service
 from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.invitations.models import Invitation
+from services.access.links.canvasses import delete_expired_labels
 from services.access.roles.holders import RECIPIENT, KnownRole, held_roles, holder_ids, opens
 from services.access.roles.scopes import scopes_of
 from services.access.sessions import schemas, use_cases
@@ -114,6 +115,7 @@ class SessionEntrypoints(Service):
                 session.execute(delete(model).where(model.expires_at <= clock.now()))
             session.execute(delete(SignInCode).where(~SignInCode.is_open()))
             remove_unused_passkeys(session)
+            delete_expired_labels(session)
             end_sessions(session, ~is_open())
         return False
 

@@ -6,10 +6,11 @@ from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import or_, select, update
+from sqlalchemy import ColumnElement, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra.domain.organisation.units import load_tree
+from infra.domain.tree import ROOT, Tree
 from services.membership.importing.models import Import, ImportRow
 from services.membership.member_details.formats import normalise_personal_number
 from services.membership.member_details.identities import (
@@ -52,6 +53,24 @@ def index_row(
 def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
     joined = b"".join(sorted(blind_indexes))
     return sha256(joined).digest() if joined else None
+
+
+def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
+    """SQL condition: erasing the member could disturb an import that has not been completed.
+
+    It holds for every member whom the uploader can reach. No import begins while the caller holds
+    `lock_identities`.
+    """
+    running = [
+        each
+        for each in session.scalars(select(Import))
+        if each.needs_file or each.status == "applying"
+    ]
+    units = {code for each in running for code in tree.subtree(each.who_unit or ROOT)}
+    has_row = select(ImportRow.id).where(
+        ImportRow.member_id == Member.id, ImportRow.import_id.in_([each.id for each in running])
+    )
+    return Member.unit.in_(units) | has_row.exists()
 
 
 def erase_from_imports(session: Session, member_id: UUID) -> None:

@@ -50,6 +50,8 @@ AUDIT_KINDS = (
     "connection_revoked",
 )
 
+APPOINTMENT_KINDS = ("role_started", "recipient_named")
+
 KIND_OF_CAUSE = {"reset": "passkeys_reset", "setup": "setup_link_issued"}
 
 

@@ -17,7 +17,7 @@ from sqlalchemy import (
     func,
     types,
 )
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, validates
 
 from infra import clock
 from infra.database import Base, BigKey, Instant
@@ -73,6 +73,7 @@ class Member(Joining, Base):
 
     `joined_unit` is the unit they joined. `unit` is their current unit, and `moved_on` is the day
     of their latest transfer. `previous_left_on` is the end of the previous membership.
+    `departure_recorded_on` is the day on which `left_on` was entered or last corrected.
 
     `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
     hash of the registration request. Columns ending in `_index` are blind indexes.
@@ -114,6 +115,7 @@ class Member(Joining, Base):
     departure_reason: Mapped[str | None] = mapped_column(String(20))
     leaves_on: Mapped[date | None]
     leaving_reason: Mapped[str | None] = mapped_column(String(20))
+    departure_recorded_on: Mapped[date | None]
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
     merged_into: Mapped[UUID | None]
@@ -135,6 +137,13 @@ class Member(Joining, Base):
     phone_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
     name_birth_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
     member_number_index: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
+
+    @validates("left_on")
+    def _note_recording_day(self, _: str, left_on: date | None) -> date | None:
+        """Note the day whenever `left_on` changes, since automatic erasure waits after that."""
+        if left_on != self.left_on:
+            self.departure_recorded_on = clock.today() if left_on else None
+        return left_on
 
     @classmethod
     def is_current(cls) -> ColumnElement[bool]:
@@ -345,6 +354,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "moved_on": Column(),
     "left_on": Column(),
     "departure_reason": Column(),
+    "departure_recorded_on": Column(),
     "previous_left_on": Column(),
     "merged_into": Column(),
     "revision": Column(),

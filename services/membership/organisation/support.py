@@ -20,9 +20,11 @@ from sqlalchemy import (
     null,
     select,
     union_all,
+    update,
 )
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
+from infra import clock
 from infra.database import Base
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
@@ -30,6 +32,7 @@ from infra.database.queries import is_within
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.organisation.units import Unit
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Node, Tree
 from infra.errors import Conflict
 from infra.ids import new_id
@@ -217,6 +220,13 @@ def void_support_agreement(session: Session, agreement: SupportAgreement) -> Non
     if not agreement.voided:
         agreement.voided, agreement.text = True, None
         _count_support_agreement(session, agreement, -1)
+
+
+def delete_expired_notes(session: Session) -> None:
+    """Delete the texts of the support agreements that ended, or were planned to end, long ago."""
+    ended_on = func.coalesce(SupportAgreement.ended_on, SupportAgreement.until)
+    is_expired = SupportAgreement.text.is_not(None) & (ended_on < clock.today() - RETENTION.calls)
+    session.execute(update(SupportAgreement).where(is_expired).values(text=None))
 
 
 def _count_support_agreement(session: Session, agreement: SupportAgreement, change: int) -> None:

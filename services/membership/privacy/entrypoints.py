@@ -50,7 +50,8 @@ from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
-from services.membership.privacy import harassment, history
+from services.membership.organisation.support import delete_expired_notes
+from services.membership.privacy import expiry, harassment, history
 from services.membership.privacy.audit import AuditResponse, check_readings, list_audit
 from services.membership.privacy.erasure import (
     ErasedProspectResponse,
@@ -72,6 +73,7 @@ from services.membership.privacy.harassment import DailyHarassmentReports
 from services.membership.privacy.history import HistoryResponse
 from services.membership.privacy.pseudonymise import CodeNameResponse, pseudonymise
 from services.membership.privacy.readers import AccessQuery, AccessResponse, describe_accesses
+from services.membership.privacy.references import anonymise_expired_calls
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.merges import has_voidable_merge
 from services.membership.roles import report_recipients
@@ -234,6 +236,37 @@ class PrivacyEntrypoints(EntrypointsBase):
         self.caller.require_confirmation()
         self.caller.require("membership:write")
         return pseudonymise(session, tree, vault, member)
+
+    @job(3600)
+    def erase_former_members(self) -> bool:
+        """Erase the former members whose retention period has passed."""
+        with self.database.read_only() as session:
+            if not expiry.has_expired_members(session):
+                return False
+        vault = self.vaults.open(self.database)
+        with self.database.transaction() as session:
+            return expiry.erase_expired_members(session, vault)
+
+    @job(3600)
+    def delete_expired_log_entries(self) -> bool:
+        with self.database.transaction() as session:
+            return expiry.delete_expired_log_entries(session)
+
+    @job(3600)
+    def anonymise_expired_calls(self) -> bool:
+        with self.database.transaction() as session:
+            return anonymise_expired_calls(session)
+
+    @job(3600)
+    def delete_expired_notes(self) -> bool:
+        with self.database.transaction() as session:
+            delete_expired_notes(session)
+        return False
+
+    @job(3600)
+    def erase_expired_reports(self) -> bool:
+        harassment.erase_expired_reports(self.database, self.vaults)
+        return False
 
     @job(3600)
     def delete_officer_names(self) -> bool:

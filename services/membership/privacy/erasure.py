@@ -22,6 +22,8 @@ from services.membership.member_details.audit_log import record
 from services.membership.member_details.contact_flags import erase_flags
 from services.membership.member_details.events import MemberErased
 from services.membership.member_details.identities import (
+    IDENTIFYING_INDEXES,
+    LIKELY_INDEXES,
     erase_identity_indexes,
     erase_name,
     keep_erased_indexes,
@@ -32,7 +34,7 @@ from services.membership.organisation.contact_addresses import erase_contact_add
 from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
 from services.membership.register.addresses import erase_address_changes
-from services.membership.register.duplicates import erase_pairs, merged_ids_of
+from services.membership.register.duplicates import EXPELLED, erase_pairs, merged_ids_of
 from services.membership.register.fee_system.changes import erase_changes
 from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
@@ -45,12 +47,26 @@ from services.membership.welcome.calls import erase_calls
 from services.membership.welcome.contacts import erase_visibility
 from services.membership.welcome.mentorships import erase_mentorships
 from services.membership.welcome.onboarding import erase_journey
+from services.membership.welcome.prospect_to_active import keep_step_counts
 from services.membership.welcome.trials.counting import erase_random_assignments
 
+
+def _erase_indexes(session: Session, member_id: UUID) -> None:
+    """Erase a member's blind indexes, except an expelled member's index of name and date of birth.
+
+    That index puts the erased record on the list of possible duplicates if the person joins again.
+    """
+    names = {*IDENTIFYING_INDEXES, *LIKELY_INDEXES}
+    if session.get_one(Member, member_id).departure_reason == EXPELLED:
+        names.remove("name_birth_index")
+    erase_identity_indexes(session, member_id, names)
+
+
 ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
+    keep_step_counts,  # First, because it reads what the others erase.
     erase_random_assignments,
     erase_prospects,
-    erase_identity_indexes,
+    _erase_indexes,
     erase_nominations,
     erase_name,
     erase_roles,
@@ -102,8 +118,13 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
     return member, changed
 
 
-def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
-    """Erase a locked member and their merged duplicates. Returns False if already erased."""
+def erase_records(
+    session: Session, member: Member, reaches: Reaches, *, with_forms: bool = True
+) -> bool:
+    """Erase a locked member and their merged duplicates. Returns False if already erased.
+
+    `with_forms` also erases the prospects, applications and signatures with the member's details.
+    """
     members = [
         get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member.id)
     ]
@@ -113,9 +134,10 @@ def erase_records(session: Session, member: Member, reaches: Reaches) -> bool:
     keep_erased_indexes(session, member, not_erased)
     for each in not_erased:
         # Call these first, because they search by the blind indexes that `_erase` removes.
-        delete_same_person(session, each.id, reaches)
-        erase_applications(session, each)
-        erase_signatures(session, each)
+        if with_forms:
+            delete_same_person(session, each.id, reaches)
+            erase_applications(session, each)
+            erase_signatures(session, each)
         erase_contact_addresses(session, each, reaches)
         erase_from_imports(session, each.id)
         _erase(session, each)

@@ -8,22 +8,24 @@ from typing import Annotated, TypedDict
 from uuid import UUID, uuid4
 
 from marshmallow.validate import Length
-from sqlalchemy import exists, func, or_, select
+from sqlalchemy import exists, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database import insert_ignore, upsert_all
+from infra.database import Database, insert_ignore, upsert_all
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
+from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree, check_open_unit
 from infra.errors import TooManyRequests, invalid
 from infra.events import outbox
+from infra.turns import give_way
 from infra.validation.fields import NewId, Text, UnitCode, check_distinct
 from infra.validation.query_strings import Paging
 from services.membership.events import MembershipFact
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.member import Member
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import Vault, Vaults
 from services.membership.member_details.views import Names
 from services.membership.roles.report_recipients import (
     HarassmentContacts,
@@ -236,6 +238,25 @@ def list_reports(session: Session, reader: UUID, query: Paging) -> Page[Harassme
         exists().where(Member.id == reader, Member.status == "member"),
     )
     return page(session, statement, (HarassmentReport.id,), query)
+
+
+def erase_expired_reports(database: Database, vaults: Vaults) -> None:
+    """Erase the text and the recipients of the reports whose retention period has passed.
+
+    Every report is decrypted, because its date is secret too. The empty row stays, so that exports
+    can still leave out the access log's entries about the report.
+    """
+    with database.read_only() as session:
+        stored = select(HarassmentReport.id, HarassmentReport.content)
+        reports = session.execute(stored.where(HarassmentReport.content != b"")).all()
+    before = clock.today() - RETENTION.harassment_reports
+    for report_id, content in reports:
+        give_way()
+        reported_on = vaults.open(database).decrypt_as(StoredReport, content)["reported_on"]
+        if date.fromisoformat(reported_on) < before:
+            with database.transaction() as session:
+                report = update(HarassmentReport).filter_by(id=report_id)
+                session.execute(report.values(content=b"", digest=b"", first=None, second=None))
 
 
 def _are_members(session: Session, ids: Collection[UUID]) -> bool:

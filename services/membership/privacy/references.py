@@ -1,11 +1,13 @@
-"""Exports and erases references to a member that are stored in other people's records."""
+"""Exports, erases and expires references to a member in other people's records."""
 
 from uuid import UUID
 
-from sqlalchemy import func, select, update
+from sqlalchemy import case, func, select, update
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.domain.privacy.sections import Section
+from infra.domain.retention import RETENTION
 from services.membership.importing.models import Import
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.joining.prospects.models import Prospect
@@ -14,9 +16,10 @@ from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.register.addresses import AddressChange
 from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
-from services.membership.welcome.calls import MemberCall
+from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 
 ERASED_CALLER = "forgotten"
+CALLS_PER_BATCH = 500
 
 _COUNT = func.count().label("count")
 _NEW_MEMBERS = select(Member.joined_text(), _COUNT).group_by(
@@ -78,3 +81,28 @@ def erase_references(session: Session, member_id: UUID) -> None:
     for model in (MemberCall, RecruitmentContact):
         theirs = update(model).filter_by(who=reference)
         session.execute(theirs.values(who=ERASED_CALLER, who_roles=None, who_unit=None))
+
+
+def anonymise_expired_calls(session: Session) -> bool:
+    """Remove the caller, and what a member said, from a batch of old calls.
+
+    The statistics still need the day, and whether the person answered. An empty `sender` marks a
+    call as done. Returns whether more may remain.
+    """
+    nobody = {"who": ERASED_CALLER, "who_roles": None, "who_unit": None, "sender": b""}
+    of_member = {
+        "answer": case((MemberCall.answer.in_(TALKED_ANSWERS), "reached"), else_=MemberCall.answer),
+        "call_again_on": MemberCall.called_on,
+        "paid_until": None,
+    }
+    counts = []
+    for model, values in ((MemberCall, of_member), (RecruitmentContact, {"by": ERASED_CALLER})):
+        expired = select(model.id).where(
+            model.recorded_at < clock.now() - RETENTION.calls, model.sender.is_distinct_from(b"")
+        )
+        ids = session.scalars(
+            expired.limit(CALLS_PER_BATCH).with_for_update(skip_locked=True)
+        ).all()
+        session.execute(update(model).where(model.id.in_(ids)).values({**nobody, **values}))
+        counts.append(len(ids))
+    return CALLS_PER_BATCH in counts

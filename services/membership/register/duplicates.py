@@ -261,8 +261,10 @@ def copy_matches(session: Session, from_id: UUID, into_id: UUID) -> None:
 
 
 def erase_pairs(session: Session, member_id: UUID) -> None:
-    for model in (LikelyMatch, DifferentMembers):
-        session.execute(delete(model).where(_includes(model, member_id)))
+    session.execute(delete(LikelyMatch).where(_includes(LikelyMatch, member_id)))
+    # An expelled member is still matched after erasure, so a dismissed pair must stay dismissed.
+    if session.get_one(Member, member_id).departure_reason != EXPELLED:
+        session.execute(delete(DifferentMembers).where(_includes(DifferentMembers, member_id)))
 
 
 def _includes(model: type[LikelyMatch | DifferentMembers], member_id: UUID) -> ColumnElement[bool]:

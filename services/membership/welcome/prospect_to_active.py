@@ -2,13 +2,27 @@
 
 from dataclasses import dataclass
 from datetime import date
+from itertools import compress
 from typing import Annotated, Any
+from uuid import UUID
 
-from sqlalchemy import ColumnElement, Subquery, exists, extract, func, or_, select, union_all
-from sqlalchemy.orm import Session, aliased
+from sqlalchemy import (
+    ColumnElement,
+    String,
+    Subquery,
+    exists,
+    extract,
+    func,
+    or_,
+    select,
+    union_all,
+)
+from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
+from infra.database import Base, increment_all
 from infra.database.queries import is_within
-from infra.domain.tree import Tree
+from infra.domain.organisation.units import load_tree
+from infra.domain.tree import ROOT, Tree
 from infra.validation.fields import QueryCount, UnitCode
 from infra.validation.query_strings import UnitQuery
 from services.membership.joining.prospects.models import WITHDRAWN, Prospect
@@ -55,6 +69,38 @@ class PathResponse:
     imported: int
 
 
+class ErasedStep(Base):
+    """How many of a unit's new members of one year had taken a step when they were erased."""
+
+    __tablename__ = "erased_step"
+
+    year: Mapped[int] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64), primary_key=True)
+    step: Mapped[str] = mapped_column(String(20), primary_key=True)
+    count: Mapped[int]
+
+
+def keep_step_counts(session: Session, member_id: UUID) -> None:
+    """Count the steps of a member who is about to be erased, so that the totals stay the same."""
+    days = union_all(
+        select(Member.joined_on).filter_by(id=member_id),
+        select(PastMembership.joined_on).filter_by(member_id=member_id),
+    )
+    tree = load_tree(session)
+    for year in {day.year for day in session.scalars(days)}:
+        memberships = _new_memberships(tree, ROOT, year)
+        steps = _steps(memberships)
+        query = select(memberships.c.unit, *steps.values())
+        for unit, *taken in session.execute(
+            query.where(memberships.c.id == member_id, ~memberships.c.imported)
+        ).all():
+            rows = [
+                {"year": year, "unit": unit, "step": step, "count": 1}
+                for step in compress(steps, taken)
+            ]
+            increment_all(session, ErasedStep, rows, "count")
+
+
 def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathResponse:
     memberships = _new_memberships(tree, unit, year)
     counts = [
@@ -62,6 +108,11 @@ def describe_path(session: Session, tree: Tree, unit: str, year: int) -> PathRes
     ]
     query = select(func.count().label("joined"), *counts).where(~memberships.c.imported)
     steps = session.execute(query).one()._asdict()
+    erased = select(ErasedStep).where(
+        ErasedStep.year == year, is_within(ErasedStep.unit, tree, unit)
+    )
+    for each in session.scalars(erased):
+        steps[each.step] += each.count
     prospects = steps["joined"] + _count_other_prospects(session, tree, unit, year)
     return PathResponse(
         unit=unit,
@@ -78,7 +129,9 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
     """
     first, last = date(year, 1, 1), date(year, 12, 31)
     counts = (Member.status != "merged") & ~Member.has_code_name
-    latest = select(Member.id, Member.joined_on, _is_imported(Member)).where(
+    latest = select(
+        Member.id, Member.joined_unit.label("unit"), Member.joined_on, _is_imported(Member)
+    ).where(
         counts,
         is_within(Member.joined_unit, tree, unit),
         Member.joined_on.between(first, last),
@@ -89,7 +142,7 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
         earlier.member_id == past.member_id, earlier.number < past.number, earlier.left_on >= first
     )
     ended = (
-        select(past.member_id, past.joined_on, _is_imported(past))
+        select(past.member_id, past.unit, past.joined_on, _is_imported(past))
         .join(Member, Member.id == past.member_id)
         .where(counts, is_within(past.unit, tree, unit))
         .where(past.joined_on.between(first, last), ~has_left)

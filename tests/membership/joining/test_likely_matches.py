@@ -367,3 +367,27 @@ def test_undoing_a_match_with_a_former_member_restores_the_counters(
     void_merge(session, tree, vault, member.id, anywhere)
     assert counted(session) == before
     assert (earlier.joined, earlier.left_on, earlier.reason) == (joined_on, *left.values())
+
+
+@pytest.mark.parametrize(("reason", "is_flagged"), [("exclusion", True), ("unpaid", False)])
+def test_only_an_expelled_member_is_matched_after_erasure(
+    session: Session, vault: Vault, reason: str, is_flagged: bool
+) -> None:
+    earlier = register(session, vault, unit="0180", birth_date=BORN)
+    end_membership(session, earlier, DepartureRequest(left_on=clock.today(), reason=reason))
+    erase_member(session, earlier, lambda _: True)
+
+    member = join_anew(session, vault)
+
+    pairs = [(each.expelled, each.reasons) for each in listed(session)]
+    assert pairs == [(earlier.id, ["name_and_birth_date"])] * is_flagged
+    assert listed(session, expelled=True) == listed(session)
+    assert listed(session, member.unit) == []
+
+
+def test_erasing_an_expelled_member_keeps_a_dismissal(session: Session, vault: Vault) -> None:
+    earlier = register(session, vault, birth_date=BORN)
+    expel(session, earlier)
+    duplicates.mark_different(session, earlier.id, join_anew(session, vault).id)
+    erase_member(session, earlier, lambda _: True)
+    assert listed(session) == []

@@ -22,6 +22,7 @@ from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.onboarding import CompletedTraining
 from services.membership.welcome.prospect_to_active import PathResponse, describe_path
 from tests.membership.concurrency import locked
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member, join_request, leave, transfer
 from tests.membership.factories.prospects import create_prospect
@@ -79,6 +80,21 @@ def test_steps_count_each_new_member_once_in_first_year(
 
     assert steps(any_database) == [4, 4, 1, 2, 2, 2]
     assert steps(any_database, 2025) == [0] * 6
+
+
+def test_erasure_changes_no_step(database: Database, vault: Vault) -> None:
+    member_id = create_member(database, vault, joined_on=JOINED).id
+    take_steps(database, member_id, JOINED, answer="no_reply")
+    leave(database, member_id, LATER)
+    rejoin(database, member_id, ANNIVERSARY)
+    take_steps(database, member_id, ANNIVERSARY)
+    leave(database, member_id, date(2025, 6, 1))
+
+    Changes(database, vault).erase(member_id)
+
+    assert steps(database, unit="1280") == [1, 1, 0, 1, 1, 1]
+    assert steps(database, 2025, "1280") == [1] * 6
+    assert steps(database, 2025, "0184") == [0] * 6
 
 
 def test_prospect_who_joins_is_counted_once(database: Database, vault: Vault) -> None:

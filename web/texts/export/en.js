@@ -225,6 +225,7 @@ export default {
   "label.topics": "Subjects",
   "label.unit": "Unit",
   "label.filed_on": "First in a file with fees",
+  "label.departure_recorded_on": "Departure recorded",
   "label.missing_since": "Missing from the fee system’s file since",
   "label.imported_on": "Imported on",
   "label.confirmed_at": "Confirmed",

@@ -225,6 +225,7 @@ export default {
   "label.topics": "Ämnen",
   "label.unit": "Del av {party.the}",
   "label.filed_on": "Först med i en fil med avgifter",
+  "label.departure_recorded_on": "Utträdet registrerades",
   "label.missing_since": "Saknas i avgiftssystemets fil sedan",
   "label.imported_on": "Importerad",
   "label.confirmed_at": "Bekräftad",

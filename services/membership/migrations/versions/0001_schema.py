@@ -13,8 +13,15 @@ from infra.database.migrations.operations import (
 revision = "v1_0"
 down_revision = None
 
+IS_EXPIRED = "OLD.at < (SELECT expired_before FROM log_expiry WHERE log = '{}')"
+
 
 def upgrade() -> None:
+    op.create_table(
+        "log_expiry",
+        sa.Column("log", sa.String(20), primary_key=True),
+        sa.Column("expired_before", INSTANT, nullable=False),
+    )
     op.create_table(
         "access_log",
         sa.Column("id", BIG_KEY, primary_key=True),
@@ -35,7 +42,10 @@ def upgrade() -> None:
         ["counted_on", "who", "member_id"],
         **where("counted_on IS NOT NULL"),
     )
-    forbid_changes("access_log", "the access log is only added to")
+    op.create_index("access_log_by_time", "access_log", ["at"])
+    forbid_changes(
+        "access_log", "the access log is only added to", deletable=IS_EXPIRED.format("access_log")
+    )
     op.create_table(
         "unchecked_reading",
         sa.Column("id", BIG_KEY, primary_key=True),
@@ -58,7 +68,9 @@ def upgrade() -> None:
     op.create_index("audit_entry_by_time", "audit_entry", ["at", "id"])
     op.create_index("audit_entry_by_unit", "audit_entry", ["unit", "at"])
     op.create_index("audit_entry_by_member", "audit_entry", ["member_id"])
-    forbid_changes("audit_entry", "the audit is only added to")
+    forbid_changes(
+        "audit_entry", "the audit is only added to", deletable=IS_EXPIRED.format("audit_entry")
+    )
     op.create_table(
         "officer_name",
         sa.Column("id", sa.Uuid, primary_key=True),
@@ -113,6 +125,7 @@ def upgrade() -> None:
         sa.Column("imported_on", sa.Date),
         sa.Column("filed_on", sa.Date),
         sa.Column("missing_since", sa.Date),
+        sa.Column("departure_recorded_on", sa.Date),
         sa.Column("confirmed_at", INSTANT),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),
@@ -317,6 +330,13 @@ def upgrade() -> None:
     )
     op.create_index("ix_member_call_member_id", "member_call", ["member_id"])
     op.create_index("ix_member_call_call_again_on", "member_call", ["call_again_on"])
+    op.create_table(
+        "erased_step",
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("step", sa.String(20), primary_key=True),
+        sa.Column("count", sa.Integer, nullable=False),
+    )
     op.create_table(
         "support_agreement",
         sa.Column("id", sa.Uuid, primary_key=True),

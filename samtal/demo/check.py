@@ -21,9 +21,15 @@ from services.metrics.counting.queries import ratio
 STOCKS = (
     *("members_total", "welcome_officers", "programme_officers", "union_leaders", "mentorships"),
     *("commitments_fulfilled", "leader_education.due", "leader_education.on_time"),
-    *("panel.due", "panel.on_time"),
 )
 """Counters that carry over to the next year. All other counters restart at 0."""
+
+WAITING_CHANGES = {
+    f"{kind}.{part}": (f"{kind}.waiting", sign)
+    for kind in ("member_education", "digital_introduction")
+    for part, sign in (("due", 1), ("on_time", -1))
+}
+"""How the counts of a course offer whose deadline has not passed change the number who wait."""
 
 EDUCATIONS = ("member_education", "digital_introduction", "leader_education")
 SHARES = {
@@ -70,6 +76,9 @@ class Expected:
         for name, day, path, change in counts:
             if name == WAITING and day < first_waiting:
                 continue
+            if name in WAITING_CHANGES and day >= clock.today():
+                waiting, sign = WAITING_CHANGES[name]
+                self._add(waiting, day.year, path, sign * change)
             if name not in CATALOGUE:
                 self._add(name, day.year, path, change)
             elif LEVELS[len(path) - 1] in CATALOGUE[name].levels:

@@ -101,7 +101,13 @@ def targets(plan: Plan) -> Iterator[Fact]:
                 dict.fromkeys(branch.path, activities.usual_count(plan, branch, year - 1))
             )
         for unit, target in counts.items():
-            yield Fact(plan.first_day, [_target("local_activities", year, unit, target)])
+            steps = [_target("local_activities", year, unit, target)]
+            if year == plan.years[1]:
+                # Otherwise the target would carry over.
+                change = {"key": "local_activities", "target": None}
+                path = f"/targets/{year + 1}/{unit}"
+                steps.append(Request("metrics", path, {"goals": [change]}, "PATCH"))
+            yield Fact(plan.first_day, steps)
 
 
 def breakdowns(plan: Plan) -> Iterator[Fact]:

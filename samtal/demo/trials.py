@@ -23,6 +23,7 @@ FINISHED = {
     "outcome": "attended",
     "days": 90,
     "size": 2240,
+    "hoped_points": 5,
 }
 RUNNING = {
     "name": "Tar fler en syssla om vi frågar direkt?",

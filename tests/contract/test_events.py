@@ -69,7 +69,10 @@ COURSES = (
     "study_circle",
     "argument_training",
 )
-STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started")
+STATUSES = (
+    *("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started"),
+    *("too_early", "not_measured", "no_clear_change", "too_close"),
+)
 
 UNIT: Body = {
     "code": "unit",
@@ -297,6 +300,7 @@ EVENTS: dict[str, Body] = {
     "membership.panel_sample_drawn.v1": {"wave_id": "id", "draw_id": "id"},
     "membership.panel_answered.v1": {
         "wave_id": "id",
+        "closed_on": "day",
         "unit": "unit",
         "participated": bool,
         "rewarding?": int,
@@ -393,6 +397,7 @@ EVENTS: dict[str, Body] = {
         "version": int,
         "value?": float,
         "target?": float,
+        "carried_from?": int,
     },
     "metrics.target_broken_down.v1": {"goal": "kind", "unit": "unit", "year": int},
 }

@@ -142,3 +142,17 @@ def test_plan_leads_branch_chair_to_local_targets(page: Page, embedded: System) 
     expect(row_of(page, "Ändringar", "Väljarsamtal")).to_contain_text("Eget mål: 750")
     follow(page, "Läget")
     expect(page.locator("[data-goal=conversations]")).to_contain_text("Eget mål: 750")
+
+
+def test_last_years_target_is_marked_until_it_is_confirmed(page: Page, embedded: System) -> None:
+    ok(embedded.call("PUT", "metrics", f"/targets/members_total/{YEAR - 1}/2584", {"target": 23}))
+    mark = f"Gäller vidare från {YEAR - 1}"
+    sign_in(page, embedded, unit="SE")
+    page.goto("/goals?unit=2584")
+    expect(page.locator("[data-goal=members_total]")).to_contain_text(mark)
+    page.goto("/goals/targets?unit=2584")
+    expect(page.get_by_role("row").filter(has_text=mark)).to_contain_text("23")
+    page.get_by_role("row").filter(has_text=mark).get_by_role("button", name="Ändra").click()
+    click(page, "Spara")
+    expect(page.get_by_text("Mål: 23")).to_be_visible()
+    expect(page.get_by_role("row").filter(has_text=mark)).to_have_count(0)

@@ -120,20 +120,30 @@ WEEKLY_COUNTERS: Mapping[str, Remedy] = {
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPace:
-    """A unit's progress towards a yearly target. `expected` is where it should be by today."""
+    """A unit's progress towards a yearly target. `expected` is where it should be by today.
+
+    `carried_from` is the earlier year for which the target was set, if it has carried over.
+    """
 
     key: str
     counts: str
     value: int
     target: int
     expected: int
+    carried_from: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class GoalPaces:
-    """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS."""
+    """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS.
+
+    `targets_year` is the year for which the unit should now set targets, and `report_year` is the
+    year whose annual report it should freeze.
+    """
 
     items: list[GoalPace]
+    targets_year: int | None = None
+    report_year: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -150,6 +160,9 @@ class Officer:
 
 @dataclass(frozen=True, kw_only=True)
 class Officers:
-    """The officers of all open branches in a unit's subtree, listed once for each role."""
+    """Those in a unit's subtree who may get the weekly mail, listed once for each role.
+
+    They are the officers of the open branches, and the leaders of the party and the districts.
+    """
 
     items: list[Officer]

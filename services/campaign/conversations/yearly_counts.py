@@ -47,11 +47,14 @@ class YearCounted(CampaignFact, subject="unit/{unit}"):
 def years_to_count(session: Session, today: date) -> list[int]:
     """Return the years whose volunteers and workplaces need to be counted.
 
-    The current year is always included. The previous year is included in January, or if it was
-    never counted.
+    The current year is always included. The previous year is included in January, and until both
+    years have been counted, so that its last days are not lost if the job was down all January.
     """
     last_year = today.year - 1
-    is_counted = session.scalar(select(exists().where(YearCount.year == last_year)))
+    is_counted = all(
+        session.scalar(select(exists().where(YearCount.year == year)))
+        for year in (last_year, today.year)
+    )
     return [today.year] if is_counted and today.month > 1 else [last_year, today.year]
 
 

@@ -1,9 +1,11 @@
+from calendar import FRIDAY
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import Any, TypeVar
 from uuid import UUID
 
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -136,18 +138,30 @@ def queue_reminders(session: Session, source: str, occasion_ids: Sequence[UUID],
 
 
 def is_monday_mail_due(session: Session) -> bool:
-    """Whether it is time for the weekly mail to officers, which is sent on Mondays from 09:00."""
+    """Whether it is time for the weekly mail to officers, which is sent on Mondays from 09:00.
+
+    If the service was down all Monday, the mail is sent on the first weekday on which it runs.
+    """
     today = clock.today()
-    return today.weekday() == 0 and event_cutoff(session) < morning_of(today) <= clock.now()
+    monday_morning = morning_of(_last_monday())
+    is_queued = exists().where(Message.kind == "week", Message.created_at >= monday_morning)
+    is_time = today.weekday() <= FRIDAY and morning_of(today) <= clock.now()
+    is_time = is_time and event_cutoff(session) < monday_morning
+    return is_time and not session.scalar(select(is_queued))
+
+
+def _last_monday() -> date:
+    today = clock.today()
+    return today - timedelta(days=today.weekday())
 
 
 def queue_monday_mail(session: Session, officers: Sequence[Officer]) -> None:
-    """Queue the weekly mail to each branch's officers. A second call that day adds nothing."""
+    """Queue the weekly mail to each unit's officers. A second call that week adds nothing."""
     member_ids: dict[str, set[UUID]] = defaultdict(set)
     for officer in officers:
         member_ids[officer.unit].add(officer.member_id)
     for unit, ids in sorted(member_ids.items()):
-        message_id = automatic_id(WEEKS, f"{unit} {clock.today()}")
+        message_id = automatic_id(WEEKS, f"{unit} {_last_monday()}")
         _queue(session, new_message(id=message_id, kind="week", unit=unit), *ids)
 
 

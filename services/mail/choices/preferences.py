@@ -54,7 +54,7 @@ class ChoicesPatch:
 
 @dataclass(frozen=True, kw_only=True)
 class Choices:
-    """The mail and calls that a person accepts. `week` is the Monday mail to branch officers."""
+    """The mail and calls that a person accepts. `week` is the Monday mail to officers."""
 
     reminders: bool
     invitations: bool

@@ -21,8 +21,8 @@ from services.mail.messages.kinds import CANCELLATIONS, KINDS, QUESTIONS
 from services.mail.messages.models import Message
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES, Phrases
-from services.mail.this_week.queries import read_week
-from services.mail.this_week.rules import Thing, sort_for_roles
+from services.mail.this_week.queries import ABOVE_BRANCHES, read_week
+from services.mail.this_week.rules import MAILED_ABOVE_BRANCHES, Thing, sort_for_roles
 
 
 @dataclass(frozen=True)
@@ -130,6 +130,8 @@ class ContentReader:
         week = read_week(self.lookups, self.tree, unit)
         if week.missing:
             raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
+        if self.tree.check_known(unit).kind in ABOVE_BRANCHES:
+            return [thing for thing in week.things if thing.kind in MAILED_ABOVE_BRANCHES]
         return [] if week.not_started else week.things
 
     def _monday_contents(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
@@ -138,7 +140,9 @@ class ContentReader:
         link = f"{self.site}/?unit={quote(unit)}"
         contents: Contents = {}
         for member_id in ids:
-            roles = {each.role for each in officers if each.member_id == member_id}
+            roles = {
+                each.role for each in officers if (each.member_id, each.unit) == (member_id, unit)
+            }
             if roles and (own := sort_for_roles(to_do, roles)):
                 things = format_things(own, self.phrases, self.site, unit)
                 values = {"unit": self._unit_name(unit), "things": things, "overview_link": link}

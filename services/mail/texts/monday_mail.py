@@ -1,9 +1,10 @@
-"""Formats a branch's suggested actions for the mail that its officers get on Mondays."""
+"""Formats a unit's suggested actions for the mail that its officers get on Mondays."""
 
 import tomllib
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from importlib.resources import files
+from typing import Any
 from urllib.parse import quote
 
 from infra.domain.correspondence.languages import LANGUAGES
@@ -17,6 +18,8 @@ TEXTS = {each: tomllib.loads((FOLDER / f"{each}.toml").read_text("utf-8")) for e
 
 PAGES = {
     "check_expelled": "/members/duplicates?list=expelled&",
+    "freeze_report": "/annual-report?year={year}&",
+    "set_targets": "/goals/targets?year={year}&",
     "call_newcomers": "/calls?list=newcomers&",
     "call_prospects": "/calls?list=prospects&",
     "confirm_board": "/roles/new-board?",
@@ -34,22 +37,31 @@ def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: st
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.kind
         title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
-        reason = texts[name]["reason"] if thing.day or name != "plan_activity" else texts["never"]
-        lines = [f"{number}. {title}", reason]
+        lines = [f"{number}. {title}", _reason(thing, texts)]
         lines = [line.format_map(_values(thing, phrases)) for line in lines]
         if thing.may_act:
-            page = PAGES.get(thing.remedy or name, "/?")
+            page = PAGES.get(thing.remedy or name, "/?").format(year=thing.year)
             button = texts[name][thing.remedy or "button"]
             lines.append(f"{button}: {site}{page}unit={quote(unit)}")
         paragraphs.append("\n".join(lines))
     return "\n\n".join(paragraphs)
 
 
+def _reason(thing: Thing, texts: Mapping[str, Any]) -> str:
+    """Return the text that says why the action is suggested, with its placeholders unfilled."""
+    own: Mapping[str, str] = texts[thing.kind]
+    if thing.kind == "plan_activity" and not thing.day:
+        return own["never"]
+    if thing.goal and thing.goal.carried_from:
+        return f"{own['reason']} {own['carried_over']}"
+    return own["late"] if thing.is_undone and "late" in own else own["reason"]
+
+
 def _values(thing: Thing, phrases: Phrases) -> dict[str, object]:
     def day(value: date | None) -> str:
         return phrases.format_day(value).split(" ", 1)[1] if value else ""
 
-    values = {"count": thing.count, "day": day(thing.day)}
+    values = {"count": thing.count, "day": day(thing.day), "year": thing.year}
     values["role"] = phrases.roles.get(thing.role or "", "")
     if thing.seats:
         values |= {"place": thing.seats.place or phrases.online, "on": day(thing.seats.starts_on)}

@@ -97,6 +97,8 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
         calendar=calendar,
         branches=branches,
         goals=goals.items if goals else (),
+        targets_year=goals and goals.targets_year,
+        report_year=goals and goals.report_year,
     )
 
 

@@ -22,6 +22,8 @@ from infra.validation.fields import UnitCode
 
 Kind = Literal[
     "check_expelled",
+    "freeze_report",
+    "set_targets",
     "call_newcomers",
     "call_prospects",
     "invite_to_course",
@@ -44,7 +46,7 @@ class Thing:
 
     `count` is usually a number of people. For `support_branches` it is a number of branches, and
     for `catch_up` it is how many are needed each week to reach `goal`. `day` is the action's key
-    date, such as a deadline.
+    date, such as a deadline, and `year` is the year of the report or the targets.
 
     `is_undone` is true once the action has waited for more than a week, or is past its deadline.
     `may_act` says whether one of the reader's roles allows it.
@@ -53,6 +55,7 @@ class Thing:
     kind: Kind
     count: int = 0
     day: date | None = None
+    year: int | None = None
     role: str | None = None
     member_id: UUID | None = None
     branches: list[UnitCode] = field(default_factory=list)
@@ -102,6 +105,8 @@ MIN_WEEKS_TO_CATCH_UP = 4
 
 RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "check_expelled": ("register",),
+    "freeze_report": (LEADERSHIP,),
+    "set_targets": (LEADERSHIP,),
     "call_newcomers": ("welcome",),
     "call_prospects": ("welcome",),
     "invite_to_course": ("training",),
@@ -121,6 +126,12 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
 }
 """Maps each kind of suggested action to the permission sets (responsibilities) that allow it."""
 
+MAILED_ABOVE_BRANCHES: Collection[Kind] = (
+    *("freeze_report", "set_targets"),
+    *("confirm_board", "confirm_boards_below", "confirm_departure"),
+)
+"""The only actions that Monday's mail tells the leaders of the party and the districts about."""
+
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
@@ -137,6 +148,8 @@ class Facts:
     calendar: Calendar | None = None
     branches: Sequence[Calendar] = ()
     goals: Sequence[GoalPace] = ()
+    targets_year: int | None = None
+    report_year: int | None = None
 
     @property
     def not_started(self) -> bool:
@@ -147,6 +160,16 @@ def check_expelled(facts: Facts) -> Thing | None:
     """Suggest checking the members who may be the same person as an expelled member."""
     count = facts.people.like_expelled if facts.people else 0
     return Thing(kind="check_expelled", count=count) if count else None
+
+
+def freeze_report(facts: Facts) -> Thing | None:
+    """Suggest freezing the annual report of the year that has just ended."""
+    return Thing(kind="freeze_report", year=facts.report_year) if facts.report_year else None
+
+
+def set_targets(facts: Facts) -> Thing | None:
+    """Suggest setting the new year's targets, and dividing them among the units below."""
+    return Thing(kind="set_targets", year=facts.targets_year) if facts.targets_year else None
 
 
 def call_newcomers(facts: Facts) -> Thing | None:
@@ -254,6 +277,8 @@ RULES = (
     check_expelled,
     confirm_board,
     confirm_departure,
+    freeze_report,
+    set_targets,
     call_newcomers,
     offer_course,
     call_prospects,

@@ -76,6 +76,7 @@ class GoalStatusData:
     goal: Annotated[str, Text(1, 60)]
     year: Annotated[int, Count(1900, 9998)]
     status: Annotated[str, Text(1, 20)]
+    carried_from: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -147,12 +148,13 @@ def target_facts(session: Session, events: Iterable[Event[GoalStatusData]]) -> I
     """Yield (party, "district_target", date) for each event in which a district has a target.
 
     It is counted for the party, because it shows that the party has split its goals by district.
+    A target that merely carried over from an earlier year does not show that.
     """
     districts = set(session.scalars(select(Unit.code).where(Unit.kind == "district")))
     for event in events:
         data = event.data
         has_target = data.goal in DIVIDED_GOALS and data.status != "no_target"
-        if has_target and data.unit in districts:
+        if has_target and data.carried_from is None and data.unit in districts:
             yield ROOT, "district_target", _within_year(event.day, data.year)
 
 

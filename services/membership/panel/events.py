@@ -1,4 +1,5 @@
 from dataclasses import dataclass
+from datetime import date
 from typing import Annotated
 from uuid import UUID
 
@@ -21,6 +22,7 @@ class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=Tr
     """A member answered the member survey. The event reveals neither the member nor the day.
 
     Answers are published when the survey round closes, in groups of at least 10 per question.
+    `closed_on` is the round's last day, which is the same for all of its answers.
 
     `unit` is normally the member's district. It is the whole party if the district had so few
     invitations or answers that a member could be identified.
@@ -30,6 +32,7 @@ class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=Tr
     """
 
     wave_id: UUID
+    closed_on: date
     unit: UnitCode
     participated: bool
     rewarding: Grade | None = None

@@ -1,6 +1,7 @@
 """Pools or withholds survey answers from small groups, so that no respondent can be identified."""
 
 from collections.abc import Mapping, Sequence
+from datetime import date
 from uuid import UUID
 
 from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS, Numbers, parts_to_show, total
@@ -8,7 +9,9 @@ from infra.domain.tree import ROOT
 from services.membership.panel.events import PanelAnswered
 
 
-def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> list[PanelAnswered]:
+def answers_to_publish(
+    wave_id: UUID, closed_on: date, answers: Mapping[str, Sequence[str]]
+) -> list[PanelAnswered]:
     """Return one event per survey answer, without exposing small groups of members.
 
     `answers` maps each unit code to its answers, each a string with one digit per question.
@@ -35,6 +38,7 @@ def answers_to_publish(wave_id: UUID, answers: Mapping[str, Sequence[str]]) -> l
             events.append(
                 PanelAnswered(
                     wave_id=wave_id,
+                    closed_on=closed_on,
                     unit=unit if unit in published_units else ROOT,
                     participated=bool(participated),
                     rewarding=(rewarding or None) if shows_rewarding else None,

@@ -124,11 +124,14 @@ def erase_panel(session: Session, member_id: UUID) -> None:
 
 
 def _close(session: Session, wave: Wave) -> None:
-    wave.closed_on = clock.today()
+    # The job may run days later, and the result must count for the year in which it was measured.
+    wave.closed_on = closed_on = min(clock.today(), wave.closes_on)
     query = select(Tally).where(Tally.wave_id == wave.id).order_by(Tally.unit)
     tallies = session.scalars(query.with_for_update()).all()
     session.execute(delete(UsedToken).where(UsedToken.wave_id == wave.id))
-    events = answers_to_publish(wave.id, {tally.unit: tally.answers for tally in tallies})
+    events = answers_to_publish(
+        wave.id, closed_on, {tally.unit: tally.answers for tally in tallies}
+    )
     for tally in tallies:
         tally.answers = []
     secrets.SystemRandom().shuffle(events)

@@ -7,7 +7,7 @@ from infra.database import Database
 from infra.domain.organisation import units
 from infra.domain.organisation.held_roles import EndedData, RoleData, TermData
 from infra.domain.organisation.merges import MergeData
-from infra.domain.organisation.units import UnitData, VersionCache
+from infra.domain.organisation.units import UnitData, UnitMergeData, VersionCache
 from infra.events.event import Event
 from infra.service import Service, subscribe
 from services.metrics.counting import figure_rules, goal_rules, schemas
@@ -36,6 +36,7 @@ from services.metrics.counting.officers import units_with_officers
 from services.metrics.counting.panel_answers import apply_answers
 from services.metrics.counting.prospects_asked import apply_asks
 from services.metrics.counting.reported_totals import store_segments, store_years
+from services.metrics.counting.unit_merges import store_unit_merges
 
 # The imports above have loaded every rule.
 check_all_claimed()
@@ -154,6 +155,10 @@ class CountingEntrypoints(Service):
         history, counts = load_history(session), _counted_by_unit(session, codes)
         move_units(session, old_history, history, moved)
         add_increments(session, history, [*reversed_increments(old_counts), *counts])
+
+    @subscribe("membership.unit_merged.v1")
+    def note_unit_merges(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
+        store_unit_merges(session, events)
 
     def _lock_units(self, session: Session) -> UnitHistory:
         """Lock the units against changes until commit, and return their history."""

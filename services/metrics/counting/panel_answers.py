@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import Select, String, select
+from sqlalchemy import Select, String, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, increment_all, update_all
@@ -13,7 +13,6 @@ from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS, Numbers, pa
 from infra.domain.tree import ROOT
 from infra.events.event import Event
 from services.metrics.counting.measures import MeasureFamily
-from services.metrics.counting.queries import ratio
 from services.metrics.counting.schemas import PanelData
 
 MIN_GOOD_GRADE = 4  # on a scale of 1 to 5
@@ -46,7 +45,7 @@ def apply_answers(session: Session, events: Sequence[Event[PanelData]]) -> None:
     for event in events:
         for goal, is_good in _grades(event.data):
             for unit in {event.data.unit, ROOT}:
-                answers[unit, goal, event.data.wave_id, event.day].append(is_good)
+                answers[unit, goal, event.data.wave_id, event.data.closed_on].append(is_good)
     rows = [
         {
             "unit": unit,
@@ -67,9 +66,10 @@ def apply_answers(session: Session, events: Sequence[Event[PanelData]]) -> None:
 def latest_answers(
     session: Session, units: Collection[str], day: date
 ) -> dict[str, dict[str, int]]:
+    """Return each unit's counts from the latest wave that closed by `day`, in that day's year."""
     last_wave = (
         select(PanelCount.wave_id)
-        .where(PanelCount.unit == ROOT, PanelCount.closed_on <= day)
+        .where(PanelCount.unit == ROOT, PanelCount.closed_on.between(date(day.year, 1, 1), day))
         .order_by(PanelCount.closed_on.desc(), PanelCount.wave_id.desc())
         .limit(1)
     )
@@ -80,25 +80,31 @@ def latest_answers(
     return measures
 
 
-def first_shares(
-    session: Session, units: Collection[str], until: date
-) -> dict[tuple[str, str], float | None]:
-    """Return the fraction of positive answers in the survey's first round, by unit and goal.
+def last_wave_day(session: Session, until: date) -> date | None:
+    """Return the day on which the latest wave closed, among those that closed by `until`."""
+    query = select(func.max(PanelCount.closed_on)).where(PanelCount.unit == ROOT)
+    return session.scalar(query.where(PanelCount.closed_on <= until))
 
-    Later rounds (waves) are compared with these fractions. A unit and goal are included only if
+
+def first_answers(
+    session: Session, units: Collection[str], until: date
+) -> dict[tuple[str, str], tuple[int, int]]:
+    """Return (positive answers, all answers) in the survey's first round, by unit and goal.
+
+    Later rounds (waves) are compared with these numbers. A unit and goal are included only if
     they have at least two published rounds.
     """
-    shares: dict[tuple[str, str], float | None] = {}
+    first: dict[tuple[str, str], tuple[int, int]] = {}
     with_second_wave = set()
     counts = _published_counts(units).where(PanelCount.closed_on <= until)
     for unit, goal, answers, good in session.execute(
         counts.order_by(PanelCount.closed_on, PanelCount.wave_id)
     ):
-        if (unit, goal) in shares:
+        if (unit, goal) in first:
             with_second_wave.add((unit, goal))
         else:
-            shares[unit, goal] = ratio(good, answers)
-    return {key: shares[key] for key in with_second_wave}
+            first[unit, goal] = good, answers
+    return {key: first[key] for key in with_second_wave}
 
 
 def _published_counts(units: Collection[str]) -> Select[str, str, int, int]:

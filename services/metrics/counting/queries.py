@@ -87,6 +87,19 @@ def year_sums(
     return {unit: int(total) for unit, total in rows}
 
 
+def day_sums(
+    session: Session, units: Collection[str], measures: Sequence[str], first: date, last: date
+) -> dict[str, dict[date, int]]:
+    """Return each unit's sums of these counters, for the days from `first` to `last` with data."""
+    matching = or_(*(_match(measure, DAY.measure) for measure in measures))
+    query = select(DAY.unit, DAY.day, func.sum(DAY.value)).group_by(DAY.unit, DAY.day)
+    query = query.where(DAY.unit.in_(units), DAY.day.between(first, last), matching)
+    sums: dict[str, dict[date, int]] = defaultdict(dict)
+    for unit, day, total in session.execute(query):
+        sums[unit][day] = int(total)
+    return sums
+
+
 def first_year_with(session: Session, unit: str, measures: Sequence[str]) -> int | None:
     matching = or_(*(_match(measure) for measure in measures))
     query = select(func.min(YEAR.year)).where(YEAR.unit == unit, YEAR.value > 0, matching)
@@ -121,10 +134,10 @@ def _changes_after() -> Select[Any]:
     return sums.where(of_units, of_measures, *days)
 
 
-def _match(measure: str) -> ColumnElement[bool]:
+def _match(measure: str, column: ColumnElement[str] = YEAR.measure) -> ColumnElement[bool]:
     """Return the SQL condition for a measure's name, or for a prefix if it ends with a dot."""
     if not measure.endswith("."):
-        return YEAR.measure == measure
+        return column == measure
     excluded = [each for each in OF_DECISION_MEETINGS if each.startswith(measure)]
-    has_prefix = YEAR.measure.startswith(measure, autoescape=True)
-    return and_(has_prefix, YEAR.measure.not_in(excluded)) if excluded else has_prefix
+    has_prefix = column.startswith(measure, autoescape=True)
+    return and_(has_prefix, column.not_in(excluded)) if excluded else has_prefix

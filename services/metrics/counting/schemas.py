@@ -122,6 +122,7 @@ class ConferenceData(UnitFact):
 @dataclass(frozen=True, kw_only=True)
 class PanelData(UnitFact):
     wave_id: UUID
+    closed_on: date
     participated: bool
     rewarding: Annotated[int, Count(1, 5)] | None = None
     voice_matters: Annotated[int, Count(1, 5)]

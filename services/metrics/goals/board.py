@@ -24,10 +24,10 @@ from services.metrics.counting.queries import (
 )
 from services.metrics.counting.reported_totals import segment_totals, year_totals
 from services.metrics.goals import schemas
-from services.metrics.goals.pace import Period, as_number, pace_of_goal
+from services.metrics.goals.pace import Pace, Period, as_number, pace_of_goal
 from services.metrics.goals.programme import GOALS, MEMBERS, PANEL_UNITS, Goal, goals_of
 from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
-from services.metrics.goals.waiting_calls import WAITING, count_waiting
+from services.metrics.goals.waiting import WITH_DEADLINE, count_waiting
 
 
 class SlowInputs(NamedTuple):
@@ -163,7 +163,7 @@ class GoalReader:
 
     def targets(self, units: Sequence[str], goal: Goal | None = None) -> EffectiveTargets:
         goals = GOALS.values() if goal is None else [goal]
-        return effective_targets(self.session, self.tree, units, self.period.year, goals)
+        return effective_targets(self.session, self.tree, units, self.period, goals)
 
     def _counted(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
         year, day, past = self.period
@@ -177,10 +177,11 @@ class GoalReader:
         if later and year == day.year:
             for unit, measure, count in changes_after(self.session, units, later, day):
                 measures[unit][measure] -= count
-        if goal is None or matches(WAITING, goal.measures):
-            first, last = date(year, 1, 1), self.period.as_of
-            for unit, count in count_waiting(self.session, units, first, last).items():
-                measures[unit][WAITING] = count
+        first, last = date(year, 1, 1), day if past else date(year, 12, 31)
+        for kind in WITH_DEADLINE:
+            if goal is None or goal.counts == f"obligations.{kind}":
+                for unit, count in count_waiting(self.session, kind, units, first, last).items():
+                    measures[unit][f"{kind}.waiting"] = count
         return measures
 
     def _describe(
@@ -194,6 +195,9 @@ class GoalReader:
         has_members = measures.get("members", 0) > (1 if kind == "party" else 0)
         if not has_result and not has_members and (target or self._counts_units(goal, unit)):
             pace = replace(pace, status="not_started", rate_needed=None)
+        if goal.kind is Kind.PANEL:
+            pace = self._judge_survey(goal, unit, measures, targets, pace)
+        local_target = targets.local(goal, unit) or None
         return schemas.GoalResponse(
             key=goal.key,
             counts=goal.counts,
@@ -201,11 +205,32 @@ class GoalReader:
             kind=goal.kind.value,
             value=value,
             target=target or None,
-            local_target=targets.local(goal, unit) or None,
+            carried_from=targets.carried_from(goal, unit) if target else None,
+            local_target=local_target,
+            local_carried_from=targets.carried_from(goal, unit, local=True)
+            if local_target
+            else None,
             baseline=targets.baseline(goal, unit),
             split=goal.split(measures) if goal.has_split_in(kind) else {},
             **vars(pace),
         )
+
+    def _judge_survey(
+        self,
+        goal: Goal,
+        unit: str,
+        measures: Mapping[str, int],
+        targets: EffectiveTargets,
+        pace: Pace,
+    ) -> Pace:
+        """Take back a survey goal's verdict, if the year's answers cannot support it."""
+        if targets.last_wave_on and targets.last_wave_on.year < self.period.year:
+            return replace(pace, status="not_measured")
+        good, answers = (measures.get(f"{goal.part}.{name}", 0) for name in ("good", "answers"))
+        if answers and pace.expected and targets.is_within_chance(goal, unit, good, answers):
+            is_change = targets.origin(goal, unit) == "baseline"
+            return replace(pace, status="no_clear_change" if is_change else "too_close")
+        return pace
 
     def _counts_units(self, goal: Goal, unit: str) -> bool:
         nodes = map(self.tree.get, self.tree.subtree(unit) if goal.per_unit else ())

@@ -51,9 +51,13 @@ from services.metrics.goals.targets.schemas import (
     TargetsResponse,
     WithdrawalQuery,
 )
+from services.metrics.reports.annual_report import year_to_freeze
 from services.metrics.trends.forecasts import forecast_goal
 
-EXPORTED_GOAL = ("key", "value", "target", "local_target", "status", "expected", "baseline")
+EXPORTED_GOAL = (
+    *("key", "value", "target", "local_target", "status", "expected", "baseline"),
+    "carried_from",
+)
 EXPORTED_COLUMNS = ("unit", "name", "kind", "parent", "year", *EXPORTED_GOAL)
 UNITS_PER_EXPORT_PAGE = 20
 
@@ -187,7 +191,8 @@ class GoalEntrypoints(WithLag):
     ) -> TargetResponse:
         """Assign a target to a unit. The caller needs access to the unit's parent.
 
-        With `local`, set the separate target that the unit chooses for itself instead.
+        The target carries over to later years, until another one is set. With `local`, set the
+        separate target that the unit chooses for itself instead.
         """
         goal, by = get_goal(key), self._author()
         reader = _year_reader(session, tree, year)
@@ -201,7 +206,8 @@ class GoalEntrypoints(WithLag):
     ) -> TargetResponse:
         """Withdraw a unit's assigned target, so that the goal's default target, if any, applies.
 
-        With `local`, withdraw the target that the unit chose for itself instead.
+        This also ends a target that carried over from an earlier year. With `local`, withdraw the
+        target that the unit chose for itself instead.
         """
         goal, local, by = get_goal(key), query.local, self._author()
         reader = _year_reader(session, tree, year)
@@ -246,15 +252,17 @@ class GoalEntrypoints(WithLag):
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
         """Get a unit's progress on its main goals, for the weekly suggestions to its officers.
 
-        Goals without a target are left out. The list is empty until the party has more than one
-        member and somebody has set a target.
+        Goals without a target are left out, and so are those that it is too early to judge. Targets
+        are left out until the party has more than one member and somebody has set a target.
         """
         today = clock.today()
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
+            report_year = year_to_freeze(session, tree, body.unit, today)
             if not queries.is_set_up(reader):
-                return GoalPaces(items=[])
+                return GoalPaces(items=[], report_year=report_year)
+            targets_year = queries.year_to_set_targets(reader, body.unit)
             goals = [
                 reader.goals([body.unit], goal)[body.unit][0]
                 for goal in goals_of(tree.check_known(body.unit).kind, today.year)
@@ -268,10 +276,13 @@ class GoalEntrypoints(WithLag):
                     value=max(0, int(each.value or 0)),
                     target=int(each.target),
                     expected=int(each.expected or 0),
+                    carried_from=each.carried_from,
                 )
                 for each in goals
-                if each.target
-            ]
+                if each.target and each.status != "too_early"
+            ],
+            targets_year=targets_year,
+            report_year=report_year,
         )
 
     @job(60)

@@ -6,7 +6,7 @@ from datetime import date
 from typing import NamedTuple
 
 from infra import clock
-from infra.domain.programme.counters import Kind
+from infra.domain.programme.counters import SHARES, Kind
 from infra.errors import invalid
 from services.metrics.goals.programme import FROM_BASELINE, SUMS, Goal
 
@@ -39,7 +39,13 @@ def requested_period(year: int | None, as_of: date | None = None) -> Period:
     return Period(as_of.year, as_of, past=True)
 
 
-STATUSES = ("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started")
+STATUSES = (
+    *("met", "on_pace", "behind", "missed", "no_target", "no_baseline", "not_started"),
+    *("too_early", "not_measured", "no_clear_change", "too_close"),
+)
+
+EARLY_DAYS = 28
+"""How long a new year gets to begin, before any unit is called behind on a count."""
 
 
 @dataclass(frozen=True)
@@ -71,6 +77,15 @@ def elapsed_days(year: int, today: date) -> tuple[int, int]:
     return max(0, min(total, (today - date(year, 1, 1)).days + 1)), total
 
 
+def is_too_early(goal: Goal, year: int, today: date) -> bool:
+    """Return whether a unit could be behind on the goal merely because the year has just begun.
+
+    Shares and filled roles do not grow with the year, so it is never too early to judge them.
+    """
+    grows = goal.kind not in SHARES and goal.counter != "roles"
+    return grows and elapsed_days(year, today)[0] <= EARLY_DAYS
+
+
 def expected_value(goal: Goal, target: float, year: int, today: date) -> float:
     """Return how much of the year's target should be reached by `today`."""
     if goal.kind not in SUMS:
@@ -98,6 +113,8 @@ def pace_of_goal(
     if value is None:
         return Pace("no_target", expected)
     status = _status(goal, value, target, expected, is_over=today > date(year, 12, 31))
+    if status == "behind" and is_too_early(goal, year, today):
+        status = "too_early"
     rate_needed = None
     if goal.kind is Kind.FLOW and days < total:
         rate_needed = as_number(round(max(0.0, target - value) / (total - days), 2))

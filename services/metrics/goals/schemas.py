@@ -64,12 +64,19 @@ class GoalResponse:
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
     """The year's target, if any. For a `ceiling`, it is an upper limit."""
+    carried_from: int | None
+    """The earlier year for which `target` was set, if it has carried over."""
     local_target: Number
     """The target that the unit has set for itself."""
+    local_carried_from: int | None
+    """The earlier year for which `local_target` was set, if it has carried over."""
     status: Status
     """How the value compares with the target and with what is expected by now.
 
     It is `not_started` if the goal would have a target, but the unit has no members or result yet.
+    In the year's first four weeks, `too_early` replaces `behind`. A survey goal is `not_measured`
+    in a year without a wave. If chance can explain its distance from the target, it is
+    `no_clear_change` (the target is the baseline) or `too_close` (any other target).
     """
     expected: Number
     """How much of the target should be reached by now."""
@@ -167,6 +174,8 @@ class ChildResponse(MemberCount):
     """The result so far: a count, or a share from 0 to 1."""
     target: Number
     """The year's target, if any."""
+    carried_from: int | None
+    """The earlier year for which `target` was set, if it has carried over."""
     local_target: Number
     """The target that the unit has set for itself."""
     status: Status

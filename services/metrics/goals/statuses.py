@@ -43,7 +43,8 @@ class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
     """The status of a goal changed for the party, a district or a branch.
 
     Each change is published once, within about a minute. A status can also change just because time
-    passes. Use `version` to order events for the same goal, unit and year.
+    passes. Use `version` to order events for the same goal, unit and year. `carried_from` is the
+    earlier year for which the target was set, if it has carried over.
     """
 
     goal: GoalKey
@@ -54,6 +55,7 @@ class GoalStatusChanged(MetricsFact, subject="goal/{goal}/{unit}/{year}"):
     version: Version
     value: Value | None = None
     target: Target | None = None
+    carried_from: Year | None = None
 
 
 WATCHED_KINDS = ("party", "district", "branch")
@@ -140,4 +142,5 @@ def _event(change: StatusChange) -> GoalStatusChanged:
         version=change.version + 1,
         value=None if goal.value is None else float(goal.value),
         target=None if goal.target is None else float(goal.target),
+        carried_from=goal.carried_from,
     )

@@ -30,6 +30,7 @@ from services.metrics.counting.officers import CountedRole
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.counting.prospects_asked import CountedAsk
 from services.metrics.counting.reported_totals import ReportedSegment, ReportedYear
+from services.metrics.counting.unit_merges import MergedUnit
 from services.metrics.rebuilds import models
 from services.metrics.rebuilds.models import SourceStatus
 from services.metrics.rebuilds.shadow_database import ShadowDatabase, shadow_database
@@ -42,6 +43,7 @@ REBUILT_TABLES: tuple[type[Base], ...] = (
     CountedRole,
     CountedCommitment,
     MergedMember,
+    MergedUnit,
     CountedObligation,
     CountedOffer,
     DayCounter,

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -23,6 +23,7 @@ from services.metrics.goals.programme import GOALS, Goal, goals_of
 from services.metrics.goals.schemas import FIRST_YEAR, GoalResponse
 from services.metrics.goals.targets.models import Target
 from services.metrics.reports import schemas, subtree
+from services.metrics.reports.frozen_reports import FrozenReport
 from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.series import StepReader, cut_into_steps
 
@@ -83,6 +84,19 @@ def first_year(session: Session) -> int:
     return max(FIRST_YEAR, min(year for year in years if year))
 
 
+def year_to_freeze(session: Session, tree: Tree, unit: str, today: date) -> int | None:
+    """Return the year that has ended, if it is January and the unit should freeze its report.
+
+    A report that was frozen before New Year does not count, because its figures were incomplete.
+    """
+    year = today.year - 1
+    if today.month > 1 or not _has_data(GoalReader(session, tree, Period(year, today)), unit):
+        return None
+    is_final = FrozenReport.frozen_at >= clock.start_of(date(today.year, 1, 1))
+    is_frozen = exists().where(FrozenReport.unit == unit, FrozenReport.year == year, is_final)
+    return None if session.scalar(select(is_frozen)) else year
+
+
 def _has_data(reader: GoalReader, unit: str) -> bool:
     """Return whether the party used Samtal in the report's year, and the unit has any figures.
 
@@ -124,6 +138,8 @@ def _goal(
         parts_exceed_target=subtree.parts_exceed_target(reader, unit, goal),
     )
     if has_data and goal.kind is Kind.PANEL:
+        if response.status == "not_measured":
+            return result
         waves = panel_waves(reader.session, reader.tree, goal, unit).waves
         closed = [wave for wave in waves if wave.closed_on <= reader.period.as_of]
         if closed:

@@ -3,6 +3,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.database import repeatable_read
 from infra.database.paging import Page
 from infra.domain.date_checks import check_not_future
@@ -14,7 +15,7 @@ from services.metrics.goals import departures
 from services.metrics.goals.departures import ANY_UNIT
 from services.metrics.goals.pace import requested_period
 from services.metrics.reports import frozen_reports, schemas
-from services.metrics.reports.annual_report import first_year, write_annual_report
+from services.metrics.reports.annual_report import first_year, write_annual_report, year_to_freeze
 
 MAX_FROZEN_REPORT_BYTES = 256_000
 
@@ -22,11 +23,16 @@ MAX_FROZEN_REPORT_BYTES = 256_000
 class ReportEntrypoints(WithLag):
     @route("GET", "/annual-report", "metrics:read", checks_itself=ANY_UNIT)
     def get_annual_report(self, query: schemas.AnnualReportQuery) -> schemas.AnnualReport:
-        """Show a draft of a unit's annual report, for one or more years, with today's figures."""
-        period, lagging = requested_period(query.year), self.lag_watch.may_be_behind()
+        """Show a draft of a unit's annual report, for one or more years, with today's figures.
+
+        In January, `year` defaults to the year that has ended, until its report is frozen.
+        """
+        lagging = self.lag_watch.may_be_behind()
         with self.database.read_only() as session:
             repeatable_read(session)
             tree = self.units.tree(session)
+            year = query.year or year_to_freeze(session, tree, query.unit, clock.today())
+            period = requested_period(year)
             report = write_annual_report(
                 session, tree, query.unit, period, since=query.first_year, lagging=lagging
             )

@@ -38,7 +38,7 @@ class LessonDifference:
     value: Annotated[float, fields.Float(), Range(-1, 1)]
     low: Annotated[float, fields.Float(), Range(-1, 1)]
     high: Annotated[float, fields.Float(), Range(-1, 1)]
-    verdict: Literal["first", "second", "too_few"]
+    verdict: Literal["first", "second", "not_worthwhile", "too_few"]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -58,7 +58,7 @@ class AnnualReportGoal:
 
     `part_names` has the display names of the categories in `split`. For a survey goal, `wave` is
     the latest survey's result. `parts_exceed_target` is true if the child units' targets add up to
-    more than `target`.
+    more than `target`. `carried_from` is the earlier year for which the target was set, if any.
     """
 
     key: str
@@ -71,7 +71,9 @@ class AnnualReportGoal:
     kind: Annotated[str, Word(*(kind.value for kind in Kind))]
     value: Number
     target: Number
+    carried_from: int | None = None
     local_target: Number
+    local_carried_from: int | None = None
     baseline: Number
     status: Annotated[str, Word(*STATUSES, NOT_REPORTED)]
     split: CountsByName

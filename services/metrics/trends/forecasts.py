@@ -11,10 +11,10 @@ from sqlalchemy.orm import Session
 
 from services.metrics.goals.pace import Period, elapsed_days
 from services.metrics.goals.programme import SUMS, Goal
+from services.metrics.goals.share_intervals import DEVIATIONS_95
 from services.metrics.trends.series import ByDay, values_by_day
 
 YEARS_BACK = 8  # two terms of office
-DEVIATIONS_95 = 1.96  # z-score of a two-sided 95 % interval
 
 
 @dataclass(frozen=True)

@@ -1,8 +1,5 @@
 """Goal results from the member survey, per wave, with confidence intervals."""
 
-from math import sqrt
-from typing import NamedTuple
-
 from sqlalchemy import and_, select
 from sqlalchemy.orm import Session, aliased
 
@@ -11,14 +8,8 @@ from infra.domain.tree import ROOT, Tree
 from infra.errors import invalid
 from services.metrics.counting.panel_answers import PanelCount
 from services.metrics.goals.programme import Goal
-from services.metrics.trends.forecasts import DEVIATIONS_95
+from services.metrics.goals.share_intervals import ShareInterval, is_more_than_noise, share_interval
 from services.metrics.trends.schemas import WaveResponse, WavesResponse
-
-
-class ShareInterval(NamedTuple):
-    share: float
-    low: float
-    high: float
 
 
 def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesResponse:
@@ -61,23 +52,3 @@ def panel_waves(session: Session, tree: Tree, goal: Goal, unit: str) -> WavesRes
         waves.append(wave)
         before = now
     return WavesResponse(key=goal.key, unit=unit, name=node.name, waves=waves)
-
-
-def share_interval(good: int, answers: int) -> ShareInterval:
-    """Return the fraction of positive answers and its 95 % Wilson score interval.
-
-    The Wilson interval stays accurate for small samples and for fractions near 0 or 1.
-    """
-    part, square = good / answers, DEVIATIONS_95 * DEVIATIONS_95
-    middle = (part + square / (2 * answers)) / (1 + square / answers)
-    spread = sqrt(part * (1 - part) / answers + square / (4 * answers * answers))
-    half = DEVIATIONS_95 * spread / (1 + square / answers)
-    return ShareInterval(round(part, 6), max(0.0, middle - half), min(1.0, middle + half))
-
-
-def is_more_than_noise(before: ShareInterval, now: ShareInterval) -> bool:
-    """Return whether the change is significant at the 95 % level, by Newcombe's method."""
-    change = now.share - before.share
-    if change < 0:
-        before, now = now, before
-    return abs(change) > sqrt((now.share - now.low) ** 2 + (before.high - before.share) ** 2)

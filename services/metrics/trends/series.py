@@ -9,15 +9,14 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra.domain.programme.counters import Kind
-from infra.domain.programme.vocabulary import WELCOME_CALL
 from infra.domain.tree import Tree
 from infra.errors import invalid
 from services.metrics.counting.counters import DayCounter, YearCounter
 from services.metrics.counting.queries import matches, ratio
-from services.metrics.goals.pace import expected_value
+from services.metrics.goals.pace import Period, expected_value
 from services.metrics.goals.programme import Goal
 from services.metrics.goals.targets.models import effective_targets
-from services.metrics.goals.waiting_calls import DUE, count_waiting
+from services.metrics.goals.waiting import WITH_DEADLINE, last_settled_day
 from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
 MAX_POINTS = 3_660  # ten years of daily points
@@ -57,7 +56,9 @@ def goal_series(
     first, last, length = span
     steps = cut_into_steps(first, last, length)
     targets = {
-        year: effective_targets(session, tree, [unit], year, [goal]).target(goal, unit)
+        year: effective_targets(session, tree, [unit], Period(year, today), [goal]).target(
+            goal, unit
+        )
         for year in range(first.year, last.year + 1)
     }
     values_of_steps = StepReader(session, unit, steps, today).values(goal)
@@ -138,7 +139,7 @@ class StepReader:
             return [StepValues(value) for value in self._stock(*goal.measures)]
         if goal.kind is Kind.SHARE:
             read = self._stock if goal.stocks else self._sums
-            dues = self._calls_due() if goal.part == WELCOME_CALL else read(f"{goal.part}.due")
+            dues = self._due(goal.part) if goal.part in WITH_DEADLINE else read(f"{goal.part}.due")
             pairs = zip(dues, read(f"{goal.part}.on_time"), strict=True)
             return [
                 StepValues(ratio(on_time or 0, due or 0), due=due, on_time=on_time)
@@ -152,12 +153,15 @@ class StepReader:
             values.append(StepValues() if step.first > self.today else StepValues(value, total))
         return values
 
-    def _calls_due(self) -> list[int | None]:
-        """Count new members per time step, except those who can still get a timely welcome call."""
-        return [
-            (due or 0) - count_waiting(self.session, [self.unit], step.first, step.last)[self.unit]
-            for step, due in zip(self.steps, self._sums(DUE), strict=True)
-        ]
+    def _due(self, kind: str) -> list[int | None]:
+        """Count an obligation's members per step, except those who can still get it in time."""
+        due, on_time = (self._running_totals(f"{kind}.{name}") for name in ("due", "on_time"))
+        counts: list[int | None] = []
+        for step in self.steps:
+            before = step.first - ONE_DAY
+            settled = min(max(last_settled_day(kind), before), step.last)
+            counts.append(due[settled] - due[before] + on_time[step.last] - on_time[settled])
+        return counts
 
     def _sums(self, *measures: str) -> list[int | None]:
         totals = self._running_totals(*measures)

@@ -6,7 +6,7 @@ from statistics import median
 from infra.domain.programme.counters import Kind
 from infra.domain.tree import Node
 from services.metrics.goals.board import GoalReader
-from services.metrics.goals.pace import as_number
+from services.metrics.goals.pace import as_number, is_too_early
 from services.metrics.goals.programme import SUMS, Goal
 from services.metrics.goals.schemas import GoalResponse
 from services.metrics.trends import schemas
@@ -76,6 +76,7 @@ def units_behind_target(
         unit: result for unit, (result,) in reader.goals([n.code for n in nodes], goal).items()
     }
     without_target = [node for node in nodes if goals[node.code].target is None]
+    with_peers = with_peers and not is_too_early(goal, reader.period.year, reader.period.day)
     expected = _expected_by_peers(reader, goal, without_target) if with_peers else {}
     compared = [_compare(goal, node, goals[node.code], expected.get(node.code)) for node in nodes]
     behind = [unit for unit in compared if unit is not None]

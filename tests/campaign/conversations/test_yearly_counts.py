@@ -62,5 +62,15 @@ def test_previous_year_is_recounted_in_january_or_when_missing(session: Session)
     assert years_to_count(session, TODAY) == [2025, 2026]
     log_todays_report(session, logged_by="a", held_on=date(2025, 12, 31))
     run_yearly_count(session, 2025)
+    log_todays_report(session, logged_by="a")
+    run_yearly_count(session)
     assert years_to_count(session, TODAY) == [2026]
     assert years_to_count(session, date(2026, 1, 31)) == [2025, 2026]
+
+
+def test_job_that_was_down_all_january_counts_the_end_of_last_year_once(session: Session) -> None:
+    log_todays_report(session, unit="1280", logged_by="a", held_on=date(2025, 12, 1))
+    count_year(session, 2025)
+    log_todays_report(session, unit="1280", logged_by="b", held_on=date(2025, 12, 31))
+    years = years_to_count(session, date(2026, 2, 5))
+    assert [sum(count_year(session, year) for year in years) for _ in range(2)] == [3, 0]

@@ -2,9 +2,12 @@
 
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import count
 from typing import get_args
+from uuid import uuid4
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -15,9 +18,10 @@ from infra.errors import Unavailable
 from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
+from services.mail.messages.models import Message, morning_of
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES
-from services.mail.this_week.rules import Thing
+from services.mail.this_week.rules import Facts, Thing, things_to_do
 from tests.mail.office import FakeLookups, Office
 from tests.servers.smtp import SmtpServer
 
@@ -32,6 +36,7 @@ class Sources(FakeLookups):
     down: str | None = None
     is_done: bool = False
     facts: weeks.PeopleFacts | None = None
+    goals: weeks.GoalPaces = field(default_factory=lambda: weeks.GoalPaces(items=[]))
 
     def officers(self, unit: str) -> list[weeks.Officer]:
         return self.roles
@@ -46,7 +51,7 @@ class Sources(FakeLookups):
             "membership": weeks.PeopleOfUnits(items=[people]),
             "campaign": weeks.Calendars(items=[planned] if self.is_done else []),
             "training": weeks.NearestSeats(seats=None),
-            "metrics": weeks.GoalPaces(items=[]),
+            "metrics": self.goals,
         }[source]
 
 
@@ -82,6 +87,26 @@ def test_officer_gets_one_mail_with_own_links(
     assert "1. Set the next activity\n" in english.text
     assert "2. Call 3 new members\n" in english.text
     assert "/calls" not in english.text
+
+
+def test_party_chair_is_mailed_only_about_the_years_chores(
+    office: Office, sources: Sources, smtp: SmtpServer, travel
+) -> None:
+    chair = office.person(language="en")
+    sources.roles = [weeks.Officer(unit="SE", member_id=chair.person_id, role="chair")]
+    sources.facts = weeks.PeopleFacts(
+        unit="SE", newcomers=weeks.Group(count=3, first_on=DAY), vacancies=[]
+    )
+    for goals in (sources.goals, weeks.GoalPaces(items=[], targets_year=2027, report_year=2026)):
+        sources.goals = goals
+        travel(days=7)
+        write(office, sources)
+        office.send()
+    [mail] = smtp.received(chair.email)
+    assert "1. Freeze the annual report for 2026\n" in mail.text
+    assert "/annual-report?year=2026&unit=SE" in mail.text
+    assert "/goals/targets?year=2027&unit=SE" in mail.text
+    assert "3. " not in mail.text
 
 
 def test_branch_without_members_gets_no_mail(
@@ -141,6 +166,30 @@ def test_monday_mail_is_due_unless_restored_since_morning(session: Session, trav
     assert is_monday_mail_due(session)
 
 
+def test_mail_of_a_missed_monday_is_queued_once_across_new_year(session: Session, travel) -> None:
+    years = count(clock.today().year + 1)
+    thursday = next(day for year in years if (day := date(year, 12, 31)).weekday() == 3)
+    officers = [weeks.Officer(unit="1280", member_id=uuid4(), role="chair")]
+    travel(seconds=(morning_of(thursday) - clock.now()).total_seconds() + 60)
+    for is_due in (True, False):
+        assert is_monday_mail_due(session) == is_due
+        queue_monday_mail(session, officers)
+        travel(days=1)
+    assert len(session.scalars(select(Message)).all()) == 1
+
+
+@pytest.mark.parametrize(("language", "words"), [("en", "passed on"), ("sv", "gick ut")])
+@pytest.mark.parametrize("seats", [None, weeks.Seats(place="Lund", starts_on=DAY, free=None)])
+def test_passed_deadline_is_not_worded_as_a_coming_one(language, words: str, seats) -> None:
+    today = date(2027, 1, 4)
+    for deadline in (date(2026, 1, 11), today):
+        owed = weeks.Group(count=4, first_on=deadline)
+        people = weeks.PeopleFacts(unit="1280", owed=owed, vacancies=[])
+        facts = Facts(today=today, people=people, nearest=weeks.NearestSeats(seats=seats))
+        text = format_things(things_to_do(facts), PHRASES[language], "", "1280")
+        assert (words in text) == (deadline < today)
+
+
 @pytest.mark.parametrize("language", PHRASES)
 def test_monday_mail_formats_every_kind_of_thing(language) -> None:
     seats = weeks.Seats(place="Lund", starts_on=DAY, free=None)
@@ -162,5 +211,6 @@ def test_monday_mail_formats_every_kind_of_thing(language) -> None:
     facts = ("61", "90", "3", PROGRAMME.goals[goal.key].name[language], "unit=1280")
     for fact, remedy in zip(facts, get_args(weeks.Remedy), strict=True):
         things[fact] = replace(behind, remedy=remedy)
+    things["2024"] = replace(behind, remedy="call", goal=replace(goal, carried_from=2024))
     for fact, thing in things.items():
         assert fact in format_things([thing], PHRASES[language], "https://party.example", "1280")

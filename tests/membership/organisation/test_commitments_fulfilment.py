@@ -17,6 +17,7 @@ from services.membership.organisation.activity_counts import (
     GoalStatusData,
     HeldActivityData,
     HeldData,
+    target_facts,
 )
 from services.membership.organisation.commitments import (
     CommitmentsQuery,
@@ -303,3 +304,13 @@ def test_second_conversation_on_same_day_publishes_nothing(
             ),
         )
     )
+
+
+@pytest.mark.parametrize(("carried_from", "count"), [(None, 1), (2024, 0)])
+def test_district_target_that_carried_over_is_no_breakdown(
+    database: Database, carried_from: int | None, count: int
+) -> None:
+    event = status_changed("skane", "behind")
+    event = event._replace(data=replace(event.data, carried_from=carried_from))
+    with database.read_only() as session:
+        assert len(list(target_facts(session, [event]))) == count

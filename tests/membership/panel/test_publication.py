@@ -1,6 +1,7 @@
 """Tests that published survey results never reveal a small group's answers."""
 
 from collections import Counter
+from datetime import date
 from uuid import uuid4
 
 import pytest
@@ -19,7 +20,9 @@ def units(**answers: int) -> Counter[str]:
 
     Each keyword argument gives the number of answers submitted in one district.
     """
-    events = answers_to_publish(uuid4(), {unit: [TOOK_PART] * n for unit, n in answers.items()})
+    events = answers_to_publish(
+        uuid4(), date(2026, 6, 1), {unit: [TOOK_PART] * n for unit, n in answers.items()}
+    )
     return Counter(event.unit for event in events)
 
 
@@ -42,7 +45,7 @@ def test_districts_with_too_few_answers_are_pooled(
 
 def test_question_with_too_few_answers_is_omitted() -> None:
     answers = {"skane": [TOOK_PART] * 9 + [DID_NOT] * 9}
-    events = answers_to_publish(uuid4(), answers)
+    events = answers_to_publish(uuid4(), date(2026, 6, 1), answers)
 
     assert Counter((event.unit, event.rewarding) for event in events) == {("skane", None): 18}
 
@@ -53,7 +56,7 @@ def test_results_are_published_only_for_units_with_enough_answers(
     counts: dict[str, tuple[int, int]],
 ) -> None:
     answers = {unit: [TOOK_PART] * n + [DID_NOT] * m for unit, (n, m) in counts.items()}
-    events = answers_to_publish(uuid4(), answers)
+    events = answers_to_publish(uuid4(), date(2026, 6, 1), answers)
 
     published = Counter(event.unit for event in events)
     rewarding = Counter(event.unit for event in events if event.rewarding is not None)

@@ -88,6 +88,19 @@ def test_answer_is_counted_but_publishes_no_event(database: Database, vault: Vau
     assert published_events(database) == []
 
 
+def test_wave_that_is_closed_after_new_year_counts_once_for_its_own_year(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    seed_members(database, vault, 12, "1280")
+    last_day = TODAY.replace(month=12, day=31)
+    for token in draw_tokens(database, create_wave(database, closes_on=last_day).id, 10):
+        submit_answer(database, token)
+    monkeypatch.setattr(clock, "now", lambda: clock.start_of(last_day + 10 * DAY))
+
+    assert [close_over(database), close_over(database)] == [1, 0]
+    assert [data["closed_on"] for _, data in published_events(database)] == [str(last_day)] * 10
+
+
 def test_token_error_is_identical_for_reused_early_and_late_tokens(
     database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -167,7 +180,7 @@ def test_answers_are_published_then_deleted_when_wave_closes(
     facts = published_events(database)
     assert closed.closed_on == TODAY
     assert {name for name, _ in facts} == {"panel_answered"}
-    whole = {"wave_id": str(panel_wave.id), "unit": "skane"}
+    whole = {"wave_id": str(panel_wave.id), "closed_on": str(TODAY), "unit": "skane"}
     without = answer_fields(participated=False, voice_matters=1)
     del without["rewarding"]
     assert Counter(str(sorted(data.items())) for _, data in facts) == {
@@ -291,7 +304,8 @@ def test_answer_is_unchanged_after_encoding_and_decoding(database: Database, vau
         (tally,) = session.scalars(select(Tally))
     assert tally.answers == ["005321", "105321", "111111", "155555"]
     facts = [
-        vars(fact) for fact in answers_to_publish(panel_wave.id, {"skane": tally.answers * 10})
+        vars(fact)
+        for fact in answers_to_publish(panel_wave.id, TODAY, {"skane": tally.answers * 10})
     ]
     decoded = [{k: fact[k] for k in QUESTIONS} for fact in facts]
     assert sorted(map(str, decoded)) == sorted(

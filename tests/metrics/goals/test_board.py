@@ -99,6 +99,7 @@ def test_total_equals_sum_of_child_units_plus_remainder(system: System) -> None:
     assert sum(c["value"] for c in result["children"]) + result["remainder"]["value"] == total
     assert result["remainder"]["value"] >= 4
     expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
+    expected_fields.add("carried_from")
     assert set(result["children"][0]) == {*expected_fields, "members"}
 
 
@@ -128,7 +129,7 @@ def test_target_for_departures_is_derived_from_baseline(system: System) -> None:
 def test_default_party_targets_are_taken_from_programme(system: System) -> None:
     targets = {
         goal["key"]: (goal["target"], goal["baseline"])
-        for goal in system.call("GET", "metrics", "/goals?year=2027").json()["goals"]
+        for goal in system.call("GET", "metrics", "/goals?year=2023").json()["goals"]
     }
     expected = {
         "members_recruited": (10_000, 9_237),

@@ -69,6 +69,25 @@ def test_small_target_is_on_pace_early_in_year() -> None:
     assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 12, 1)).status == "behind"
 
 
+@pytest.mark.parametrize(
+    ("key", "value", "target", "early"),
+    [
+        ("members_recruited", 0, 10_000, "too_early"),
+        ("conversations", 0, 200_000, "too_early"),
+        ("members_left", 100, 800, "too_early"),
+        ("commitments_fulfilled", 3, 20, "too_early"),
+        ("welcome_officers", 0, 1, "behind"),
+        ("members_welcomed", 0.5, 0.75, "behind"),
+    ],
+)
+def test_nobody_is_behind_merely_because_the_year_has_just_begun(
+    key: str, value: float, target: float, early: str
+) -> None:
+    days = [date(2027, 1, day) for day in (2, 28, 29)]
+    statuses = [pace_of_goal(GOALS[key], value, target, 2027, day).status for day in days]
+    assert statuses == [early, early, "behind"]
+
+
 def test_goal_without_target_is_not_rated() -> None:
     assert pace_of_goal(LEFT, 5, None, 2025, MIDDLE).status == "no_baseline"
     assert pace_of_goal(GOALS["conversations"], 5, None, 2026, MIDDLE).status == "no_target"
@@ -116,12 +135,12 @@ def test_elapsed_days_includes_today(year: int, today: date, days: tuple[int, in
 
 def test_election_year_has_no_conversation_target() -> None:
     for year, target in {2025: 200_000, 2026: None}.items():
-        targets = EffectiveTargets(Tree(()), year, [], [], {}, {})
+        targets = EffectiveTargets(Tree(()), year, {}, [], {}, {})
         assert targets.target(GOALS["conversations"], "SE") == target
 
 
 def test_district_has_no_default_recruitment_target() -> None:
-    targets = EffectiveTargets(Tree(()), 2025, [], [], {}, {})
+    targets = EffectiveTargets(Tree(()), 2025, {}, [], {}, {})
     assert targets.target(RECRUITED, "SE") == 10_000
     assert targets.target(RECRUITED, "skane") is None
     assert targets.target(OFFERED, "1280") == 1.0

@@ -175,3 +175,13 @@ def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> Non
             row_counts.append(session.scalar(select(func.count()).select_from(GoalStatus)))
     assert row_counts[0] == 0
     assert row_counts[1]
+
+
+def test_job_that_was_down_over_new_year_closes_the_old_year_once(database: Database) -> None:
+    set_recruitment_target(database, 100)
+    run_status_job(database, date(2025, 12, 20))
+    for day in (date(2026, 1, 10), date(2026, 1, 11), date(2026, 2, 1)):
+        run_status_job(database, day)
+    events = [each for each in published_events(database) if each["goal"] == RECRUITED.key]
+    changes = [(each["year"], each["status"], each.get("carried_from")) for each in events]
+    assert changes == [(2025, "missed", None), (2026, "behind", 2025)]

@@ -17,8 +17,11 @@ from infra.domain.privacy.cell_suppression import MIN_PANEL_ANSWERS
 from infra.errors import Invalid
 from infra.events.feed_table import Entry
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.share_intervals import is_more_than_noise, share_interval
+from services.metrics.goals.targets.schemas import BaselineRequest
+from services.metrics.goals.targets.use_cases import set_baseline, set_target
 from services.metrics.rebuilds.use_cases import Rebuilds
-from services.metrics.trends.panel_waves import is_more_than_noise, panel_waves, share_interval
+from services.metrics.trends.panel_waves import panel_waves
 from services.metrics.trends.schemas import WaveResponse
 from tests.conftest import System
 from tests.metrics.factories import TODAY, board, create_metrics, fetch_goal, handler_call
@@ -42,10 +45,9 @@ no activity.
 def answered(metrics: Metrics, wave: UUID, unit: str, grade: int) -> Entry:
     """Publish one `panel_answered` event and return its feed entry."""
     feed = metrics.feeds["membership"]
-    feed.time = f"{WAVES[wave]}T00:00:00Z"
     took_part = grade > 1
     participation = {"participated": took_part, **({"rewarding": grade} if took_part else {})}
-    about = {"wave_id": str(wave), "unit": unit}
+    about = {"wave_id": str(wave), "closed_on": str(WAVES[wave]), "unit": unit}
     feed.publish("panel_answered", {**about, **participation, **dict.fromkeys(OTHERS, grade)})
     return feed.entries[-1]
 
@@ -78,24 +80,56 @@ def test_latest_survey_wave_is_compared_with_first_wave(metrics: Metrics) -> Non
         "north": (0.75, 0.5),
         "south": (0.25, 0.25),
     }
-    assert [goal.status for goal in result.values()] == ["met", "met", "behind"]
+    assert {goal.status for goal in result.values()} == {"no_clear_change"}
     assert result["SE"].split == {"answers": 40, "good": 20}
     past = board(metrics, "SE", 2025, date(2025, 9, 1))["voice_matters"]
     assert past.value == 0.375
 
 
+@pytest.mark.parametrize(
+    ("good", "status"),
+    [(22, "met"), (16, "no_clear_change"), (13, "no_clear_change"), (2, "behind")],
+)
+def test_change_from_first_wave_must_be_more_than_chance(
+    metrics: Metrics, good: int, status: str
+) -> None:
+    answer(metrics, FIRST, SE=[4] * 10 + [3] * 14)
+    answer(metrics, SECOND, SE=[4] * good + [3] * (24 - good))
+    assert board(metrics, "SE")["voice_matters"].status == status
+
+
+def test_13_of_24_is_not_clearly_more_than_42_per_cent(metrics: Metrics) -> None:
+    answer(metrics, SECOND, SE=[4] * 13 + [3] * 11)
+    baseline = BaselineRequest(value=0.42, source="Survey")
+    with metrics.database.transaction() as session:
+        set_baseline(session, GOALS["voice_matters"], "SE", baseline, by="a")
+        for key, target in (("influence_local", 0.42), ("influence_regional", 0.3)):
+            set_target(session, GOALS[key], 2026, "SE", target, local=False, by="a")
+    goals = board(metrics, "SE")
+    assert [goals[key].status for key in OTHERS[:3]] == ["no_clear_change", "too_close", "met"]
+
+
+def test_wave_from_an_earlier_year_is_not_this_years_result(metrics: Metrics) -> None:
+    answer(metrics, FIRST, SE=[3] * 24)
+    answer(metrics, SECOND, SE=[4] * 24)
+    then, now = (
+        board(metrics, "SE", year, date(2028, 7, 3))["voice_matters"] for year in (2026, 2028)
+    )
+    assert (then.value, now.value, now.status) == (1, None, "not_measured")
+
+
 def test_non_participants_are_excluded_from_goal_for_rewarding_conversations(
     metrics: Metrics,
 ) -> None:
-    answer(metrics, FIRST, north=[1] * 20 + [2] * 10 + [5] * 10)
+    answer(metrics, SECOND, north=[1] * 20 + [2] * 10 + [5] * 10)
     shown = board(metrics, "SE")
     part, rewarding = shown["local_participation"], shown["rewarding_conversation"]
-    assert (part.value, part.target, part.status) == (0.5, 0.5, "behind")
+    assert (part.value, part.target, part.status) == (0.5, 0.5, "no_clear_change")
     assert (rewarding.value, rewarding.split["answers"]) == (0.5, 20)
 
 
 def test_each_graded_question_feeds_its_goal(metrics: Metrics) -> None:
-    answer(metrics, FIRST, north=[4] * 15 + [3] * 5)
+    answer(metrics, SECOND, north=[4] * 15 + [3] * 5)
     goals = board(metrics, "SE")
     assert {key: goals[key].value for key in OTHERS} == dict.fromkeys(OTHERS, 0.75)
 
@@ -125,7 +159,7 @@ def test_smallest_district_is_suppressed_to_prevent_inference_by_subtraction(
         (True, None, None),
         (False, 30, 1.0),
     ]
-    assert board(metrics, "north")["voice_matters"].value is None
+    assert board(metrics, "north", 2025)["voice_matters"].value is None
     assert by_wave(metrics, "SE")[0].answers == 46
 
 
@@ -134,7 +168,7 @@ def test_wave_with_under_ten_answers_is_suppressed(metrics: Metrics) -> None:
     assert by_wave(metrics, "SE")[0].hidden
     answer(metrics, FIRST, SE=[4])
     assert by_wave(metrics, "SE")[0].answers == 10
-    assert board(metrics, "SE")["voice_matters"].value == 1.0
+    assert board(metrics, "SE", 2025)["voice_matters"].value == 1.0
 
 
 def test_wave_is_listed_for_a_question_without_answers(metrics: Metrics) -> None:
@@ -236,6 +270,7 @@ def test_small_district_stays_suppressed_when_answers_arrive_concurrently(
 ) -> None:
     answer(postgresql, FIRST, north=[4] * 9, south=[4] * 30)
     answer_data = {"participated": False, **dict.fromkeys(OTHERS, 4), "wave_id": str(FIRST)}
+    answer_data["closed_on"] = str(WAVES[FIRST])
     first, second = (
         handler_call(postgresql, ("panel_answered", {**answer_data, "unit": unit}))
         for unit in ("north", "SE")

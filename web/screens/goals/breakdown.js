@@ -9,6 +9,7 @@ import { part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import {
   appliesTo,
+  carriedNote,
   figure,
   formatValue,
   goalBar,
@@ -44,7 +45,7 @@ function unitTable(goal) {
       },
       {
         label: t("goals.target"),
-        cell: (row) => (row.target === null ? "" : formatValue(goal, row.target)),
+        cell: (row) => (row.target === null ? "" : html`${formatValue(goal, row.target)}${carriedNote(row.carried_from)}`),
         sortBy: (row) => row.target,
         isNumber: true,
       },
@@ -78,7 +79,7 @@ export function unitsBelow({ board, goal, request, load }) {
     const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
     const rest = html`<p>${t("goals.remainder", { unit: board.name })}:
-      ${figure({ ...goal, value: remainder.value, target: remainder.target || null })}</p>`;
+      ${figure({ ...goal, value: remainder.value, target: remainder.target || null, carried_from: null })}</p>`;
     const hasRest = remainder.value || remainder.target;
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;

@@ -7,6 +7,7 @@ import { html, nothing } from "../../parts/html.js";
 import { bar, card, facts } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import {
+  carriedNote,
   figure,
   formatValue,
   goalBar,
@@ -17,6 +18,7 @@ import {
   nameOf,
   partName,
   statusTag,
+  waitingLabel,
 } from "../../subjects/goals/goal_card.js";
 import { poll } from "../../subjects/goals/live_board.js";
 import { t } from "../../texts/app/index.js";
@@ -48,17 +50,19 @@ function figures(goal, outlook) {
   const { on_time = 0, took_part = 0, waiting = 0 } = goal.split;
   const due = (goal.split.due ?? 0) - waiting;
   const onTime = t(isOffer(goal) ? "goals.offered_on_time" : "goals.called_on_time");
+  const own = format(goal.local_target);
+  const concerned = formatNumber(due + waiting);
   return facts([
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
     [t("goals.rate_needed"), format(goal.rate_needed)],
     [t("goals.forecast"), outlook?.forecast === outlook?.value ? null : format(outlook?.forecast)],
     [t("goals.forecast_interval"), low && low !== high ? `${low}–${high}` : null],
-    [t("goals.local_target"), format(goal.local_target)],
+    [t("goals.local_target"), own ? html`${own}${carriedNote(goal.local_carried_from)}` : null],
     [onTime, due ? t("goals.part_of", { part: formatNumber(on_time), whole: formatNumber(due) }) : null],
-    [t("goals.not_yet_late"), waiting ? formatNumber(waiting) : null],
+    [waitingLabel(goal), waiting ? formatNumber(waiting) : null],
     [
       t("courses.took_part"),
-      isOffer(goal) && due ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(due) }) : null,
+      isOffer(goal) && due ? t("goals.part_of", { part: formatNumber(took_part), whole: concerned }) : null,
     ],
   ]);
 }

@@ -60,10 +60,10 @@ async function readChairsStep(unit) {
 }
 
 async function hasTargets() {
-  // Without last year, the list would return on New Year's Day.
+  // Without last year, the list would return on New Year's Day, if the only target was for an election year.
   const years = [thisYear() - 1, thisYear(), thisYear() + 1];
   const lists = await Promise.all(years.map((year) => get("/metrics/targets", { query: { unit: PARTY, year } })));
-  return lists.flatMap(({ items }) => items).some((each) => each.target_from === "set");
+  return lists.flatMap(({ items }) => items).some((each) => each.target_from === "set" || each.carried_from);
 }
 
 /** @type {(chair: string | null | undefined) => Promise<Step[]>} */

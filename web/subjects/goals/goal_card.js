@@ -24,6 +24,10 @@ const COLOURS = /** @type {const} */ ({
   no_baseline: "neutral",
   nothing: "neutral",
   not_started: "neutral",
+  too_early: "neutral",
+  not_measured: "neutral",
+  no_clear_change: "neutral",
+  too_close: "neutral",
 });
 
 export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
@@ -103,6 +107,10 @@ export function formatValue(goal, value) {
   return formatShare(value < 1 ? Math.min(value, 0.99) : value);
 }
 
+/** Marks a target that was set for an earlier year. @param {number | null | undefined} year */
+export const carriedNote = (year) =>
+  year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
+
 /** @param {Goal} goal */
 function targetText({ key, kind }) {
   if (kind === "ceiling") return "goals.at_most";
@@ -115,22 +123,27 @@ export function figure(goal, { isLarge = false } = {}) {
   const target = t(targetText(goal), { target: formatValue(goal, goal.target) });
   const hasComma = goal.value !== null && (isShare(goal) || !isLarge);
   const after = goal.target === null ? "" : `${hasComma ? "," : ""} ${target}`;
-  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}</span>`;
+  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}${carriedNote(goal.carried_from)}</span>`;
 }
+
+/** What to call those whose deadline has not passed. @param {{counts: string}} goal */
+export const waitingLabel = (goal) => t(isOffer(goal) ? "goals.not_yet_late_offer" : "goals.not_yet_late");
 
 /**
  * Says how many do not count yet. Mail makes offering easy, so a goal about offers shows how many took part.
  * @param {Goal} goal
  */
 function shareNote({ counts, split: { due, took_part = 0, waiting } }) {
-  if (waiting) return html`<small class="soft took-part">${t("goals.not_yet_late")}: ${formatNumber(waiting)}</small>`;
-  if (!isOffer({ counts })) return nothing;
+  const waits = waiting
+    ? html`<small class="soft took-part">${waitingLabel({ counts })}: ${formatNumber(waiting)}</small>`
+    : nothing;
+  if (!isOffer({ counts })) return waits;
   if (!due)
     return counts.endsWith("leader_education")
       ? nothing
       : html`<small class="soft took-part">${t("goals.none_due")}</small>`;
   const text = t("goals.took_part", { part: formatNumber(took_part), whole: formatNumber(due) });
-  return html`<small class="soft took-part">${text}</small>`;
+  return html`${waits}<small class="soft took-part">${text}</small>`;
 }
 
 /** @param {Result} result */
@@ -181,7 +194,7 @@ export const goalCard = (board, goal) => html`
     <div class="heading"><h2>${goalLink(board, goal)}</h2>${statusTag(goal)}</div>
     <div class="values">
       ${figure(goal, { isLarge: true })}${goalBar(goal)}
-      ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}</small>` : nothing}
+      ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}</small>` : nothing}
       <small class="soft">${footnote(goal)}</small>
     </div>
   </section>`;

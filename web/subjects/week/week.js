@@ -21,6 +21,8 @@ const MAX_NAMED_UNITS = 5;
 /** @type {Record<Thing["kind"], IconName>} */
 const ICONS = {
   check_expelled: "users",
+  freeze_report: "calendar-days",
+  set_targets: "target",
   call_newcomers: "phone",
   call_prospects: "phone",
   invite_to_course: "graduation-cap",
@@ -47,7 +49,7 @@ export function titleOf(thing) {
   const { kind, count = 0, role, remedy } = thing;
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
-  return t(`week.${kind}`, { count });
+  return t(`week.${kind}`, { count, year: String(thing.year) });
 }
 
 /** @param {Thing} thing */
@@ -73,9 +75,11 @@ function reasonOf(thing) {
   if (["confirm_board", "confirm_boards_below", "confirm_departure"].includes(kind)) return confirmationReason(thing);
   if (goal) {
     const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
-    return t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
+    const behind = t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
+    return goal.carried_from ? `${behind} ${t("week.why.carried_over", { year: String(goal.carried_from) })}` : behind;
   }
   if (kind === "check_expelled") return t("week.why.expelled");
+  if (kind === "freeze_report" || kind === "set_targets") return t(`week.why.${kind}`);
   if (kind === "fill_role") return t("week.why.willing", { count });
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
@@ -93,10 +97,12 @@ function listOf({ kind }) {
 }
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
-function actionOf({ kind, remedy, role, branches, member_id }, unit) {
+function actionOf({ kind, remedy, role, branches, member_id, year }, unit) {
   if (kind === "confirm_board") return addressOf("/roles/new-board");
   if (kind === "confirm_boards_below") return addressOf("/roles", { unit: branches?.[0] });
   if (kind === "confirm_departure") return addressOf(`/members/${member_id}`);
+  if (kind === "freeze_report") return addressOf("/annual-report", { year });
+  if (kind === "set_targets") return addressOf("/goals/targets", { year });
   if (remedy === "call") return addressOf("/calls", { list: "prospects" });
   if (remedy === "knock") return addressOf("/doors");
   if (remedy === "talk") return addressOf("/doors/reports");

@@ -793,6 +793,7 @@ def upgrade() -> None:
         sa.Column("outcome", sa.String(20), nullable=False),
         sa.Column("days", sa.Integer, nullable=False),
         sa.Column("size", sa.Integer, nullable=False),
+        sa.Column("hoped_points", sa.Integer, nullable=False),
         sa.Column("started_at", INSTANT, nullable=False),
         sa.Column("status", sa.String(10), nullable=False),
         sa.Column("enrolled", sa.Integer, nullable=False),

@@ -114,7 +114,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @internal("membership:mail")
     def internal_list_officers(self, body: OfficersRequest) -> Officers:
-        """List the ids of the branches' officers, with their roles."""
+        """List the ids of the officers who may get the weekly mail, with their roles."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return list_officers(session, tree, body.unit)

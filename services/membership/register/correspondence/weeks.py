@@ -18,7 +18,7 @@ from infra.domain.correspondence.weeks import (
     PeopleOfUnits,
     WeekRequest,
 )
-from infra.domain.organisation.roles import OFFICER_ROLES
+from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
@@ -92,10 +92,12 @@ def _units_with_members(
 
 
 def list_officers(session: Session, tree: Tree, unit: str) -> Officers:
+    leads_branches = Unit.kind.in_(("party", "district")) & HeldRole.role.in_(LEADERS)
     query = (
         select(HeldRole.unit, HeldRole.member_id, HeldRole.role)
         .join(Unit, Unit.code == HeldRole.unit)
-        .where(is_within(Unit.code, tree, unit), Unit.kind == "branch", Unit.open)
+        .where(is_within(Unit.code, tree, unit), Unit.open)
+        .where(or_(Unit.kind == "branch", leads_branches))
         .where(HeldRole.role.in_(OFFICER_ROLES), HeldRole.ended_on.is_(None), ~HeldRole.voided)
     )
     rows = session.execute(query)

@@ -26,6 +26,7 @@ class Trial(Replayable):
     outcome: Mapped[str] = mapped_column(String(20))
     days: Mapped[int]
     size: Mapped[int]
+    hoped_points: Mapped[int]
     started_at: Mapped[datetime] = mapped_column(Instant)
     status: Mapped[str] = mapped_column(String(10))
     enrolled: Mapped[int]

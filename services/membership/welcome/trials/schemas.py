@@ -36,6 +36,8 @@ class TrialRequest:
     outcome: Outcome
     days: Annotated[int, Count(7, 730)]
     size: Annotated[int, Count(40, 20_000)]
+    hoped_points: Annotated[int, Count(1, 99)] = 5
+    """The difference between the arms that would be worthwhile, in percentage points."""
 
     def __post_init__(self) -> None:
         if len({arm.name for arm in self.arms}) == 1:
@@ -79,6 +81,7 @@ class TrialResponse:
     outcome: Outcome
     days: int
     size: int
+    hoped_points: int
     enrolled: int
     status: Status
     started_on: date

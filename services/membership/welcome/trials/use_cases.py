@@ -92,5 +92,5 @@ def describe_trial(session: Session, trial: Trial) -> TrialResponse:
         arms=[TrialArm(**arm) for arm in trial.arms],
         started_on=clock.day_of(trial.started_at),
         groups=groups,
-        difference=compare_shares(*shares) if shares else None,
+        difference=compare_shares(*shares, hoped=trial.hoped_points / 100) if shares else None,
     )

@@ -90,7 +90,9 @@ def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDow
             members=members[node.code],
             population=reader.tree.population(node.code),
             target=targets.assigned(goal, node.code),
+            carried_from=targets.carried_from(goal, node.code),
             local_target=targets.local(goal, node.code),
+            local_carried_from=targets.carried_from(goal, node.code, local=True),
         )
         for node in map(reader.tree.check_known, below)
         if node.open or targets.assigned(goal, node.code) is not None
@@ -100,6 +102,7 @@ def get_breakdown(reader: GoalReader, goal: Goal, unit: str) -> schemas.BreakDow
         year=reader.period.year,
         unit=unit,
         target=targets.target(goal, unit),
+        carried_from=targets.carried_from(goal, unit),
         remainder=targets.remainder(goal, unit, below),
         children=children,
     )
@@ -122,7 +125,10 @@ def break_target_down(
         parts |= apportion(rest, _weights(others, request.by))
     if not request.preview:
         _store(reader, goal, current, parts, by)
-    children = [replace(child, target=parts.get(child.unit)) for child in current.children]
+    children = [
+        replace(child, target=parts.get(child.unit), carried_from=None)
+        for child in current.children
+    ]
     return replace(current, children=children, remainder=0 if others else rest)
 
 
@@ -182,7 +188,8 @@ def _store(
     before = {child.unit: child.target for child in current.children if child.target is not None}
     values = {code: parts.get(code) for code in reader.tree.children(current.unit)}
     use_cases.set_targets(session, goal, year, values, local=False, how="broken_down", by=by)
-    if parts and parts != before:
+    is_confirmed = any(child.carried_from for child in current.children)
+    if parts and (parts != before or is_confirmed):
         outbox.append(session, TargetBrokenDown(goal=goal.key, unit=current.unit, year=year))
 
 

@@ -2,7 +2,8 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime
-from typing import Any
+from itertools import product
+from typing import Any, NamedTuple
 
 from sqlalchemy import Float, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
@@ -10,21 +11,28 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, BigKey, Instant
 from infra.domain.programme.counters import SHARES, Kind
 from infra.domain.tree import ROOT, Tree
-from services.metrics.counting.panel_answers import first_shares
-from services.metrics.counting.queries import year_sums
-from services.metrics.goals.pace import as_number
+from services.metrics.counting.panel_answers import first_answers, last_wave_day
+from services.metrics.counting.queries import ratio, year_sums
+from services.metrics.counting.unit_merges import MergedUnit, unit_merges
+from services.metrics.goals.pace import Period, as_number
 from services.metrics.goals.programme import (
     FROM_BASELINE,
     GOALS,
     MEMBERS,
     PANEL_UNITS,
+    SUMS,
     Goal,
     leaving_ceiling,
 )
+from services.metrics.goals.share_intervals import is_more_than_noise, share_interval
+from services.metrics.goals.targets.year_before import results_to_exceed
 
 
 class Target(Base):
-    """A unit's target for a year. `local` is true if the unit set it for itself."""
+    """A unit's target from a year onwards. `local` is true if the unit set it for itself.
+
+    `value` is None if an earlier year's target was withdrawn, so that it no longer carries over.
+    """
 
     __tablename__ = "target"
 
@@ -32,7 +40,7 @@ class Target(Base):
     year: Mapped[int] = mapped_column(primary_key=True)
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
     local: Mapped[bool] = mapped_column(primary_key=True)
-    value: Mapped[float] = mapped_column(Float(53))
+    value: Mapped[float | None] = mapped_column(Float(53))
     set_by: Mapped[str] = mapped_column(String(200))
     set_at: Mapped[datetime] = mapped_column(Instant)
 
@@ -69,44 +77,65 @@ class TargetChange(Base):
 
 
 PROGRAMME = "programme"
-ORIGINS = ("set", PROGRAMME, "baseline", "units", "year_before")
+ORIGINS = ("set", "carried_over", PROGRAMME, "baseline", "units", "year_before")
+
+
+class StoredTarget(NamedTuple):
+    value: float | None
+    year: int
+    set_at: datetime
+
+
+StoredTargets = dict[tuple[str, str, bool], StoredTarget]
+"""Maps (goal key, unit, whether the target is local) to the target that applies."""
 
 
 class EffectiveTargets:
     """The targets and baselines of a set of units in one year.
 
-    `year_before` holds last year's values, for goals that must grow each year. `first_shares` holds
-    the first survey's results, which are the default baselines of survey goals. `started` holds the
-    open units that have members; a goal that counts units expects nothing of the others.
+    `year_before` holds last year's values, for goals that must grow each year. `first_waves` holds
+    the first survey's positive answers and all its answers, which give the default baselines of
+    survey goals. `started` holds the open units that have members; a goal that counts units expects
+    nothing of the others. `last_wave_on` is the day on which the latest survey closed.
     """
 
     def __init__(
         self,
         tree: Tree,
         year: int,
-        targets: Iterable[Any],
+        targets: StoredTargets,
         baselines: Iterable[Any],
         year_before: Mapping[str, Mapping[str, int]],
-        first_shares: Mapping[tuple[str, str], float | None],
+        first_waves: Mapping[tuple[str, str], tuple[int, int]],
         started: Collection[str] = (),
+        last_wave_on: date | None = None,
     ) -> None:
+        self.last_wave_on = last_wave_on
         self._started = started
         self._tree = tree
         self._year = year
         self._year_before = year_before
-        self._first_shares = first_shares
-        self._targets = {(t.goal, t.unit, t.local): as_number(t.value) for t in targets}
+        self._first_waves = first_waves
+        self._targets = {key: each for key, each in targets.items() if each.value is not None}
         self._baselines = {(b.goal, b.unit): b for b in baselines}
 
     def assigned(self, goal: Goal, unit: str) -> float | None:
-        return self._targets.get((goal.key, unit, False))
+        """Return the target that was assigned to the unit for this year, or that carried over."""
+        stored = self._targets.get((goal.key, unit, False))
+        return stored.value if stored else None
+
+    def carried_from(self, goal: Goal, unit: str, *, local: bool = False) -> int | None:
+        """Return the earlier year for which the target was set, or None unless it carried over."""
+        stored = self._targets.get((goal.key, unit, local))
+        return stored.year if stored and stored.year < self._year else None
 
     def local(self, goal: Goal, unit: str) -> float | None:
         """Return the target that the unit set for itself, or None.
 
         This local target is separate from the target assigned to the unit.
         """
-        return self._targets.get((goal.key, unit, True))
+        stored = self._targets.get((goal.key, unit, True))
+        return stored.value if stored else None
 
     def target(self, goal: Goal, unit: str) -> float | None:
         """Return the unit's assigned target, or the goal's default if none is assigned."""
@@ -122,7 +151,9 @@ class EffectiveTargets:
             return None, PROGRAMME
         assigned = self.assigned(goal, unit)
         if assigned is not None or self._year in goal.years_without_target:
-            return assigned, "set"
+            return assigned, "carried_over" if self.carried_from(goal, unit) else "set"
+        if _is_closed(self._tree, unit, date(self._year, 12, 31)):
+            return None, PROGRAMME
         decided = goal.target if unit == ROOT and goal.kind not in SHARES else goal.unit_target
         if decided is not None:
             return as_number(decided), PROGRAMME
@@ -153,8 +184,21 @@ class EffectiveTargets:
             return as_number(row.value), row.source
         if unit == ROOT and goal.baseline is not None:
             return as_number(goal.baseline), PROGRAMME
-        share = self._first_shares.get((unit, goal.part)) if goal.kind is Kind.PANEL else None
+        first = self._first_waves.get((unit, goal.part)) if goal.kind is Kind.PANEL else None
+        share = ratio(*first) if first else None
         return (None, None) if share is None else (as_number(share), "first_wave")
+
+    def is_within_chance(self, goal: Goal, unit: str, good: int, answers: int) -> bool:
+        """Return whether a survey result differs from its target by no more than chance explains.
+
+        A target that is the first wave's result has a margin of error too.
+        """
+        (target, origin), result = self._target(goal, unit), share_interval(good, answers)
+        if origin == "baseline" and (goal.key, unit) not in self._baselines:
+            first = self._first_waves.get((unit, goal.part))
+            if first and (unit != ROOT or goal.baseline is None):
+                return not is_more_than_noise(share_interval(*first), result)
+        return target is not None and result.low <= target <= result.high
 
     def remainder(self, goal: Goal, unit: str, below: Iterable[str]) -> float | None:
         """Return the unit's target minus the targets of the given sub-units.
@@ -172,33 +216,83 @@ def effective_targets(
     session: Session,
     tree: Tree,
     units: Sequence[str],
-    year: int,
+    period: Period,
     goals: Collection[Goal] = GOALS.values(),
 ) -> EffectiveTargets:
-    keys = [goal.key for goal in goals]
-    targets = session.execute(
-        select(Target.goal, Target.unit, Target.local, Target.value).where(
-            Target.year == year, Target.unit.in_(units), Target.goal.in_(keys)
-        )
-    )
+    year, merges = period.year, unit_merges(session, period.as_of)
+    merged = {code for merge in merges for code in (merge.unit, merge.successor)}
+    targets = latest_targets(session, goals, {*units, *merged}, year)
+    for goal in goals:
+        # A unit's yearly sums stay with it when it closes, so it keeps that year's target too.
+        day = date(year, 1, 1) if goal.kind in SUMS else max(period.as_of, date(year, 1, 1))
+        if goal.is_divisible:
+            _hand_over(targets, goal, [merge for merge in merges if merge.merged_on <= day])
+        for key in product([goal.key], units, (False, True)):
+            if key in targets and targets[key].year < year and _is_closed(tree, key[1], day):
+                del targets[key]
     baselines = session.execute(
         select(Baseline.goal, Baseline.unit, Baseline.value, Baseline.source).where(
-            Baseline.unit.in_(units), Baseline.goal.in_(keys)
+            Baseline.unit.in_(units), Baseline.goal.in_([goal.key for goal in goals])
         )
     )
     year_before = {
-        goal.key: year_sums(session, units, goal.measures, year - 1)
+        goal.key: results_to_exceed(session, goal, units, period, merges)
         for goal in goals
         if goal.must_grow
     }
     panel_units = []
     if any(goal.kind is Kind.PANEL for goal in goals):
         panel_units = [unit for unit in units if tree.check_known(unit).kind in PANEL_UNITS]
-    shares = {}
+    first_waves, last_wave_on = {}, None
     if panel_units:
-        shares = first_shares(session, panel_units, date(year, 12, 31))
+        first_waves = first_answers(session, panel_units, period.as_of)
+        last_wave_on = last_wave_day(session, period.as_of)
     started = _started_units(session, tree, units, year) if any(g.per_unit for g in goals) else ()
-    return EffectiveTargets(tree, year, targets, baselines, year_before, shares, started)
+    return EffectiveTargets(
+        tree, year, targets, baselines, year_before, first_waves, started, last_wave_on
+    )
+
+
+def latest_targets(
+    session: Session,
+    goals: Collection[Goal],
+    units: Collection[str],
+    year: int,
+    *,
+    only_earlier: bool = False,
+) -> StoredTargets:
+    """Return the targets that were set for `year`, and otherwise those that carry over to it.
+
+    A target carries over neither to nor from a year that the programme exempts, because such years
+    are unusual. With `only_earlier`, the targets that were set for `year` itself are ignored.
+    """
+    exempt = {goal.key: goal.years_without_target for goal in goals if goal.applies_in(year)}
+    query = select(Target.goal, Target.unit, Target.local, Target.value, Target.year, Target.set_at)
+    query = query.where(Target.unit.in_(units), Target.goal.in_(exempt)).order_by(Target.year)
+    in_time = Target.year < year if only_earlier else Target.year <= year
+    targets: StoredTargets = {}
+    for key, unit, local, value, set_for, set_at in session.execute(query.where(in_time)):
+        if set_for == year or not (year in exempt[key] or set_for in exempt[key]):
+            number = None if value is None else as_number(value)
+            targets[key, unit, local] = StoredTarget(number, set_for, set_at)
+    return targets
+
+
+def _hand_over(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit]) -> None:
+    """Add each merged unit's target to its successor's, unless that was set after the merge."""
+    for merge in merges:
+        part = targets.pop((goal.key, merge.unit, False), None)
+        if part and part.value:
+            key = (goal.key, merge.successor, False)
+            own = targets.get(key, part._replace(value=0))
+            if own.set_at <= merge.merged_at:
+                total = (own.value or 0) + part.value
+                targets[key] = StoredTarget(total, max(own.year, part.year), own.set_at)
+
+
+def _is_closed(tree: Tree, unit: str, day: date) -> bool:
+    node = tree.get(unit)
+    return node is not None and not node.open and node.valid_from <= day
 
 
 def _started_units(session: Session, tree: Tree, units: Sequence[str], year: int) -> set[str]:

@@ -35,16 +35,20 @@ def list_targets(reader: GoalReader, unit: str) -> list[schemas.ListedTarget]:
     for goal in goals_of(reader.tree.check_known(unit).kind, reader.period.year):
         target = targets.target(goal, unit)
         remainder = targets.remainder(goal, unit, below) if goal.is_divisible else None
+        carried_years = filter(None, (targets.carried_from(goal, code) for code in below))
         item = schemas.ListedTarget(
             key=goal.key,
             kind=goal.kind.value,
             target=target,
             target_from=targets.origin(goal, unit),
+            carried_from=targets.carried_from(goal, unit),
             local_target=targets.local(goal, unit),
+            local_carried_from=targets.carried_from(goal, unit, local=True),
             baseline=targets.baseline(goal, unit),
             baseline_source=targets.source(goal, unit),
             divisible=goal.is_divisible,
             broken_down=None if target is None or remainder is None else target - remainder,
+            parts_carried_from=max(carried_years, default=None),
             remainder=remainder,
         )
         listed.append(item)
@@ -72,6 +76,28 @@ def is_set_up(reader: GoalReader) -> bool:
     """Return whether Samtal is in use: the party has several members, and some target is set."""
     has_targets = reader.session.scalar(select(exists().select_from(Target)))
     return bool(has_targets) and count_members(reader, [ROOT])[ROOT] > 1
+
+
+def year_to_set_targets(reader: GoalReader, unit: str) -> int | None:
+    """Return the year for which the party or a district should now set targets, or None.
+
+    From November to January, the party is asked until it has divided its main goals' targets for
+    the new year. A district is asked once it has got its part, until it has divided that.
+    """
+    today, tree = reader.period.day, reader.tree
+    kind = tree.check_known(unit).kind
+    if today.month not in (11, 12, 1) or kind not in ("party", "district"):
+        return None
+    year = today.year if today.month == 1 else today.year + 1
+    below = [code for code in tree.children(unit) if tree.check_known(code).open]
+    targets = replace(reader, period=Period(year, today)).targets([unit, *below])
+    for goal in goals_of(kind, year):
+        if goal.main and goal.is_divisible and targets.target(goal, unit):
+            has_turn = kind == "party" or targets.origin(goal, unit) == "set"
+            is_done = any(targets.origin(goal, code) == "set" for code in below or [unit])
+            if has_turn and not is_done:
+                return year
+    return None
 
 
 def list_changes(reader: GoalReader, query: schemas.ChangesQuery) -> schemas.HistoryResponse:

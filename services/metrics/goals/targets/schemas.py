@@ -138,7 +138,11 @@ class PartResponse(UnitResponse):
     members: int
     population: int | None
     target: Number
+    carried_from: int | None
+    """The earlier year for which `target` was set, if it has carried over."""
     local_target: Number
+    local_carried_from: int | None
+    """The earlier year for which `local_target` was set, if it has carried over."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -149,6 +153,8 @@ class BreakDownResponse:
     year: int
     unit: UnitCode
     target: Number
+    carried_from: int | None
+    """The earlier year for which `target` was set, if it has carried over."""
     remainder: Number
     children: list[PartResponse]
 
@@ -184,9 +190,13 @@ class ListedTarget:
     target: Number
     """The target that applies, if any."""
     target_from: Annotated[str | None, Word(*ORIGINS)]
-    """`set` if the target was assigned, or else the basis of its default, such as `year_before`."""
+    """`set` or `carried_over` if the target was assigned, or else the basis of its default."""
+    carried_from: int | None
+    """The earlier year for which `target` was set, if it has carried over."""
     local_target: Number
     """The target that the unit has set for itself."""
+    local_carried_from: int | None
+    """The earlier year for which `local_target` was set, if it has carried over."""
     baseline: Number
     """The goal's value before the programme began."""
     baseline_source: str | None
@@ -195,6 +205,8 @@ class ListedTarget:
     """Whether the target can be divided among child units."""
     broken_down: Number
     """The part of the target that is assigned to child units."""
+    parts_carried_from: int | None
+    """The latest earlier year from which a child unit's target has carried over, if any has."""
     remainder: Number
     """`target` minus `broken_down`."""
 

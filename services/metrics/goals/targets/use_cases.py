@@ -12,7 +12,7 @@ from infra.domain.programme.counters import SHARES
 from infra.errors import invalid
 from services.metrics.goals.pace import as_number
 from services.metrics.goals.programme import Goal
-from services.metrics.goals.targets.models import Baseline, Target, TargetChange
+from services.metrics.goals.targets.models import Baseline, Target, TargetChange, latest_targets
 from services.metrics.goals.targets.schemas import BaselineRequest, TargetResponse
 
 
@@ -40,7 +40,8 @@ def set_targets(
 ) -> None:
     """Set a goal's targets from `values`, which maps units to a number, or to None to withdraw.
 
-    `local` means that a unit sets its own target. `how` and `by` are recorded in the history.
+    Withdrawing also ends a target that carried over from an earlier year. `local` means that a unit
+    sets its own target. `how` and `by` are recorded in the history.
     """
     lock_targets(session)
     now = clock.now()
@@ -48,16 +49,19 @@ def set_targets(
         Target.goal == goal.key, Target.year == year, Target.local == local, Target.unit.in_(values)
     )
     stored = {target.unit: target for target in session.scalars(query)}
+    earlier = latest_targets(session, [goal], values, year, only_earlier=True)
     for unit, value in values.items():
+        carried = earlier[key].value if (key := (goal.key, unit, local)) in earlier else None
         target = stored.get(unit) or Target(goal=goal.key, year=year, unit=unit, local=local)
-        previous = target.value if unit in stored else None
-        if value == previous:
-            continue
-        if value is None:
-            session.delete(target)
-        else:
+        # Confirming a target that carried over is recorded as setting it.
+        previous = carried if value is None and unit not in stored else target.value
+        if value is not None or carried is not None:
             target.value, target.set_by, target.set_at = value, by, now
             session.add(target)
+        elif unit in stored:
+            session.delete(target)
+        if value == previous:
+            continue
         change = TargetChange(
             goal=goal.key,
             unit=unit,

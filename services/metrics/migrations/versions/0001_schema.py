@@ -150,7 +150,7 @@ def upgrade() -> None:
         sa.Column("year", sa.Integer, primary_key=True),
         sa.Column("unit", sa.String(64), primary_key=True),
         sa.Column("local", sa.Boolean, primary_key=True),
-        sa.Column("value", sa.Float, nullable=False),
+        sa.Column("value", sa.Float),
         sa.Column("set_by", sa.String(200), nullable=False),
         sa.Column("set_at", INSTANT, nullable=False),
     )
@@ -169,6 +169,13 @@ def upgrade() -> None:
         sa.Column("changed_at", INSTANT, nullable=False),
     )
     op.create_index("target_change_of_unit", "target_change", ["unit", "goal", "number"])
+    op.create_table(
+        "merged_unit",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("merged_on", sa.Date, primary_key=True),
+        sa.Column("successor", sa.String(64), nullable=False),
+        sa.Column("merged_at", INSTANT, nullable=False),
+    )
     op.create_table(
         "reported_segment",
         sa.Column("day", sa.Date, primary_key=True),

@@ -46,3 +46,19 @@ def test_interval_covers_truth_in_950_of_1000_trials(truth: tuple[float, float])
         difference = compare_shares(*shares)
         covered += difference.low <= truth[0] - truth[1] <= difference.high
     assert 930 <= covered <= 970
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "hoped", "verdict"),
+    [
+        ((2000, 10_000), (2000, 10_000), 0.05, "not_worthwhile"),
+        ((2000, 10_000), (2000, 10_000), 0.01, "too_few"),
+        ((4, 20), (0, 20), 0.05, "too_few"),
+        ((0, 20), (4, 20), 0.05, "too_few"),
+        ((2200, 10_000), (2000, 10_000), 0.05, "first"),
+    ],
+)
+def test_large_trial_rules_out_the_difference_that_was_hoped_for(
+    first: Share, second: Share, hoped: float, verdict: str
+) -> None:
+    assert compare_shares(first, second, hoped=hoped).verdict == verdict

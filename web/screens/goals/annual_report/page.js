@@ -43,15 +43,20 @@ async function freeze(report, id) {
 /** @type {Screen} */
 export default function reportScreen(context) {
   const { unit, query } = context;
-  const year = Number.parseInt(query.get("year") || String(thisYear()), 10);
-  if (!(year >= 2000 && year <= 2100)) return () => deadEnd(t("goals.no_year"));
+  const askedYear = Number.parseInt(query.get("year") || String(thisYear()), 10);
+  if (!(askedYear >= 2000 && askedYear <= 2100)) return () => deadEnd(t("goals.no_year"));
   if (!isMeasured(unit)) return () => page({ title: t("goals.title") }, notMeasured());
   const id = newId();
   const yearMenu = loadYearMenu();
   const asked = Number(query.get("from"));
-  const first_year = Number.isInteger(asked) && asked >= 2000 && asked < year ? asked : year;
-  const draft = load(() => get("/metrics/annual-report", { query: { unit: unit.code, year, first_year } }));
-  const lessons = load(() => readLessons(context, first_year, year));
+  const since = Number.isInteger(asked) && asked >= 2000 && asked < askedYear ? asked : askedYear;
+  // Unless the reader has chosen, the service does: in January, the year that has ended, until its report is frozen.
+  const period = query.get("year") || since < askedYear ? { year: askedYear, first_year: since } : {};
+  const draft = load(() => get("/metrics/annual-report", { query: { unit: unit.code, ...period } }));
+  const loadLessons = (/** @type {Metrics["AnnualReport"]} */ report) =>
+    load(() => readLessons(context, report.first_year, report.year));
+  /** @type {ReturnType<typeof loadLessons> | undefined} */
+  let lessons;
   const frozen = load(() => getAll("/metrics/frozen-reports", { query: { unit: unit.code } }));
   /** @type {Table<Metrics["FrozenReportSummary"]>} */
   const table = new Table({
@@ -69,7 +74,9 @@ export default function reportScreen(context) {
     ],
   });
   return () => {
-    const report = draft.value && { ...draft.value, lessons: lessons.value ?? null };
+    if (draft.value) lessons ??= loadLessons(draft.value);
+    const report = draft.value && { ...draft.value, lessons: lessons?.value ?? null };
+    const { year, first_year } = report ?? { year: askedYear, first_year: since };
     // A frozen report never changes, so it waits for all of its parts.
     const action =
       report?.has_data && report.lessons
@@ -80,7 +87,7 @@ export default function reportScreen(context) {
     return page(
       { title: t("goals.title"), tabTitle: t("annual_report.title"), actions: action },
       html`${card({ title: t("annual_report.frozen_list") }, list)}<div class="buttons">${years}${periodMenu(yearMenu.first(), first_year, year)}</div>
-        ${lessons.error ? part(lessons, () => nothing) : nothing}${part(draft, (shown) => reportDocument(report ?? shown))}`,
+        ${lessons?.error ? part(lessons, () => nothing) : nothing}${part(draft, (shown) => reportDocument(report ?? shown))}`,
     );
   };
 }

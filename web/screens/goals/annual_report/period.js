@@ -3,7 +3,7 @@
 /** @import { Goal, AnnualReport } from "./tables.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
-import { formatValue } from "../../../subjects/goals/goal_card.js";
+import { carriedNote, formatValue } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { result, section, status, table, textOf } from "./tables.js";
 
@@ -28,7 +28,7 @@ export function periodMenu(earliest, chosen, year) {
     return first_year === earliest ? t("annual_report.whole_period", { years }) : years;
   };
   const choose = (/** @type {Event & {target: HTMLSelectElement}} */ event) =>
-    location.assign(addressWith({ from: event.target.value }));
+    location.assign(addressWith({ year, from: event.target.value }));
   const options = Array.from({ length: year - first + 1 }, (_, index) => year - index).map((each) =>
     keyed(each, html`<option value=${each} ?selected=${each === chosen}>${label(each)}</option>`),
   );
@@ -40,7 +40,7 @@ function resultOfYear(goal) {
   if (!goal) return "";
   const value = formatValue(goal, goal.target);
   const target = t(goal.kind === "ceiling" ? "goals.at_most" : "annual_report.target_was", { target: value });
-  return html`${result(goal)}${goal.target ? html`<small>${target}</small>` : nothing}<div>${status(goal)}</div>`;
+  return html`${result(goal)}${goal.target ? html`<small>${target}</small>${carriedNote(goal.carried_from)}` : nothing}<div>${status(goal)}</div>`;
 }
 
 /** Only what is counted anew each year has a sum. @param {Goal[]} years */

@@ -3,7 +3,15 @@
 import { html, nothing } from "../../../parts/html.js";
 import { bar } from "../../../parts/layout.js";
 /** @import { Content } from "../../../types.js" */
-import { definitionOf, formatValue, isOffer, labelOf, statusTag } from "../../../subjects/goals/goal_card.js";
+import {
+  carriedNote,
+  definitionOf,
+  formatValue,
+  isOffer,
+  labelOf,
+  statusTag,
+  waitingLabel,
+} from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../../texts/formats.js";
 import { translate } from "../../../texts/language.js";
@@ -56,7 +64,8 @@ const defined = (name, meaning) => html`<b>${name}</b>${meaning ? html`<small>${
 /** @param {Goal} goal */
 export function result(goal) {
   if (goal.status === "not_reported") return notReported();
-  if (goal.value === null && goal.split.waiting) return soft(t("goals.not_yet_late"));
+  if (goal.status === "not_measured") return soft(t("goals.state.not_measured"));
+  if (goal.value === null && goal.split.waiting) return soft(waitingLabel(goal));
   if (goal.value === null) return soft(t(goal.wave ? "goals.too_few_answers" : "annual_report.nobody_due"));
   return html`<b>${formatValue(goal, goal.value)}</b>`;
 }
@@ -82,7 +91,7 @@ function target(goal) {
   const value = formatValue(goal, goal.target);
   const own = goal.local_target && `${t("goals.local_target")} ${formatValue(goal, goal.local_target)}`;
   return html`${goal.kind === "ceiling" && goal.target ? t("goals.at_most", { target: value }) : value}
-    ${own ? html`<small>${own}</small>` : nothing}`;
+    ${carriedNote(goal.carried_from)}${own ? html`<small>${own}</small>${carriedNote(goal.local_carried_from)}` : nothing}`;
 }
 
 /** @param {Goal[]} goals */

@@ -12,6 +12,7 @@ import { button, card, empty, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
+import { carriedNote } from "../../../subjects/goals/goal_card.js";
 import { targetsAddress } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, formatNumber } from "../../../texts/formats.js";
@@ -21,6 +22,9 @@ const BASES = /** @type {const} */ (["members", "population", "even"]);
 
 /** @param {number | null} value */
 const count = (value) => (value === null ? "" : formatNumber(value));
+
+/** @type {(target: number | null, carriedFrom: number | null) => Content} */
+const marked = (target, carriedFrom) => (carriedFrom ? html`${count(target)}${carriedNote(carriedFrom)}` : count(target));
 
 /**
  * @param {Draft} draft
@@ -56,8 +60,8 @@ const partTable = (view, draft) =>
       },
       { label: t("units.members"), cell: (row) => count(row.members), isNumber: true },
       { label: t("targets.population"), cell: (row) => count(row.population), isNumber: true },
-      { label: t("goals.local_target"), cell: (row) => count(row.local_target), isNumber: true },
-      { label: t("targets.stored"), cell: (row) => count(row.target), isNumber: true },
+      { label: t("goals.local_target"), cell: (row) => marked(row.local_target, row.local_carried_from), isNumber: true },
+      { label: t("targets.stored"), cell: (row) => marked(row.target, row.carried_from), isNumber: true },
       { label: t("targets.target"), cell: (row) => targetField(draft, row), isNumber: true },
     ],
   });
@@ -147,11 +151,13 @@ class Editor {
       this.#show(null);
     };
     const total = t("targets.to_divide", { target: formatNumber(stored.target ?? 0) });
+    // Parts that were carried over can be confirmed as they are.
+    const canSave = draft.isChanged || stored.children.some((row) => row.carried_from);
     return html`<div class="buttons list-actions chosen">
-      <p role="status"><b>${total}</b> ${remainderTag(remainder)}</p>
+      <p role="status"><b>${total}</b> ${remainderTag(remainder)}${carriedNote(stored.carried_from)}</p>
       ${basis && remainder ? button(t("targets.divide_rest"), () => this.#propose(basis)) : nothing}
       ${draft.isChanged ? button(t("targets.discard"), discard, { variant: "tertiary" }) : nothing}
-      ${draft.isChanged ? button(t("action.save"), () => this.#save(stored), { variant: "primary" }) : nothing}
+      ${canSave ? button(t("action.save"), () => this.#save(stored), { variant: "primary" }) : nothing}
       ${this.#problem ? html`<p class="ds-validation-message problem" role="alert">${this.#problem}</p>` : nothing}
     </div>`;
   }

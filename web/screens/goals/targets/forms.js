@@ -28,7 +28,7 @@ export function sourceOf({ baseline_source: source }) {
 }
 
 /** The target that somebody has set, and not a default. @param {Target} goal */
-const assigned = (goal) => (goal.target_from === "set" ? goal.target : null);
+const assigned = (goal) => (goal.target_from === "set" || goal.carried_from ? goal.target : null);
 
 /**
  * A share is entered in whole per cent.
@@ -94,7 +94,11 @@ async function saveGoals(path, entered) {
   const edits = entered.map(([goal, settings]) => {
     /** @type {Settings} */
     const stored = { target: assigned(goal), local_target: goal.local_target, baseline: ownBaseline(goal) };
-    return { key: /** @type {Metrics["GoalChange"]["key"]} */ (goal.key), ...difference(stored, settings) };
+    const { changes, earlier } = difference(stored, settings);
+    // Saving a target that was carried over confirms it for this year, also if the number is the same.
+    if (goal.carried_from && settings.target !== undefined) changes.target = settings.target;
+    if (goal.local_carried_from && settings.local_target !== undefined) changes.local_target = settings.local_target;
+    return { key: /** @type {Metrics["GoalChange"]["key"]} */ (goal.key), changes, earlier };
   });
   /** @param {"changes" | "earlier"} side */
   const send = (side, force = false) => {
@@ -109,8 +113,18 @@ async function saveGoals(path, entered) {
 const explain = ({ more: { left } }) =>
   typeof left === "number" ? t("targets.too_large", { rest: formatNumber(left) }) : undefined;
 
+/** Says that a field's target was set for an earlier year. @param {number | null} year */
+const carriedHint = (year) => (year ? t("targets.carried_hint", { year: String(year) }) : null);
+
+/** @param {(string | null)[]} sentences */
+const joinHints = (...sentences) => sentences.filter(Boolean).join(" ") || null;
+
 /** Says what applies besides the unit's own target. @param {Target} goal */
-const givenHint = (goal) => (goal.target ? t("targets.given", { target: formatValue(goal, goal.target) }) : null);
+const givenHint = (goal) =>
+  joinHints(
+    carriedHint(goal.local_carried_from),
+    goal.target ? t("targets.given", { target: formatValue(goal, goal.target) }) : null,
+  );
 
 /**
  * Says what applies if the party's field is left empty.
@@ -142,7 +156,7 @@ export function editYear(view, all, local) {
       : goal.target_from === "programme" && goal.divisible
         ? goal.target
         : assigned(goal),
-    hint: local ? givenHint(goal) : defaultHint(view, goal),
+    hint: local ? givenHint(goal) : joinHints(carriedHint(goal.carried_from), defaultHint(view, goal)),
   });
   return openForm({
     title: t(local ? "targets.set_local" : "targets.set", view),
@@ -189,7 +203,7 @@ export function editGoal(view, goal, { canAssign, hasLocal }) {
     path: "target",
     label: t("targets.target"),
     value: assigned(goal),
-    hint: t("targets.default"),
+    hint: joinHints(carriedHint(goal.carried_from), t("targets.default")),
   };
   const local = {
     name: "local",

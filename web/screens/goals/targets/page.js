@@ -11,7 +11,7 @@ import { button, card, page, tag } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { listMenu } from "../../../parts/menus.js";
 import { Table } from "../../../parts/table.js";
-import { formatValue, isMeasured, nameOf, notMeasured } from "../../../subjects/goals/goal_card.js";
+import { carriedNote, formatValue, isMeasured, nameOf, notMeasured } from "../../../subjects/goals/goal_card.js";
 import { targetsAddress } from "../../../subjects/goals/target_links.js";
 import { t } from "../../../texts/app/index.js";
 import { thisYear } from "../../../texts/formats.js";
@@ -37,13 +37,17 @@ const amount = (goal, value, detail) =>
 function targetCell(goal) {
   const { target, target_from } = goal;
   if (target === null) return html`<span class="soft">${t("targets.none")}</span>`;
+  if (target_from === "carried_over") return html`${amount(goal, target)}${carriedNote(goal.carried_from)}`;
   return amount(goal, target, target_from && target_from !== "set" ? t(`targets.from.${target_from}`) : null);
 }
 
 /** @param {Target} goal */
-function dividedCell({ target, broken_down, remainder }) {
+const localCell = (goal) => html`${amount(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}`;
+
+/** @param {Target} goal */
+function dividedCell({ target, broken_down, remainder, parts_carried_from }) {
   if (remainder === null || !(target || broken_down)) return nothing;
-  return broken_down ? remainderTag(remainder) : tag(t("targets.undivided"));
+  return broken_down ? html`${remainderTag(remainder)}${carriedNote(parts_carried_from)}` : tag(t("targets.undivided"));
 }
 
 /**
@@ -68,7 +72,7 @@ function goalTable(label, view, rights, isDivided) {
     { label: t("targets.target"), cell: targetCell, isNumber: true },
   ];
   if (rights.hasLocal)
-    columns.push({ label: t("goals.local_target"), cell: (goal) => amount(goal, goal.local_target), isNumber: true });
+    columns.push({ label: t("goals.local_target"), cell: localCell, isNumber: true });
   if (isDivided) columns.push({ label: t("targets.breakdown"), cell: dividedCell });
   if (rights.canEdit) columns.push({ cell: actions });
   return new Table({ label, key: (goal) => goal.key, empty: nothing, columns });

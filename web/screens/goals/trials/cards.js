@@ -68,7 +68,7 @@ const groupDetails = (group) => html`<section class="stack">
 function showDetails(trial) {
   const plan = t("trials.plan", { day: formatDay(trial.started_on), size: formatNumber(trial.size) });
   const view = () => html`<div class="stack trial">
-    <p>${plan} ${describeResult(trial).sentence} ${describeOptOuts(trial, trial.groups)}</p>
+    <p>${plan} ${t("trials.hope", { points: trial.hoped_points })} ${describeResult(trial).sentence} ${describeOptOuts(trial, trial.groups)}</p>
     ${figures(trial)}
     <div class="columns">${groupsOf(trial).map(groupDetails)}</div>
     <p class="soft">${t("trials.method")}</p>

@@ -104,7 +104,9 @@ export function startTrial() {
       <p><b>${t("trials.final")}</b></p>`,
     save: async (values) => {
       const outcome = outcomes.find((each) => each === values.text("outcome")) ?? "attended";
-      const numbers = { days: values.number("days"), size: values.number("size") };
+      const hoped_points = Math.abs(values.number("after") - values.number("before"));
+      if (!hoped_points) throw new Invalid({ after: t("trials.two_shares") });
+      const numbers = { days: values.number("days"), size: values.number("size"), hoped_points };
       const body = { id, name: values.text("name"), arms: readArms(values), outcome, ...numbers };
       await post("/membership/trials", { body });
       return { done: t("trials.started") };

@@ -8,7 +8,7 @@
  * @param {Group[]} groups
  */
 export function mayBeDueToOptOuts(difference, groups) {
-  if (!difference || difference.verdict === "too_few") return false;
+  if (!difference || difference.verdict === "too_few" || difference.verdict === "not_worthwhile") return false;
   const [better, worse] = difference.verdict === "first" ? groups : [...groups].reverse();
   if (!better || !worse) return false;
   /** @type {(group: Group, added: number) => number} */

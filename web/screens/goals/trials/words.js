@@ -24,9 +24,9 @@ function describeFinished({ arms, outcome, difference }) {
   if (!difference) return { headline: tooFew, sentence: t("trials.small_groups") };
   const { value, low, high, verdict } = difference;
   const [first = "", second = ""] = arms.map((arm) => arm.name);
-  if (verdict === "too_few")
+  if (verdict === "too_few" || verdict === "not_worthwhile")
     return {
-      headline: tooFew,
+      headline: verdict === "too_few" ? tooFew : t("trials.not_worthwhile"),
       sentence: t("trials.unclear", { first, second, fewer: points(-low), more: points(high) }),
     };
   const [arm, from, to] = verdict === "first" ? [first, low, high] : [second, -high, -low];

@@ -1,0 +1,42 @@
+"""Counts the members whose call or course offer can still be made in time.
+
+They are left out of the share that was made on time, until their deadline has passed.
+"""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import WELCOME_CALL
+from services.metrics.counting.obligations import LEADER_EDUCATION
+from services.metrics.counting.queries import changes_after
+
+WITH_DEADLINE = [kind for kind in PROGRAMME.obligations if kind != LEADER_EDUCATION]
+
+
+def last_settled_day(kind: str) -> date:
+    """Return the last day in the counters of an obligation whose deadlines have all passed.
+
+    A welcome call is counted on the member's joining day, and a course offer on its deadline.
+    """
+    obligation = PROGRAMME.obligations.get(kind)
+    days = obligation.within_days if obligation and kind == WELCOME_CALL else None
+    return clock.today() - timedelta(days=(days or 0) + 1)
+
+
+def count_waiting(
+    session: Session, kind: str, units: Sequence[str], first: date, last: date
+) -> Counter[str]:
+    """Count by unit the period's members for whom the obligation is pending but not overdue."""
+    waiting = Counter[str]()
+    due, on_time = f"{kind}.due", f"{kind}.on_time"
+    before = max(first - timedelta(days=1), last_settled_day(kind))
+    if before < last:
+        for unit, measure, count in changes_after(session, units, (due, on_time), before, last):
+            waiting[unit] += count if measure == due else -count
+    # Drop negative counts, which occur if a call's event is consumed before `member_joined`.
+    return +waiting

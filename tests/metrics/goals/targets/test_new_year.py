@@ -1,0 +1,211 @@
+"""Targets carry over, follow merged units, and are asked for again when the year turns."""
+
+from datetime import date, timedelta
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.organisation.units import load_tree
+from infra.events.outbox import OutboxRow
+from services.metrics.goals.board import GoalReader
+from services.metrics.goals.pace import Period
+from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.breakdown import set_parts, withdraw_target
+from services.metrics.goals.targets.queries import year_to_set_targets
+from services.metrics.goals.targets.schemas import PartRequest, PartsRequest
+from services.metrics.goals.targets.use_cases import set_target
+from services.metrics.reports.annual_report import write_annual_report, year_to_freeze
+from services.metrics.reports.frozen_reports import store_frozen_report
+from services.metrics.reports.schemas import FrozenReportRequest
+from tests.metrics.factories import (
+    added_goals,
+    board,
+    deliver,
+    increment,
+    new_goal,
+    registered,
+    unit_data,
+)
+from tests.metrics.feeds import Metrics
+
+RECRUITED = "members_recruited"
+NEW_YEAR, SUMMER = date(2027, 1, 2), date(2027, 7, 1)
+MORE_MEMBERS = new_goal("members", "more_members", must_grow=True)
+
+
+def give(metrics: Metrics, key: str, year: int, unit: str, value: float, *, local=False) -> None:
+    with metrics.database.transaction() as session:
+        set_target(session, GOALS[key], year, unit, value, local=local, by="a")
+
+
+def count(metrics: Metrics, measure: str, day: date, **amounts: int) -> None:
+    """Add to the counters of units, whose codes are given after a `u`."""
+    with metrics.database.transaction() as session:
+        for name, amount in amounts.items():
+            increment(session, name.removeprefix("u"), measure, day, amount)
+
+
+def target(metrics: Metrics, key: str, year: int, unit: str) -> tuple[float | None, int | None]:
+    goal = board(metrics, unit, year, date(year, 8, 1))[key]
+    return goal.target, goal.carried_from
+
+
+def reader_on(session: Session, today: date) -> GoalReader:
+    return GoalReader(session, load_tree(session), Period(today.year, today))
+
+
+def merge(metrics: Metrics, code: str, into: str, members: int, day: date = SUMMER) -> None:
+    count(metrics, "members", day, **{f"u{code}": -members, f"u{into}": members})
+    closed = unit_data(code, "north", 2, str(day)) | {"open": False}
+    metrics.feeds["membership"].time = clock.rfc3339(clock.now() + timedelta(seconds=1))
+    merged = {"code": code, "into": into, "merged_on": str(day)}
+    deliver(metrics, ("unit_merged", merged), ("unit_changed", closed))
+
+
+@pytest.mark.parametrize(
+    ("key", "unit", "value"),
+    [(RECRUITED, "1001", 23), (RECRUITED, "SE", 200), ("members_welcomed", "SE", 0.75)],
+)
+def test_target_carries_over_until_a_new_one_is_set(
+    metrics: Metrics, key: str, unit: str, value: float
+) -> None:
+    give(metrics, key, 2026, unit, value)
+    give(metrics, key, 2029, unit, 1)
+    targets = [target(metrics, key, year, unit) for year in range(2026, 2031)]
+    assert targets == [(value, None), (value, 2026), (value, 2026), (1, None), (1, 2029)]
+
+
+def test_local_target_carries_over_by_itself(metrics: Metrics) -> None:
+    give(metrics, RECRUITED, 2026, "1001", 30, local=True)
+    goal = board(metrics, "1001", 2027, NEW_YEAR)[RECRUITED]
+    assert (goal.target, goal.local_target, goal.local_carried_from) == (None, 30, 2026)
+
+
+def test_target_carries_neither_to_nor_from_an_exempt_year(metrics: Metrics) -> None:
+    give(metrics, "conversations", 2025, "1001", 500)
+    give(metrics, "conversations", 2026, "1001", 4000)
+    targets = [target(metrics, "conversations", year, "1001") for year in (2026, 2027, 2030, 2031)]
+    assert targets == [(4000, None), (500, 2025), (None, None), (500, 2025)]
+
+
+def test_withdrawing_a_carried_target_restores_the_default_for_good(metrics: Metrics) -> None:
+    give(metrics, RECRUITED, 2026, "SE", 200)
+    for _ in range(2):
+        with metrics.database.transaction() as session:
+            reader = reader_on(session, NEW_YEAR)
+            left = withdraw_target(reader, GOALS[RECRUITED], "SE", local=False, by="a")
+        assert left.target == 10_000
+    targets = [target(metrics, RECRUITED, year, "SE")[0] for year in (2026, 2027, 2028)]
+    assert targets == [200, 10_000, 10_000]
+
+
+@pytest.mark.parametrize("parts", [{"north": 60, "south": 40}, {"north": 60}])
+def test_saving_a_breakdown_confirms_or_ends_each_carried_part(
+    metrics: Metrics, parts: dict[str, int]
+) -> None:
+    give(metrics, RECRUITED, 2026, "north", 60)
+    give(metrics, RECRUITED, 2026, "south", 40)
+    request = PartsRequest(parts=[PartRequest(unit=u, target=n) for u, n in parts.items()])
+    with metrics.database.transaction() as session:
+        saved = set_parts(reader_on(session, NEW_YEAR), GOALS[RECRUITED], "SE", request, by="a")
+        assert session.scalar(select(func.count()).select_from(OutboxRow)) == 1
+    assert {each.unit: each.target for each in saved.children} == {"south": None} | parts
+    assert not any(each.carried_from for each in saved.children)
+
+
+def test_closed_unit_gets_no_target_in_later_years(metrics: Metrics) -> None:
+    give(metrics, RECRUITED, 2026, "1002", 5)
+    deliver(metrics, registered("1002", 2, open=False, valid_from=str(SUMMER)))
+    assert [target(metrics, RECRUITED, year, "1002")[0] for year in (2027, 2028)] == [5, None]
+
+
+def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
+    count(metrics, "members", date(2020, 1, 1), u1001=5, u1002=5)
+    merge(metrics, "1002", "1001", 5)
+    with added_goals(MORE_MEMBERS):
+        goal = board(metrics, "1001", 2027, SUMMER)[MORE_MEMBERS.key]
+        assert (goal.value, goal.target, goal.status) == (10, 10, "behind")
+        assert target(metrics, MORE_MEMBERS.key, 2028, "1001") == (10, None)
+        assert target(metrics, MORE_MEMBERS.key, 2027, "north") == (10, None)
+
+
+def test_new_unit_must_exceed_the_three_that_it_replaces(metrics: Metrics) -> None:
+    deliver(metrics, *(("unit_registered", unit_data(code, "north")) for code in "abcd"))
+    count(metrics, "members", date(2020, 1, 1), ua=5, ub=5, uc=5)
+    merge(metrics, "a", "b", 5, date(2027, 3, 1))
+    merge(metrics, "b", "d", 10)
+    merge(metrics, "c", "d", 5)
+    with added_goals(MORE_MEMBERS):
+        new, closed = (board(metrics, unit, 2027, SUMMER)[MORE_MEMBERS.key] for unit in "dc")
+    assert (new.value, new.target, closed.target, closed.status) == (15, 15, None, "no_target")
+
+
+def test_branch_that_changes_district_is_not_growth(metrics: Metrics) -> None:
+    count(metrics, "members", date(2020, 1, 1), u1001=7, u1002=5, usouth=3)
+    deliver(metrics, registered("1001", 2, parent="south", valid_from=str(SUMMER)))
+    with added_goals(MORE_MEMBERS):
+        targets = [target(metrics, MORE_MEMBERS.key, 2027, u)[0] for u in ("north", "south", "SE")]
+    assert targets == [5, 10, 15]
+
+
+def test_yearly_sum_is_compared_for_both_merged_units(metrics: Metrics) -> None:
+    count(metrics, "activities.social", date(2026, 3, 1), u1001=10, u1002=8)
+    count(metrics, "activities.social", date(2027, 3, 1), u1001=11, u1002=3)
+    merge(metrics, "1002", "1001", 0)
+    targets = [target(metrics, "local_activities", year, "1001")[0] for year in (2027, 2028)]
+    assert targets == [10 + 8 - 3, 11 + 3]
+
+
+def test_successor_takes_over_assigned_targets_until_it_gets_new_ones(
+    metrics: Metrics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for key in ("members_total", RECRUITED):
+        give(metrics, key, 2027, "1001", 6)
+        give(metrics, key, 2027, "1002", 7)
+    merge(metrics, "1002", "1001", 0)
+
+    def both(key: str, year: int) -> list[float | None]:
+        return [target(metrics, key, year, unit)[0] for unit in ("1001", "1002")]
+
+    assert both("members_total", 2027) == both(RECRUITED, 2028) == [13, None]
+    assert both(RECRUITED, 2027) == [6, 7]
+    later = clock.now() + timedelta(minutes=1)
+    monkeypatch.setattr(clock, "now", lambda: later)
+    give(metrics, "members_total", 2027, "1001", 6)
+    assert both("members_total", 2027) == [6, None]
+
+
+def test_party_and_then_districts_are_asked_for_targets_from_november(metrics: Metrics) -> None:
+    def asked(today: date) -> list[int | None]:
+        with metrics.database.read_only() as session:
+            reader = reader_on(session, today)
+            return [year_to_set_targets(reader, unit) for unit in ("SE", "north", "1001")]
+
+    november, nobody = date(2026, 11, 1), [None] * 3
+    for unit in ("SE", "north", "1001"):
+        give(metrics, RECRUITED, 2026, unit, 20)
+    assert asked(date(2026, 10, 31)) == asked(date(2027, 2, 1)) == nobody
+    assert asked(november) == asked(NEW_YEAR) == [2027, None, None]
+    for unit, expected in (("north", [None, 2027, None]), ("1001", nobody)):
+        for key in (RECRUITED, "conversations"):
+            give(metrics, key, 2027, unit, 20)
+        assert asked(november) == expected
+
+
+def test_last_years_report_is_due_in_january_until_frozen_after_new_year(
+    metrics: Metrics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    count(metrics, "conversations.door", date(2026, 3, 1), u1001=1)
+    with metrics.database.transaction() as session:
+        tree = load_tree(session)
+        assert year_to_freeze(session, tree, "1001", date(2027, 2, 1)) is None
+        assert year_to_freeze(session, tree, "1002", NEW_YEAR) is None
+        for day, due in ((date(2026, 12, 31), 2026), (NEW_YEAR, None)):
+            monkeypatch.setattr(clock, "now", lambda day=day: clock.start_of(day))
+            report = write_annual_report(session, tree, "1001", Period(2026, day))
+            request = FrozenReportRequest(id=uuid4(), unit="1001", year=2026)
+            store_frozen_report(session, request, report, "a")
+            assert year_to_freeze(session, tree, "1001", NEW_YEAR) == due

@@ -1,0 +1,37 @@
+"""A member whose deadline has not passed is not counted against the unit."""
+
+from datetime import date
+
+import pytest
+
+from infra import clock
+from infra.domain.organisation.units import load_tree
+from services.metrics.goals.programme import GOALS
+from services.metrics.trends.series import goal_series
+from tests.metrics.factories import board, increment
+from tests.metrics.feeds import Metrics
+
+DEADLINE = date(2027, 5, 19)
+
+
+@pytest.mark.parametrize("kind", ["member_education", "digital_introduction"])
+@pytest.mark.parametrize(
+    ("today", "expected"),
+    [
+        (date(2027, 1, 2), (1, "met", 6)),
+        (DEADLINE, (1, "met", 6)),
+        (date(2027, 5, 20), (0.666667, "behind", 0)),
+    ],
+)
+def test_course_offer_counts_as_missing_only_after_its_deadline(
+    metrics: Metrics, monkeypatch: pytest.MonkeyPatch, kind: str, today: date, expected: tuple
+) -> None:
+    monkeypatch.setattr(clock, "now", lambda: clock.start_of(today))
+    key, may = f"{kind}_offered", (date(2027, 5, 1), date(2027, 5, 31), "month")
+    with metrics.database.transaction() as session:
+        increment(session, "1001", f"{kind}.due", DEADLINE, 18)
+        increment(session, "1001", f"{kind}.on_time", DEADLINE, 12)
+        (point,) = goal_series(session, load_tree(session), GOALS[key], "1001", may, today).points
+    goal = board(metrics, "1001", 2027, today)[key]
+    assert (goal.value, goal.status, goal.split.get("waiting", 0)) == expected
+    assert point.value == goal.value

@@ -225,6 +225,11 @@ EVENTS: dict[str, Body] = {
     "membership.report_recipient_alerted.v1": {"member_id": "id"},
     "membership.report_recipient_reset.v1": {"member_id": "id", "partner_ids": list},
     "membership.member_erased.v1": {"member_id": "id"},
+    "membership.opt_out_recorded.v1": {
+        "member_id": "id",
+        "channel": ("mail", "calls"),
+        "recorded_at": "instant",
+    },
     "membership.reading_limit_passed.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.member_merged.v1": {**MEMBERSHIP, "into_id": "id", "revision?": int},
     "membership.prospect_registered.v1": {
@@ -569,6 +574,7 @@ def drive(given: Given) -> None:
             "membership POST /units/{code}/commitments/{commitment}",
             {"code": given.membership.new_branch(), "commitment": "organise.delegate_roles"},
         ),
+        ("membership POST /members/{member_id}/opt-out", {"member_id": given.membership.member()}),
         ("campaign POST /topics", {}),
         ("campaign POST /conversations/{conversation_id}/void", {"conversation_id": report}),
         (

@@ -1,8 +1,9 @@
 """Stores which groups of mail each person wants, and whether they accept calls."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy import String, select
@@ -10,9 +11,9 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import AdvisoryLock, Base, Instant, advisory_lock
-from infra.domain.organisation.merges import Merge
+from infra.domain.organisation.merges import Merge, follow_merges
 from infra.events import outbox
-from infra.validation.fields import Version
+from infra.validation.fields import Text, Version
 from infra.validation.schema import UNSET
 from services.mail.events import MailFact
 
@@ -76,12 +77,25 @@ class CallChoiceChanged(MailFact, subject="person/{person_id}"):
     version: Version
 
 
+@dataclass(frozen=True, kw_only=True)
+class OptOutData:
+    member_id: UUID
+    channel: Annotated[str, Text()]
+    recorded_at: datetime
+
+
 def unsubscribed(session: Session, name: str | None, person_ids: Collection[UUID]) -> set[UUID]:
     """Return the people who opted out of `name`, such as `reminders`. None matches nobody."""
     if name is None:
         return set()
     query = select(Choice.person_id).where(Choice.name == name, ~Choice.wanted)
     return set(session.scalars(query.where(Choice.person_id.in_(person_ids))))
+
+
+def resubscribed(session: Session, name: str | None, ids: Collection[UUID]) -> dict[UUID, datetime]:
+    """Return when people turned `name` on again, for those who have."""
+    query = select(Choice).where(Choice.name == name, Choice.wanted, Choice.person_id.in_(ids))
+    return {row.person_id: row.changed_at for row in session.scalars(query)} if name else {}
 
 
 def lock_choices(session: Session) -> None:
@@ -100,13 +114,34 @@ def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool])
     for name, wanted in choices.items():
         row = session.get(Choice, (person_id, name))
         row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
-        if row.wanted == wanted:
-            continue
-        row.wanted, row.version, row.changed_at = wanted, row.version + 1, clock.now()
-        session.add(row)
-        if name == "calls":
-            outbox.append(
-                session,
-                CallChoiceChanged(person_id=person_id, do_not_call=not wanted, version=row.version),
-            )
+        _change(session, row, wanted)
     session.flush()
+
+
+def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
+    """Turn off what officers or imported files say that members decline. A later choice is kept."""
+    lock_choices(session)
+    ends = follow_merges(session, MergedPerson, {each.member_id for each in opt_outs})
+    query = select(Choice).where(Choice.person_id.in_({end.last_id for end in ends.values()}))
+    rows = {(row.person_id, row.name): row for row in session.scalars(query)}
+    for each in opt_outs:
+        person_id = ends[each.member_id].last_id
+        for name in {"mail": MAIL_CHOICES, "calls": ("calls",)}.get(each.channel, ()):
+            row = rows.get((person_id, name))
+            if row is None or row.changed_at <= each.recorded_at:
+                row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)
+                rows[person_id, name] = row
+                _change(session, row, wanted=False)
+    session.flush()
+
+
+def _change(session: Session, row: Choice, wanted: bool) -> None:
+    if row.wanted == wanted:
+        return
+    row.wanted, row.version, row.changed_at = wanted, row.version + 1, clock.now()
+    session.add(row)
+    if row.name == "calls":
+        outbox.append(
+            session,
+            CallChoiceChanged(person_id=row.person_id, do_not_call=not wanted, version=row.version),
+        )

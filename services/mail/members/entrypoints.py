@@ -13,6 +13,7 @@ from infra.http import Raw, route
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
+from services.mail.choices.preferences import OptOutData, apply_opt_outs
 from services.mail.dependencies import MailBase
 from services.mail.members.calendars import (
     OwnCalendarQuery,
@@ -59,14 +60,17 @@ class MemberEntrypoints(TokenRevocations, MailBase):
 
     @subscribe("membership.member_merged.v1", MergeData)
     @subscribe("membership.merge_voided.v1", MergeData)
+    @subscribe("membership.opt_out_recorded.v1", OptOutData)
     @subscribe("membership.member_erased.v1", ErasedData)
     def merge_and_erase_members(
-        self, session: Session, events: list[Event[MergeData | ErasedData]]
+        self, session: Session, events: list[Event[MergeData | OptOutData | ErasedData]]
     ) -> None:
-        """Apply member merges, and then erasures, so that an erasure also covers the merged ids."""
+        """Apply merges, opt-outs and then erasures, so that an erasure covers the other two."""
         merges = [event for event in events if isinstance(event.data, MergeData)]
         if merges:
             apply_merges(session, cast("list[Event[MergeData]]", merges))
+        if opt_outs := [each.data for each in events if isinstance(each.data, OptOutData)]:
+            apply_opt_outs(session, opt_outs)
         if erased := {each.data.member_id for each in events if isinstance(each.data, ErasedData)}:
             erase_people(session, erased)
 

@@ -1,7 +1,7 @@
 """Decides, just before sending, who still gets a message and what it says."""
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from uuid import UUID
@@ -46,6 +46,17 @@ class Screening:
 
     def suppress(self, person_id: UUID, reason: str) -> None:
         self.dropped[Outcome("suppressed", reason)].append(person_id)
+
+    def suppress_opt_outs(self, message: Message, opted_in_at: Mapping[UUID, datetime]) -> None:
+        """Leave out members whose opt-out membership has recorded, unless they opted in later.
+
+        The opt-out's event may not have arrived yet, so this service's own choices can lack it.
+        """
+        for person_id, (recipient, _) in list(self.letters.items()):
+            at = recipient.opted_out_at
+            if at and KINDS[message.kind].choice and opted_in_at.get(person_id, at) <= at:
+                del self.letters[person_id]
+                self.suppress(person_id, "unsubscribed")
 
 
 def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome | None:

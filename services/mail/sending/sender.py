@@ -19,7 +19,7 @@ from infra.errors import Unavailable
 from infra.observability import outages
 from infra.security.encryption import Cipher
 from infra.security.link_tokens import digest, new_token
-from services.mail.choices.preferences import unsubscribed
+from services.mail.choices.preferences import resubscribed, unsubscribed
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.households import claim_copy
@@ -176,6 +176,7 @@ class Sender:
             session.add(message)
             outcome = outcome_for_all(message, restored_at(session))
             opted_out = unsubscribed(session, KINDS[message.kind].choice, ids)
+            opted_in_at = resubscribed(session, KINDS[message.kind].choice, ids)
             composers = {each: self._composer(session, message, each) for each in LANGUAGES}
         # A large mailing can take weeks within a quota, so only its refused deliveries expire.
         if outcome == EXPIRED and self.settings.mail.quota:
@@ -191,6 +192,7 @@ class Sender:
             screening = screen_secret(self.reader, cipher, message, person_id, secret)
         else:
             screening = screen(self.reader, message, [*ids], opted_out)
+            screening.suppress_opt_outs(message, opted_in_at)
         for outcome, person_ids in screening.dropped.items():
             self._drop([ids[person_id] for person_id in person_ids], outcome)
         unsent = {ids[person_id]: letter for person_id, letter in screening.letters.items()}

@@ -1,14 +1,29 @@
-"""Contact flags that the mail service reports: bounced e-mail addresses, and "do not call"."""
+"""Bounced e-mail addresses and opt-outs, which mail, an officer or an imported file reports."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
+from typing import Annotated
 from uuid import UUID
 
-from sqlalchemy import BigInteger, ColumnElement, LargeBinary, delete, exists, select, update
+from sqlalchemy import (
+    BigInteger,
+    ColumnElement,
+    LargeBinary,
+    String,
+    delete,
+    exists,
+    select,
+    update,
+)
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
-from infra.database import Base, Instant, insert_ignore
+from infra.database import Base, Instant, insert_ignore, upsert_all
+from infra.errors import Conflict
+from infra.events import outbox
+from infra.validation.fields import Word
+from services.membership.events import MembershipFact
 from services.membership.member_details.member import Member
 
 
@@ -34,6 +49,73 @@ class CallChoice(Base):
     person_id: Mapped[UUID] = mapped_column(primary_key=True)
     do_not_call: Mapped[bool]
     version: Mapped[int] = mapped_column(BigInteger)
+
+
+class OptOut(Base):
+    """The latest time that an officer or a file said that a member wants no `mail` or no `calls`.
+
+    The mail service owns the member's current choices, which the member may have changed since.
+    """
+
+    __tablename__ = "opt_out"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    channel: Mapped[str] = mapped_column(String(10), primary_key=True)
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OptOutRecorded(MembershipFact, subject="member/{member_id}"):
+    """An officer or an imported file reported that a member wants no mail, or no calls.
+
+    A choice that the member makes after `recorded_at` takes precedence.
+    """
+
+    member_id: UUID
+    channel: Annotated[str, Word("mail", "calls")]
+    recorded_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class OptOutRequest:
+    """What a member has declined. False changes nothing: only the member can opt in again."""
+
+    mail: bool = False
+    calls: bool = False
+
+
+def record_opt_outs(session: Session, opt_outs: Sequence[tuple[UUID, str]]) -> None:
+    """Store and publish opt-outs, given as (member id, channel). They apply from the commit."""
+    if not opt_outs:
+        return
+    now = clock.now()
+    events = [
+        OptOutRecorded(member_id=each, channel=channel, recorded_at=now)
+        for each, channel in opt_outs
+    ]
+    upsert_all(session, OptOut, [dict(vars(each)) for each in events], "recorded_at")
+    # The version stays as it is, so that the mail service's next event replaces this row.
+    calls = [
+        {"person_id": each, "do_not_call": True, "version": 0}
+        for each, channel in opt_outs
+        if channel == "calls"
+    ]
+    upsert_all(session, CallChoice, calls, "do_not_call")
+    outbox.append(session, *events)
+
+
+def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
+    """Record an opt-out that a locked member has given to an officer."""
+    if member.status not in ("member", "left"):
+        raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
+    member.check_no_code_name()
+    channels = [channel for channel, is_declined in vars(request).items() if is_declined]
+    record_opt_outs(session, [(member.id, channel) for channel in channels])
+
+
+def mail_opt_out_times(session: Session, member_ids: Collection[UUID]) -> dict[UUID, datetime]:
+    query = select(OptOut).where(OptOut.member_id.in_(member_ids), OptOut.channel == "mail")
+    return {each.member_id: each.recorded_at for each in session.scalars(query)}
 
 
 def has_bounced(
@@ -91,14 +173,19 @@ def delete_flags(session: Session, person_ids: Collection[UUID]) -> None:
 
 def erase_flags(session: Session, member_id: UUID) -> None:
     delete_flags(session, [member_id])
+    session.execute(delete(OptOut).filter_by(member_id=member_id))
 
 
 def export_flags(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:
-    """Export a member's bounced e-mail addresses, and whether they want to be called."""
+    """Export a member's bounced e-mail addresses, opt-outs, and whether they want calls."""
     bounces = session.scalars(select(BouncedAddress).where(BouncedAddress.person_id == member_id))
     rows: list[Mapping[str, object]] = [
         {"kind": "bounced_address", "removed_at": each.removed_at} for each in bounces
     ]
+    rows += (
+        {"kind": f"opt_out_{each.channel}", "at": each.recorded_at}
+        for each in session.scalars(select(OptOut).filter_by(member_id=member_id))
+    )
     if choice := session.get(CallChoice, member_id):
         rows.append({"kind": "call_choice", "do_not_call": choice.do_not_call})
     return rows

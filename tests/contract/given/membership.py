@@ -716,6 +716,12 @@ EXAMPLES = {
         _member_call, conflict={"answer": "later"}
     ),
     "membership POST /members/{member_id}/bounce/remove": Example(empty, replay="harmless"),
+    "membership POST /members/{member_id}/opt-out": Example(
+        lambda _: {"mail": True, "calls": False},
+        path={"member_id": lambda given: given.membership.member()},
+        # Each request is a new opt-out, because the member may have opted in since the last one.
+        replay="differs",
+    ),
     "membership POST /members/{member_id}/confirm": Example(empty, replay="harmless"),
     "membership POST /members/{member_id}/correct": Example(
         lambda given: {

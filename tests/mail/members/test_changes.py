@@ -5,10 +5,18 @@ import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.domain.organisation.merges import MergeData
 from infra.errors import NotFound
 from infra.events.event import Event
-from services.mail.choices.preferences import Choice, MergedPerson, read_choices, save_choices
+from services.mail.choices.preferences import (
+    MAIL_CHOICES,
+    Choice,
+    MergedPerson,
+    OptOutData,
+    read_choices,
+    save_choices,
+)
 from services.mail.choices.unsubscribe_links import get_choices, unsubscribe
 from services.mail.members.changes import ErasedData, merge_joined_prospects
 from services.mail.members.entrypoints import MemberEntrypoints
@@ -48,6 +56,23 @@ def test_merge_keeps_opt_outs_of_both_members(session: Session) -> None:
     assert turned_off(session, ASA) == {"questions", "calls"}
     change = {"person_id": str(ASA), "do_not_call": True, "version": 1}
     assert published_data(session, "call_choice_changed")[-1] == change
+
+
+def test_recorded_opt_out_follows_merge_and_keeps_later_choice(session: Session) -> None:
+    opt_outs = [
+        membership_event(
+            "opt_out_recorded",
+            OptOutData(member_id=DUPLICATE, channel=each, recorded_at=clock.now()),
+        )
+        for each in ("mail", "calls")
+    ]
+    handle(session, *opt_outs, merged(DUPLICATE, ASA))
+    assert turned_off(session, ASA) == {*MAIL_CHOICES, "calls"}
+    assert published_data(session, "call_choice_changed")[-1]["do_not_call"]
+
+    save_choices(session, ASA, {"mailings": True})
+    handle(session, *opt_outs)
+    assert "mailings" not in turned_off(session, ASA)
 
 
 def test_second_event_of_merge_keeps_later_choice(session: Session) -> None:

@@ -3,6 +3,7 @@
 import socket
 import time
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -13,7 +14,7 @@ from infra import clock
 from infra.context import Context, working_on
 from infra.errors import Unavailable
 from samtal.feeds.begin_epoch import begin_epoch
-from services.mail.choices.preferences import Choice
+from services.mail.choices.preferences import Choice, save_choices
 from services.mail.messages import deliveries
 from services.mail.sending import sender
 from services.mail.sending.sender import RateLimiter
@@ -158,6 +159,18 @@ def test_changes_while_mail_waits_suppress_it(office: Office, smtp) -> None:
     assert reasons == ["not_member", "unsubscribed", "left_unit"]
     assert not any(smtp.received(each.email) for each in suppressed)
     assert office.state_of(reader) == SENT
+
+
+def test_recorded_opt_out_applies_before_its_event_arrives(office: Office, smtp) -> None:
+    at = clock.now() - timedelta(minutes=1)
+    refuser, returner = office.person(opted_out_at=at), office.person(opted_out_at=at)
+    with office.database.transaction() as session:
+        for wanted in (False, True):
+            save_choices(session, returner.person_id, {"mailings": wanted})
+    office.write()
+    office.send()
+    assert office.state_of(refuser) == ("suppressed", "unsubscribed")
+    assert office.state_of(returner) == SENT
 
 
 def test_mail_that_waited_before_restore_is_not_sent(office: Office, smtp) -> None:

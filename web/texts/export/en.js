@@ -333,6 +333,8 @@ export default {
   "word.prospect_exported": "Export of a prospect",
   "word.prospect_erased": "A prospect was erased",
   "word.reading_limit_passed": "Read about many people",
+  "word.opt_out_mail": "Opt-out from mail recorded",
+  "word.opt_out_calls": "Opt-out from calls recorded",
   "word.bounced_address": "Mail bounced",
   "word.call_choice": "Choice about calls",
   "word.digital_introduction": "Digital introduction",

@@ -333,6 +333,8 @@ export default {
   "word.prospect_exported": "Registerutdrag för en intresserad",
   "word.prospect_erased": "En intresserad raderades",
   "word.reading_limit_passed": "Läste om många personer",
+  "word.opt_out_mail": "Nej till mejl noterades",
+  "word.opt_out_calls": "Nej till att bli uppringd noterades",
   "word.bounced_address": "E-post kom i retur",
   "word.call_choice": "Val om att bli uppringd",
   "word.digital_introduction": "Digital introduktion",

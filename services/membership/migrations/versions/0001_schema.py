@@ -84,6 +84,12 @@ def upgrade() -> None:
         sa.Column("removed_at", INSTANT),
     )
     op.create_table(
+        "opt_out",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("channel", sa.String(10), primary_key=True),
+        sa.Column("recorded_at", INSTANT, nullable=False),
+    )
+    op.create_table(
         "call_choice",
         sa.Column("person_id", sa.Uuid, primary_key=True),
         sa.Column("do_not_call", sa.Boolean, nullable=False),
@@ -693,7 +699,9 @@ def upgrade() -> None:
         sa.Column("rows_listed", sa.Integer, nullable=False),
         sa.Column("rows_settled", sa.Integer, nullable=False),
         sa.Column("missing", sa.Integer, nullable=False),
+        sa.Column("absent", sa.Integer, nullable=False),
         sa.Column("wrong_fees", sa.Integer, nullable=False),
+        sa.Column("open_questions", sa.Integer, nullable=False),
         sa.Column("is_fees_only", sa.Boolean, nullable=False),
         sa.Column("is_complete", sa.Boolean, nullable=False),
         sa.Column("counts", sa.JSON, nullable=False),

@@ -31,7 +31,7 @@ from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
-from services.membership.member_details.contact_flags import remove_bounces
+from services.membership.member_details.contact_flags import OptOutRequest, opt_out, remove_bounces
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import (
     add_reply_addresses,
@@ -157,6 +157,14 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     ) -> EmptyRequest:
         """Remove a member's bounce flag, so that they get mail again."""
         remove_bounces(session, person_id=member.id)
+        return body
+
+    @route("POST", "/members/<uuid:member_id>/opt-out", "membership:welcome")
+    def record_member_opt_out(
+        self, session: Session, member: Member, body: OptOutRequest
+    ) -> OptOutRequest:
+        """Record that a member has asked for no mail or no calls, for example by telephone."""
+        opt_out(session, member, body)
         return body
 
     @route("POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome")

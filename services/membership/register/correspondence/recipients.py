@@ -41,6 +41,7 @@ from services.membership.member_details.contact_flags import (
     BouncedAddress,
     CallChoice,
     has_bounced,
+    mail_opt_out_times,
     remove_bounces,
 )
 from services.membership.member_details.formats import normalise_email
@@ -120,6 +121,7 @@ def get_recipients(
     )
     households = _find_households(session, people.values())
     texts = {each: arm.mail_text for each, arm in arms_of(session, people).items()}
+    opt_outs = mail_opt_out_times(session, [each.id for each in people.values()])
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
@@ -128,6 +130,7 @@ def get_recipients(
             household = households.get((person.email_index, person.unit), ())
             others = [each for each in household if each != person.id]
             text = texts.get(person.id)
+            outcome = replace(outcome, opted_out_at=opt_outs.get(person.id))
             recipients.append(replace(outcome, housemate_ids=others, welcome_text=text))
         else:
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))

@@ -18,6 +18,7 @@ import { coursesCard, heldRolesCard, journeySteps } from "./cards.js";
 import { detailsCard } from "./details.js";
 import { banner, columns, headingButtons, nameOf, PURPOSES, personPage } from "./layout.js";
 import { cancelDeparture, confirmMember, end, restore } from "./membership.js";
+import { optOutActions } from "./opt_out.js";
 
 /** @type {(member: Member, canWrite: boolean) => Content} */
 function banners(member, canWrite) {
@@ -57,12 +58,13 @@ function mergedPage(member, canWrite) {
 function heading(member, session) {
   const values = { unit: unitName(member.unit), day: member.joined_on ? formatDay(member.joined_on) : "" };
   const since = member.moved_on ? "person.moved_in" : "person.member_in";
+  const actions = [...memberActions(member, session), ...optOutActions(member, session.scopes)];
   return {
     title: nameOf(member),
     tabTitle: t("person.member"),
     subtitle: t(member.left_on ? "person.former_in" : member.joined_on ? since : "person.member_of", values),
     back: { label: t("members.title"), address: addressOf("/members") },
-    ...headingButtons(session, memberActions(member, session), member.left_on ? null : member.to_call),
+    ...headingButtons(session, actions, member.left_on ? null : member.to_call),
   };
 }
 

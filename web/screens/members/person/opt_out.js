@@ -1,0 +1,37 @@
+/** Records that a member has told an officer that they want no mail or no calls. */
+
+/** @import { Action } from "./layout.js" */
+import { post } from "../../../api/client.js";
+import { Invalid } from "../../../parts/errors.js";
+import { openForm } from "../../../parts/form.js";
+import { html } from "../../../parts/html.js";
+import { t } from "../../../texts/app/index.js";
+import { mayChange } from "./layout.js";
+
+/** @param {string} id */
+function recordOptOut(id) {
+  const choices = [
+    { value: "mail", label: t("person.opt_out_mail") },
+    { value: "calls", label: t("person.opt_out_calls") },
+  ];
+  return openForm({
+    title: t("person.opt_out"),
+    submit: t("person.opt_out"),
+    fields: (fields) => html`${fields.choices("channels", t("person.opt_out_what"), choices, { values: [] })}
+      <p>${t("person.opt_out_consequence")}</p>`,
+    save: async ({ data }) => {
+      const channels = data.getAll("channels");
+      if (!channels.length) throw new Invalid({ channels: t("person.opt_out_none") });
+      const body = { mail: channels.includes("mail"), calls: channels.includes("calls") };
+      await post("/membership/members/{member_id}/opt-out", { path: { member_id: id }, body });
+      return { done: t("person.opt_out_done") };
+    },
+  });
+}
+
+/** @type {(member: import("./membership.js").Member, scopes: string[]) => Action[]} */
+export function optOutActions(member, scopes) {
+  if (!mayChange(scopes) || member.left_on || member.has_code_name) return [];
+  const run = () => recordOptOut(member.id);
+  return [{ label: t("person.opt_out"), about: t("person.opt_out_about"), run, isDestructive: false }];
+}

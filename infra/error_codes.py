@@ -61,6 +61,7 @@ ConflictCode = Literal[
     "import_applied",
     "import_ends_many_memberships",
     "import_file_unusable",
+    "import_has_open_questions",
     "import_year_unchecked",
     "wrong_import_status",
     # Membership: prospects, applications and petitions

@@ -4,6 +4,7 @@ from typing import Literal
 
 ProblemKind = Literal[
     "not_a_table",
+    "bank_file",
     "damaged",
     "empty",
     "encoding",

@@ -1,5 +1,6 @@
 """Prints an import's questions and warnings, and checks the operator's answers."""
 
+import shlex
 from collections.abc import Mapping, Sequence
 
 import click
@@ -24,13 +25,39 @@ def describe_findings(findings: Sequence[Json]) -> list[str]:
         title = finding["title"] + (f": {'; '.join(examples)}" if examples else "")
         title += "" if title.endswith("?") else "."
         lines.append(f"{finding['kind'].capitalize()}: {title} {finding['about']}".rstrip())
-        if labels := {each["value"]: each["label"] for each in finding["choices"]}:
+        labels = {each["value"]: _describe_choice(each) for each in finding["choices"]}
+        if finding["is_open"]:
+            lines += [f"  {_flag(finding, value)}  {label}" for value, label in labels.items()]
+        elif labels:
             chosen = labels.pop(finding["answer"])
-            otherwise = f" Otherwise: --answer '{finding['key']}={'|'.join(labels)}'"
-            lines.append(f"  {chosen}.{otherwise if labels else ''}")
+            otherwise = f" Otherwise: {_flag(finding, '|'.join(labels))}"
+            lines.append(f"  {chosen}{otherwise if labels else ''}")
         if finding["is_wrong_column"]:
             lines.append(WRONG_COLUMN)
     return lines
+
+
+def _describe_choice(choice: Json) -> str:
+    return f"{choice['label']}. {choice['consequence'] or ''}".rstrip()
+
+
+def _flag(question: Json, answer: str) -> str:
+    return "--answer " + shlex.quote(f"{question['key']}={answer}")
+
+
+def ask_open_questions(findings: Sequence[Json], *, is_terminal: bool) -> dict[str, str]:
+    """Prompt for the answers that have no safe default. Without a terminal, stop the command."""
+    questions = [each for each in findings if each["is_open"]]
+    if not is_terminal:
+        advice = "Nothing was changed. Run the command again with one --answer for each question."
+        lines = ["The file cannot be imported without answers.", *describe_findings(questions)]
+        raise click.ClickException("\n".join([*lines, advice]))
+    answers = {}
+    for question in questions:
+        click.echo("\n".join(describe_findings([question])))
+        choices = click.Choice([each["value"] for each in question["choices"]])
+        answers[question["key"]] = click.prompt("Answer", type=choices)
+    return answers
 
 
 def check_answers(findings: Sequence[Json], answers: Mapping[str, str]) -> None:

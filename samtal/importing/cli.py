@@ -16,6 +16,7 @@ from infra.validation.schema import schema_of
 from samtal.client import Client, Json
 from samtal.demo.separation import check_not_demo
 from samtal.importing.answers import (
+    ask_open_questions,
     check_answers,
     describe_findings,
     has_single_sign_on,
@@ -85,8 +86,9 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
     """Upload a file of members, print a preview of the changes, and apply them.
 
     If the file raises questions, the command prints them and uses the proposed answers. On a
-    terminal, it asks before it applies the changes. Without a terminal, it grants no permissions
-    without --answer, and ends no membership without --ended.
+    terminal, it asks those that have no safe default, and asks before it applies the changes.
+    Without a terminal, it stops at such a question and prints the --answer that settles it. It also
+    grants no permissions without --answer, and ends no membership without --ended.
     """
     scopes = ["membership:read", "membership:write", "membership:personal", "membership:appoint"]
     fees_only, complete, any_year = map(values.pop, ("fees_only", "complete", "any_year"))
@@ -101,6 +103,10 @@ def members(unit: str | None, ended: int | None, answer: tuple[str, ...], **valu
         try:
             fields = _choose_fields(upload, code, options)
             preview = upload.preview(fields, answers)
+            while preview["open_questions"]:
+                check_answers(findings := upload.findings(), answers)
+                answers |= ask_open_questions(findings, is_terminal=_is_terminal())
+                preview = upload.preview(fields, answers)
             withheld = _withhold(client, upload, preview, answers, ended)
             if withheld:
                 preview = upload.preview(fields, answers | dict.fromkeys(withheld, "skip"))

@@ -82,3 +82,29 @@ def test_preview_warns_that_single_sign_on_opens_roles(
     click(page, "Granska resultatet")
     expect(page.get_by_role("main")).to_contain_text("ger behörighet direkt, utan inbjudan")
     check(page)
+
+
+def test_open_question_is_answered_before_importing(
+    page: Page, embedded: System, tmp_path: Path
+) -> None:
+    sign_in(page, embedded, "registrar", BRANCH)
+    file, year = tmp_path / "paid.csv", today().year - 1
+    rows = f"Personnr;Namn;Betald\n550607-9804;Dag Betalsson;{year}-12-19"
+    file.write_text(rows, "utf-8")
+    page.goto("/members/import")
+    upload(page, file)
+    click(page, "Granska resultatet")
+    main = page.get_by_role("main")
+    expect(main).to_contain_text(f"Dag Betalsson har då betalat till den 19 december {year}")
+    expect(page.get_by_role("button", name="Läs in")).to_have_count(0)
+    check(page)
+    page.get_by_role("combobox", name="Vad betyder datumen").select_option("year_end")
+    page.get_by_role("button", name="Läs in").click()
+    click(page.get_by_role("dialog"), "Läs in")
+    expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
+
+    page.goto("/members")
+    page.get_by_role("searchbox").fill("5506079804")
+    with page.expect_response(lambda each: "personal_number" in (each.request.post_data or "")):
+        page.get_by_role("searchbox").press("Enter")
+    expect(page.get_by_role("link", name="Dag Betalsson")).to_be_visible()

@@ -20,7 +20,7 @@ from services.membership.importing.files.reader import NO_TABLE, Task
 from services.membership.importing.files.reader_process import run_reader
 from services.membership.importing.memory import recall
 from services.membership.importing.models import Import, ImportPiece, PieceContent
-from services.membership.importing.queries import chosen_columns
+from services.membership.importing.queries import chosen_columns, left_out_columns
 from services.membership.importing.use_cases import delete_leftovers, fail_import, replace_file
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.vault import Vault, Vaults
@@ -123,6 +123,7 @@ class ImportRunner:
         if choices := details.get("choices"):
             task["units"] = [asdict(node) for node in tree]
             task["columns"], task["answers"] = dict(chosen_columns(details)), choices["answers"]
+            task["left_out"] = left_out_columns(details, is_fees_only=upload.is_fees_only)
             task["may_create"] = (
                 APPOINT_SCOPE in upload.rights["scopes"] and not upload.is_fees_only
             )

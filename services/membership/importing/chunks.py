@@ -22,12 +22,13 @@ from infra.database.queries import is_among
 from infra.domain.organisation.units import Unit
 from infra.domain.tree import ROOT, Node, Tree
 from infra.errors import Problem, describe_errors
-from services.membership.importing.comparison import Comparison, count_missing
+from services.membership.importing.comparison import Comparison, count_absent
 from services.membership.importing.erasure import index_row
 from services.membership.importing.files.findings import SKIP, Finding, Rejected
 from services.membership.importing.files.items import PURPOSE
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.findings import add_row, id_of, without_cells
+from services.membership.importing.member_numbers import MemberNumbers
 from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
 from services.membership.importing.rows.fees_only import FeesImport
 from services.membership.importing.rows.matching import Ambiguous
@@ -47,7 +48,7 @@ WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
 """The cause to report for a rejected row, by error class, if the error has no `cause` itself."""
 
-READINGS = ("similar_unit", "related_unit", "paid_year")
+READINGS = ("similar_unit", "related_unit", "paid_year", "capitals")
 """Questions to the uploader about what a cell means. Rows that change nothing skip them."""
 
 WRONG_FEES = ("older_fee", "distant_fee")
@@ -105,8 +106,13 @@ class Chunk:
     def _details(self) -> Details:
         return self.upload.read_details(self.vault)
 
+    @property
+    def _numbers(self) -> MemberNumbers:
+        return MemberNumbers(self.session, self.tree, self.vault, self.upload)
+
     def preview(self, rows: Sequence[dict[str, Any]]) -> None:
         """Work out what a batch of the file's rows would change, and store each row's result."""
+        self._numbers.restore_zeros([row["content"]["values"] for row in rows])
         planned = {code: unit for row in rows for code, unit in row["new_units"].items()}
         with self.session.begin_nested() as savepoint:
             chunk = self._with_units(planned)
@@ -119,7 +125,7 @@ class Chunk:
         totals, new_units = self._details["findings"], self._details["new_units"]
         for row, result in zip(rows, results, strict=True):
             content = _with_result(row["content"], result)
-            add_row(totals, findings_of(content))
+            add_row(totals, findings_of(content), person=row["person"])
             if result.status in WEIGHTS:
                 new_units |= row["new_units"]
             stored.append(
@@ -139,11 +145,13 @@ class Chunk:
 
     def finish_preview(self) -> None:
         upload = self.upload
-        totals = self._details.get("findings", {}).values()
+        self._log(self._numbers.report_differing(), "duplicate")
+        totals = upload.read_details(self.vault)["findings"].values()
+        upload.open_questions = sum(each["first"]["is_open"] for each in totals)
         upload.wrong_fees = sum(
             each["rows"] for each in totals if each["first"]["cause"] in WRONG_FEES
         )
-        upload.missing = count_missing(self.session, self.tree, upload)
+        upload.absent, upload.missing = count_absent(self.session, self.tree, upload)
         upload.status = "previewed"
         upload.has_leftovers |= upload.is_file_erased
 
@@ -310,7 +318,7 @@ class Chunk:
 def _with_result(content: RowContent, result: Result) -> RowContent:
     findings = content["findings"]
     if result.status == "rejected" and not content["problem"]:
-        # Keep only the questions about units, because another answer may get the row accepted.
+        # Keep only questions about units and words, since another answer may get the row accepted.
         findings = [each for each in findings if each["subject"] and each["field"] != "roles"]
     elif result.status == "unchanged":
         findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]

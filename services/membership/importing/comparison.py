@@ -34,7 +34,7 @@ def _rows_of(upload: Import) -> ColumnElement[bool]:
     return (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
 
 
-def _is_absent(upload: Import) -> ColumnElement[bool]:
+def is_absent(upload: Import) -> ColumnElement[bool]:
     """SQL condition: the file has no row for the member, not even a rejected row."""
     other = aliased(Member)
     rejected = select(ImportRow).where(upload.has_row(), ImportRow.status == "rejected").subquery()
@@ -53,21 +53,32 @@ def _is_absent(upload: Import) -> ColumnElement[bool]:
     return ~has_row & Member.id.not_in(named)
 
 
-def _is_missing(tree: Tree, upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the file from the fee-collecting system lacks a member it should have."""
+def _is_expected(upload: Import) -> ColumnElement[bool]:
+    """SQL condition: the fee-collecting system knows that the member belongs to the file's unit."""
     fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
     has_arrived = exists().where(
         UnsentChange.member_id == Member.id,
         UnsentChange.field.in_(fields),
         UnsentChange.status != "assumed",
     )
-    is_expected = Member.is_current() & ~Member.has_code_name & ~is_joiner() & ~has_arrived
-    return is_within(Member.unit, tree, upload.unit) & is_expected & _is_absent(upload)
+    return ~is_joiner() & ~has_arrived
 
 
-def count_missing(session: Session, tree: Tree, upload: Import) -> int:
-    query = select(func.count()).select_from(Member).where(_is_missing(tree, upload))
-    return session.scalars(query).one()
+def _is_absent_member(tree: Tree, upload: Import) -> ColumnElement[bool]:
+    is_counted = Member.is_current() & ~Member.has_code_name
+    return is_within(Member.unit, tree, upload.unit) & is_counted & is_absent(upload)
+
+
+def _is_missing(tree: Tree, upload: Import) -> ColumnElement[bool]:
+    """SQL condition: the file from the fee-collecting system lacks a member it should have."""
+    return _is_expected(upload) & _is_absent_member(tree, upload)
+
+
+def count_absent(session: Session, tree: Tree, upload: Import) -> tuple[int, int]:
+    """Count the unit's members who are not in the file, and those of them who should be."""
+    query = select(func.count(), func.count().filter(_is_expected(upload))).select_from(Member)
+    absent, missing = session.execute(query.where(_is_absent_member(tree, upload))).one()
+    return absent, missing
 
 
 @dataclass(frozen=True)
@@ -96,7 +107,7 @@ class Comparison:
             has_gap = Member.member_number_index.is_(None) | Member.paid_until.is_(None)
             marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
         if "paid_until" in fields or upload.is_complete:
-            marks.append((is_reached & was_missing & ~_is_absent(upload), {"missing_since": None}))
+            marks.append((is_reached & was_missing & ~is_absent(upload), {"missing_since": None}))
         if upload.is_complete:
             marks.append((~was_missing & _is_missing(self.tree, upload), {"missing_since": today}))
             self._assume_departures()
@@ -111,7 +122,7 @@ class Comparison:
     def _assume_departures(self) -> None:
         """Assume that the fee system recorded a departure we sent, if its file omits the member."""
         is_reached = is_within(Member.unit, self.tree, self.upload.unit)
-        gone = select(Member.id).where(is_reached, Member.status == "left", _is_absent(self.upload))
+        gone = select(Member.id).where(is_reached, Member.status == "left", is_absent(self.upload))
         self.session.execute(
             update(UnsentChange)
             .where(UnsentChange.status == "sent", UnsentChange.member_id.in_(gone))

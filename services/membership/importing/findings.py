@@ -1,20 +1,25 @@
 """Counts an import's warnings, questions and errors by cause, and translates them for display."""
 
 from collections import Counter
-from collections.abc import Iterable
-from typing import Any, TypedDict
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import Any, NotRequired, TypedDict
 
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import CATALOGUES
 from infra.domain.tree import Tree
 from services.membership.importing import schemas
+from services.membership.importing.files.fee_days import last_paid_day
 from services.membership.importing.files.findings import MAX_DETAIL_CHARACTERS, Finding
 from services.membership.member_details.vault import Vault
 
 MAX_DETAILS = 300
 MAX_UNKNOWN_UNITS = 20
 """The maximum number of unknown unit names that an import asks the uploader about."""
+
+MAX_OPEN_QUESTIONS = 20
+"""The most open questions that one preview lists. Further ones appear as these are answered."""
 
 MAX_EXAMPLES = 3
 MIN_WRONG_ROWS = 3
@@ -32,18 +37,30 @@ WRONG_COLUMN = (
 
 
 class Total(TypedDict):
-    """A summary of one warning, question or error across all the rows of an import."""
+    """A summary of one warning, question or error across all the rows of an import.
+
+    A question's `example` has the name in its first row, and that row's `detail`.
+    """
 
     first: dict[str, Any]
     rows: int
     details: dict[str, int]
+    example: NotRequired[tuple[str, str]]
 
 
 Totals = dict[str, Total]
 
 
-def add_row(totals: Totals, findings: Iterable[Finding], sign: int = 1) -> None:
-    """Count a row's warnings, questions and errors in `totals`. A `sign` of -1 subtracts them."""
+def add_row(
+    totals: Totals,
+    findings: Iterable[Finding],
+    sign: int = 1,
+    person: Mapping[str, Any] | None = None,
+) -> None:
+    """Count a row's warnings, questions and errors in `totals`. A `sign` of -1 subtracts them.
+
+    `person` has the row's values, from which a question takes the name in its example.
+    """
     counted = set()
     for finding in findings:
         key, detail = finding.key, finding.detail[:MAX_DETAIL_CHARACTERS]
@@ -51,8 +68,17 @@ def add_row(totals: Totals, findings: Iterable[Finding], sign: int = 1) -> None:
             unknown = sum(each.startswith("unknown_unit") for each in totals)
             if finding.cause == "unknown_unit" and unknown >= MAX_UNKNOWN_UNITS:
                 continue
+            if (
+                finding.is_open
+                and sum(each["first"]["is_open"] for each in totals.values()) >= MAX_OPEN_QUESTIONS
+            ):
+                continue
             totals[key] = Total(first=vars(finding) | {"detail": ""}, rows=0, details={})
+            if person and finding.choices:
+                names = (person.get(each) for each in ("name", "member_number", "email"))
+                totals[key]["example"] = next(filter(None, names), "?"), detail
         total = totals[key]
+        total["first"]["is_open"] |= finding.is_open
         total["rows"] += 0 if key in counted else sign
         counted.add(key)
         if detail and (detail in total["details"] or len(total["details"]) < MAX_DETAILS):
@@ -91,9 +117,14 @@ def describe_finding(
     """
     finding, catalogue = Finding(**total["first"]), CATALOGUES[language]["import"]
     texts = catalogue.get(f"{finding.cause}_{finding.field}") or catalogue[finding.cause]
+    texts = catalogue.get(texts.get("choices_of", ""), {}) | texts
     details = +Counter(total["details"] if finding.field or finding.choices else ())
     count = len(details) if texts.get("counts_details") and details else total["rows"]
-    values = {"count": count, "subject": finding.subject, "column": columns.get(finding.field, "")}
+    values = {
+        "count": count,
+        "subject": _subject(finding, texts),
+        "column": columns.get(finding.field, ""),
+    }
     is_most = total["rows"] >= MIN_WRONG_ROWS and total["rows"] * 2 > rows
     return schemas.ImportFinding(
         id=id_of(vault, finding.key),
@@ -111,11 +142,38 @@ def describe_finding(
         is_wrong_column=is_most and finding.cause in WRONG_COLUMN,
         choices=[
             schemas.ImportChoice(
-                value=each, label=_label(tree, texts, planned.get(each, each), language)
+                value=each,
+                label=_label(tree, texts, planned.get(each, each), language),
+                consequence=_consequence(texts, total, each, language),
             )
             for each in finding.choices
         ],
         answer=finding.answer,
+        is_open=finding.is_open,
+    )
+
+
+def _subject(finding: Finding, texts: dict[str, Any]) -> str:
+    """Return a question's subject, with words in place of the symbols for a date or no value."""
+    header, _, value = finding.subject.rpartition(": ")
+    words = texts.get("values", {}).get(value)
+    return f"{header}: {words}" if words else finding.subject
+
+
+def _consequence(texts: dict[str, Any], total: Total, choice: str, language: str) -> str | None:
+    """Say what a choice would mean for the first person whom the question concerns."""
+    consequences = texts.get("consequences", {})
+    text = consequences.get(choice) or consequences.get("other")
+    if not text or "example" not in total:
+        return None
+    name, detail = total["example"]
+    day = ""
+    if "{day}" in text:
+        last = last_paid_day(date.fromisoformat(detail), choice)
+        months = CATALOGUES[language]["mail_phrases"]["months"].split()
+        day = f"{last.day} {months[last.month - 1]} {last.year}"
+    return _fill(
+        text, language, name=name, day=day, choice=choice, cell=detail, mended=detail.title()
     )
 
 

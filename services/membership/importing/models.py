@@ -25,7 +25,7 @@ MANY_ENDED_RATIO = 10
 """An import needs extra confirmation if it would end at least one in this many memberships."""
 
 MANY_MISSING_RATIO = 5
-"""A file is flagged as incomplete if it omits over one in this many of the unit's members."""
+"""A file is flagged as incomplete if it omits over one in this many of the expected members."""
 
 WRONG_YEAR_RATIO, MIN_WRONG_FEES = 10, 3
 """Warn of a wrong year if one row in 10, and at least 3, have an implausible paid-until date."""
@@ -83,6 +83,9 @@ class Import(Acted, Replayable):
     Only the first `rows_listed` rows are shown and counted, and a job deletes the others. A file
     from the party's fee system is also checked to see which of Samtal's changes that system has
     recorded, and `rows_settled` is the last row checked.
+
+    Of the unit's `members`, `absent` have no row in the file. Of those, `missing` were expected to
+    have one, because the fee system knows them.
     """
 
     __tablename__ = "member_import"
@@ -100,7 +103,9 @@ class Import(Acted, Replayable):
     counts: Mapped[dict[str, int]] = mapped_column(JSON)
     members: Mapped[int]
     missing: Mapped[int] = mapped_column(default=0)
+    absent: Mapped[int] = mapped_column(default=0)
     wrong_fees: Mapped[int] = mapped_column(default=0)
+    open_questions: Mapped[int] = mapped_column(default=0)
     rows_settled: Mapped[int] = mapped_column(default=0)
     is_fees_only: Mapped[bool] = mapped_column(default=False)
     is_complete: Mapped[bool] = mapped_column(default=False)
@@ -135,7 +140,9 @@ class Import(Acted, Replayable):
 
     @property
     def lacks_many(self) -> bool:
-        return self.missing * MANY_MISSING_RATIO > self.members
+        covered = self.members - self.absent
+        lacks_expected = self.missing * MANY_MISSING_RATIO > covered + self.missing
+        return lacks_expected or self.absent >= max(covered, 1)
 
     @property
     def is_wrong_year(self) -> bool:
@@ -187,7 +194,7 @@ class Import(Acted, Replayable):
             )
         self.status, self.attempt, self.has_leftovers = status, self.attempt + 1, True
         self.rows_done, self.rows_listed, self.counts = 0, 0, {}
-        self.missing = self.wrong_fees = 0
+        self.missing = self.absent = self.wrong_fees = self.open_questions = 0
 
     def erase_file(self, *, may_stop: bool) -> None:
         """Mark the uploaded file for deletion, because a member who may be in it was erased.

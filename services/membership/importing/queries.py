@@ -9,7 +9,7 @@ from infra.database.queries import is_within
 from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
-from infra.spreadsheets.rejects import header_line, rejected_line
+from infra.spreadsheets.rejects import PROBLEM_COLUMN, header_line, rejected_line
 from infra.spreadsheets.tables import Row
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
@@ -93,6 +93,19 @@ def chosen_columns(details: Details) -> Columns:
         return {}
     pairs = zip(details["table"]["columns"], choices["fields"], strict=True)
     return {column["name"]: field or "" for column, field in pairs}
+
+
+def left_out_columns(details: Details, *, is_fees_only: bool) -> dict[str, str | None]:
+    """Map the columns that the uploader left out to the decisive field that each seems to hold.
+
+    The others map to None, and are searched for remarks, unless the file changes only fees.
+    """
+    decisive = details["table"]["decisive"]
+    return {
+        header: decisive.get(header)
+        for header, field in chosen_columns(details).items()
+        if not field and header != PROBLEM_COLUMN and (header in decisive or not is_fees_only)
+    }
 
 
 def list_findings(

@@ -124,8 +124,9 @@ class ImportResponse:
 
     `members` is the number of members in the unit, and `missing` counts those whom the file should
     have but lacks. `ends_many` warns that the file ends at least a tenth of the memberships, and
-    `lacks_many` that over a fifth are missing. `is_wrong_year` warns that at least a tenth of the
-    rows have a fee date that is earlier than the stored date, or years ahead.
+    `lacks_many` that it lacks over a fifth of the expected members, or half of all members.
+    `is_wrong_year` warns that at least a tenth of the rows have a fee date that is earlier than the
+    stored date, or years ahead. The import cannot be applied while it has `open_questions`.
 
     Only the uploader (`is_mine`) can continue the import. It is deleted at `expires_at`.
     """
@@ -148,6 +149,7 @@ class ImportResponse:
     missing: int
     lacks_many: bool
     is_wrong_year: bool
+    open_questions: int
     is_fees_only: bool
     is_complete: bool
     problem: ImportProblem | None
@@ -198,8 +200,11 @@ class ImportExample:
 
 @dataclass(frozen=True, kw_only=True)
 class ImportChoice:
+    """An answer to a question. `consequence` says what it would mean for one person in the file."""
+
     value: str
     label: str
+    consequence: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -209,6 +214,9 @@ class ImportFinding:
     Use `id` to list those rows, and `key` to answer a question with one of its `choices`. A row
     with a warning is imported without the faulty cell. `examples` are the most common values.
     `is_wrong_column` suggests a wrongly mapped column, because most rows have the fault.
+
+    A question that `is_open` has no safe default, and must be answered before the import is
+    applied. Its `answer` is then only the guess that the preview used.
     """
 
     id: str
@@ -223,6 +231,7 @@ class ImportFinding:
     is_wrong_column: bool
     choices: list[ImportChoice]
     answer: str | None
+    is_open: bool
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -68,7 +68,7 @@ def create_import(
         created_at=now,
         expires_at=now + RETENTION.uploads,
         **dict.fromkeys(("attempt", "rows", "rows_done", "rows_listed", "members"), 0),
-        **dict.fromkeys(("rows_settled", "missing", "wrong_fees"), 0),
+        **dict.fromkeys(("rows_settled", "missing", "absent", "wrong_fees", "open_questions"), 0),
         **acting_as(caller.subject),
     )
 
@@ -135,12 +135,19 @@ def start_preview(
     session: Session, tree: Tree, vault: Vault, upload: Import, request: schemas.PreviewRequest
 ) -> None:
     upload.require("read", "previewing", "previewed")
-    columns = upload.read_details(vault)["table"]["columns"]
+    table = upload.read_details(vault)["table"]
+    columns = table["columns"]
     if len(request.fields) != len(columns):
         raise invalid("fields", f"Send a field or null for each of the {len(columns)} columns.")
     _check_questions(request.answers)
     answers = recall(session, vault, upload.memory_key)["answers"] | request.answers
-    choices = {"fields": request.fields, "answers": answers}
+    fields = list(request.fields)
+    # The answer to read a column becomes its field, so that the uploader can leave it out again.
+    for n, column in enumerate(columns):
+        if answers.get(key := f"left_out:{column['name']}") == "read":
+            fields[n] = fields[n] or table["decisive"].get(column["name"])
+            del answers[key]
+    choices = {"fields": fields, "answers": answers}
     upload.update_details(vault, choices=choices, findings={}, new_units={})
     _check_fields(chosen_columns(upload.read_details(vault)), upload.fields)
     upload.restart("previewing")
@@ -157,7 +164,8 @@ def _check_questions(keys: Iterable[str]) -> None:
     for key in keys:
         cause, _, subject = key.partition(":")
         texts = TEXTS["import"].get(cause, {})
-        if "choices" not in texts or (subject and "{subject}" not in texts["title"]):
+        is_question = "choices" in texts or "choices_of" in texts
+        if not is_question or (subject and "{subject}" not in texts["title"]):
             text = "A key names no question. Use the `key` of a finding that has `choices`."
             raise invalid("answers", text)
 
@@ -179,6 +187,12 @@ def start_applying(
     if upload.status in ("applying", "applied"):
         return
     upload.require("previewed")
+    if upload.open_questions:
+        raise Conflict(
+            "import_has_open_questions",
+            "The file raises questions that have no safe default. Preview it again, with an answer "
+            "to each finding whose `is_open` is true.",
+        )
     ended = upload.counts.get("ended", 0)
     if upload.ends_many and request.ended != ended:
         text = (

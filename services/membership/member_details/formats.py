@@ -28,6 +28,7 @@ from infra.validation.partial_dates import (
 from infra.validation.text_fields import PatternText
 from services.membership.member_details.vault import PersonalData
 
+MAX_PADDED_DIGITS = 12
 MAX_EMAIL_LENGTH = 254
 SIMPLE_EMAIL = re.compile(r"(?=.{1,64}@)[a-z0-9]+(?:[._+-][a-z0-9]+)*@(?P<domain>[a-z0-9.-]+)\Z")
 """Matches simple e-mail addresses, which can skip the full validation for speed.
@@ -63,6 +64,14 @@ SEPARATORS = r"\s\u2010-\u2015\u2212\-"
 def normalise_personal_number(text: str) -> str:
     """Return a personal number in its standard format. Raises ValueError if it is invalid."""
     return PERSONAL_NUMBERS.normalise(text)
+
+
+def other_paddings(number: str) -> list[str]:
+    """Return the other ways to write a numeric member number, with more or fewer leading zeros."""
+    if not number.isdecimal():
+        return []
+    paddings = {number.lstrip("0").zfill(width) for width in range(1, MAX_PADDED_DIGITS + 1)}
+    return sorted(paddings - {number})
 
 
 def birth_date_of(birth_date: PartialDate | None, number: str | None) -> PartialDate | None:

@@ -193,7 +193,9 @@ def test_name_alone_makes_no_second_member(database: Database, vault: Vault, upl
 
 def test_wrong_column_is_named_with_its_rows(vault: Vault, upload) -> None:
     first = upload("Medlemsnr;Namn;Kommun;E-post", *(f"{n};Bo Ek;Lund;Gatan {n}" for n in "123"))
-    finding = first.preview().findings["unreadable:email"]
+    assert first.table.columns[3].field is None
+    fields = ["member_number", "name", "unit", "email"]
+    finding = first.preview(fields=fields).findings["unreadable:email"]
     assert finding.is_wrong_column
     with first.open() as (session, stored):
         query = schemas.ImportRowsQuery(finding=finding.id)

@@ -236,6 +236,25 @@ def test_import_on_terminal_waits_for_consent(running: Running, tmp_path: Path) 
     assert running.call("GET", "membership", "/members?unit=1270").json()["items"] == []
 
 
+def test_script_stops_at_open_question_and_prints_its_flag(
+    running: Running, tmp_path: Path
+) -> None:
+    path, year = tmp_path / "paid.csv", clock.today().year - 1
+    path.write_text(f"Medlemsnr;Namn;Kommun;Inbetald\nD-1;Dag Betalsson;1275;{year}-12-19\n")
+
+    def fees() -> list[str]:
+        members = running.call("GET", "membership", "/members?unit=1275").json()["items"]
+        return [each["paid_until"] for each in members]
+
+    lines = run_import(running, "members", path, ok=False)
+    (line,) = (each for each in lines if "--answer paid_day:Inbetald=until" in each)
+    assert line.endswith(f"Dag Betalsson will have paid until 19 December {year}.")
+    assert fees() == []
+
+    run_import(running, "members", path, "--answer", "paid_day:Inbetald=year_end")
+    assert fees() == [f"{year}-12-31"]
+
+
 def test_unreadable_file_names_the_option_that_helps(running: Running) -> None:
     lines = run_import(running, "members", SAVED / "members.xlsx", "--sheet", "Nej", ok=False)
     assert lines[-1] == "The option is --sheet."

@@ -10,7 +10,7 @@ import { load } from "../../parts/loading.js";
 import { reportFailure } from "../../parts/notice.js";
 import { personQuery } from "../../parts/pickers.js";
 import { MAIL_LISTS, readWords } from "../../subjects/mail/selection.js";
-import { looksLikePersonalNumber } from "../../subjects/members/personal_numbers.js";
+import { asPersonalNumber, looksLikePersonalNumber } from "../../subjects/members/personal_numbers.js";
 /** @import { Context } from "../../types.js" */
 import { PURPOSES } from "../../subjects/members/purposes.js";
 import { compareTexts } from "../../texts/formats.js";
@@ -128,7 +128,16 @@ export class MemberList {
 
   /** Null means that the text cannot be searched for. @returns {Promise<Rows | null>} */
   async #search() {
-    const details = this.#numberQuery() ?? personQuery(this.text);
+    const rows = await this.#searchFor(this.#numberQuery() ?? personQuery(this.text));
+    const number = this.may("membership:personal") && !rows?.items.length && asPersonalNumber(this.text);
+    return (number ? await this.#searchFor({ personal_number: number }) : null) ?? rows;
+  }
+
+  /**
+   * @param {Partial<Record<"name" | "email" | "phone" | "personal_number" | "member_number", string>> | null} details
+   * @returns {Promise<Rows | null>}
+   */
+  async #searchFor(details) {
     if (!details || !("name" in details || this.may("membership:contacts"))) return null;
     try {
       const body = { ...details, unit: this.unit.code };

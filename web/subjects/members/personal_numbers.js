@@ -6,6 +6,16 @@ import { programme } from "../../texts/programme.js";
 export const formatPersonalNumber = (number) => number.replace(/^((?:19|20)\d{6})(\d{4})$/, "$1-$2");
 
 /**
+ * Returns a search text's digits if they could be a birth date and four more, however they are grouped, or else null.
+ * Ten such digits can also be a telephone number.
+ * @param {string} text
+ */
+export function asPersonalNumber(text) {
+  const plain = text.replace(/[\s./\u2010-\u2015-]/g, "");
+  return programme.country.personal_number && /^(19|20)?\d\d[01]\d{3}\+?\d{4}$/.test(plain) ? plain : null;
+}
+
+/**
  * Whether a search text is more likely a personal number than a telephone or member number.
  * @param {string} text
  */

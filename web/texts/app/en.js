@@ -1219,6 +1219,8 @@ export default {
   "import.stop.about": "The rows that are already imported stay in the register. The rest are not imported.",
   "import.problem.not_a_table":
     "The file is not a spreadsheet. Save the list of members as .xlsx or CSV, and upload that.",
+  "import.problem.bank_file":
+    "The file lists bank transactions, which belong in the fee system. Read it in there. Then import the fee system's list of members, which says until when each has paid.",
   "import.problem.damaged": "The file is damaged or has a password. Save a new copy without a password.",
   "import.problem.empty": "There are no rows to import. Choose the file or the sheet with the list of members.",
   "import.problem.encoding":
@@ -1260,6 +1262,11 @@ export default {
   "import.some_fit": "{good} of {all} can be imported",
   "import.apply_members": { one: "Import 1 member", other: "Import {count} members" },
   "import.apply_rows": { one: "Import 1 row", other: "Import {count} rows" },
+  "import.open_questions": {
+    one: "Answer one question below before you import the file.",
+    other: "Answer {count} questions below before you import the file.",
+  },
+  "import.choose_answer": "Choose an answer",
   "import.questions": { one: "Check one choice", other: "Check {count} choices" },
   "import.warning": "This is left out. The people are imported anyway.",
   "import.warning.done": "This was left out",
@@ -1334,8 +1341,11 @@ export default {
   "import.field.unit": "{Branch.place} or unit",
   "import.field.joined_on": "Joining day",
   "import.field.left_on": "Leaving day",
-  "import.field.reason": "Reason for leaving",
+  "import.field.reason": "Status, or reason for leaving",
   "import.field.paid_until": "Paid until",
+  "import.field.refuses_mail": "Wants mail, or not",
+  "import.field.refuses_calls": "Wants calls, or not",
+  "import.field.has_bounced": "E-mail address bounces",
   "import.field.source": "How recruited",
   "import.field.recruited_by": "Recruited by",
   "import.field.interests": "Interests",
@@ -2635,6 +2645,15 @@ export default {
     "Joined by themselves and is not confirmed. Sees only open activities and courses, and gets no mailings. A payment or a welcome call also confirms.",
   "person.bounced":
     "Mail to this person has come back several times, so we have stopped sending it. Ask whether the address is right.",
+  "person.opt_out": "Record an opt-out",
+  "person.opt_out_about": "The member has asked for no mail or no calls.",
+  "person.opt_out_what": "What has the member declined?",
+  "person.opt_out_mail": "Mailings, invitations and reminders",
+  "person.opt_out_calls": "Calls",
+  "person.opt_out_consequence":
+    "Only the member can turn these on again, on their own pages. Sign-in codes and confirmations are still sent.",
+  "person.opt_out_done": "The opt-out is recorded.",
+  "person.opt_out_none": "Tick at least one.",
   "person.remove_bounce": "Send mail again",
   "person.remove_bounce_consequence":
     "Do this if you know that the address works. If mail keeps coming back, we stop again.",

@@ -1209,6 +1209,8 @@ export default {
   "import.stop.about": "De rader som redan är inlästa ligger kvar i registret. Resten läses inte in.",
   "import.problem.not_a_table":
     "Filen är inget kalkylblad. Spara medlemslistan som .xlsx eller CSV, och ladda upp den.",
+  "import.problem.bank_file":
+    "Filen innehåller banktransaktioner, och de hör hemma i avgiftssystemet. Läs in den där. Läs sedan in avgiftssystemets medlemslista här, som visar till när var och en har betalat.",
   "import.problem.damaged": "Filen är skadad eller har lösenord. Spara en ny kopia utan lösenord.",
   "import.problem.empty": "Här finns inga rader att läsa in. Välj den fil eller det blad som har medlemslistan.",
   "import.problem.encoding":
@@ -1250,6 +1252,11 @@ export default {
   "import.some_fit": "{good} av {all} kan läsas in",
   "import.apply_members": { one: "Läs in 1 medlem", other: "Läs in {count} medlemmar" },
   "import.apply_rows": { one: "Läs in 1 rad", other: "Läs in {count} rader" },
+  "import.open_questions": {
+    one: "Svara på en fråga nedan innan du läser in filen.",
+    other: "Svara på {count} frågor nedan innan du läser in filen.",
+  },
+  "import.choose_answer": "Välj ett svar",
   "import.questions": { one: "Kontrollera ett val", other: "Kontrollera {count} val" },
   "import.warning": "Det här hoppas över. Personerna läses in ändå.",
   "import.warning.done": "Det här hoppades över",
@@ -1324,8 +1331,11 @@ export default {
   "import.field.unit": "{Branch.place} eller enhet",
   "import.field.joined_on": "Inträdesdag",
   "import.field.left_on": "Utträdesdag",
-  "import.field.reason": "Orsak till utträde",
+  "import.field.reason": "Status eller orsak till utträde",
   "import.field.paid_until": "Betald till",
+  "import.field.refuses_mail": "Vill ha mejl eller inte",
+  "import.field.refuses_calls": "Vill bli uppringd eller inte",
+  "import.field.has_bounced": "E-postadressen studsar",
   "import.field.source": "Värvningssätt",
   "import.field.recruited_by": "Värvad av",
   "import.field.interests": "Intressen",
@@ -2616,6 +2626,15 @@ export default {
     "Har gått med själv och är inte bekräftad. Ser bara öppna möten och kurser, och får inga utskick. En betalning eller en välkomstringning bekräftar också.",
   "person.bounced":
     "Mejl till personen har kommit tillbaka flera gånger, så vi har slutat skicka. Fråga om adressen stämmer.",
+  "person.opt_out": "Notera nej till kontakt",
+  "person.opt_out_about": "Medlemmen har bett att slippa mejl eller att bli uppringd.",
+  "person.opt_out_what": "Vad har medlemmen tackat nej till?",
+  "person.opt_out_mail": "Utskick, inbjudningar och påminnelser",
+  "person.opt_out_calls": "Att bli uppringd",
+  "person.opt_out_consequence":
+    "Bara medlemmen kan slå på det igen, på sina egna sidor. Inloggningskoder och bekräftelser skickas fortfarande.",
+  "person.opt_out_done": "Medlemmens nej är noterat.",
+  "person.opt_out_none": "Kryssa i minst ett val.",
   "person.remove_bounce": "Skicka mejl igen",
   "person.remove_bounce_consequence":
     "Gör det om du vet att adressen fungerar. Om mejlen fortsätter komma tillbaka slutar vi igen.",

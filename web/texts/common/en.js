@@ -300,6 +300,8 @@ export default {
   "refusal.id_reserved": "The message could not be saved. Reload the page and try again.",
   "refusal.import_applied": "The import has already changed the register. Upload a new file to change more.",
   "refusal.import_ends_many_memberships": "The file ends many memberships. Reload the page, and confirm their number.",
+  "refusal.import_has_open_questions":
+    "The file raises questions that need an answer. Reload the page, and answer them.",
   "refusal.import_file_unusable":
     "The file was unreadable, or was deleted because a member was erased. Upload a new file.",
   "refusal.import_year_unchecked": "The file seems to be for another year. Confirm that it is the right file.",

@@ -305,6 +305,7 @@ export default {
   "refusal.id_reserved": "Utskicket gick inte att spara. Ladda om sidan och försök igen.",
   "refusal.import_applied": "Inläsningen har redan ändrat registret. Ladda upp en ny fil för att ändra mer.",
   "refusal.import_ends_many_memberships": "Filen avslutar många medlemskap. Ladda om sidan och bekräfta antalet.",
+  "refusal.import_has_open_questions": "Filen väcker frågor som måste besvaras. Ladda om sidan och svara på dem.",
   "refusal.import_file_unusable":
     "Filen gick inte att läsa, eller togs bort när en medlem raderades. Ladda upp en ny fil.",
   "refusal.import_year_unchecked": "Filen verkar gälla ett annat år. Bekräfta att det är rätt fil.",

@@ -2,7 +2,7 @@
 
 import re
 import tomllib
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import combinations, pairwise
 from pathlib import Path
 
@@ -14,6 +14,7 @@ from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.rejects import PROBLEM_COLUMN
 from infra.spreadsheets.sheets import IsHeader
 from infra.spreadsheets.tables import Row
+from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.files.spellings import WORDS, expand, fold_words
 
 NAME_PARTS = ("first_name", "last_name")
@@ -27,7 +28,7 @@ HEADERS: dict[str, list[str]] = {
 }
 """Alternative column headers for each field. The field's own name always matches."""
 
-REPEATABLE = ("email", "phone", "paid_until", "roles", "reason")
+REPEATABLE = ("email", "phone", "paid_until", "roles", *MEANING_FIELDS)
 """The fields that several columns may map to, such as two columns of phone numbers."""
 
 MIN_LIKENESS = 85
@@ -48,15 +49,31 @@ def header_test(fields: Collection[str], chosen: Columns) -> IsHeader:
     return lambda text: text in chosen or _normalise(text) in known
 
 
-def propose_columns(headers: Sequence[str], fields: Collection[str], chosen: Columns) -> Columns:
+def propose_columns(
+    headers: Sequence[str],
+    fields: Collection[str],
+    chosen: Columns,
+    fits: Callable[[str, str, bool], bool] = lambda *_: True,
+) -> Columns:
     """Propose a mapping from column headers to field names.
 
     The user's own mapping, `chosen`, takes priority. The remaining headers are matched by name. A
     field that is already taken is not proposed again.
+
+    `fits` says whether a column's values allow a field. It gets the header, the field, and whether
+    the header is known to mean that field, as opposed to resembling one that does.
     """
     known = _fields_by_header(fields)
-    columns = {name: chosen[name] for name in headers if name in chosen}
-    guesses = {name: guess for name in headers if (guess := _guess(name, known))}
+    columns = {
+        name: chosen[name]
+        for name in headers
+        if name in chosen and (not chosen[name] or fits(name, chosen[name], True))
+    }
+    guesses = {
+        name: guess
+        for name in headers
+        if (guess := _guess(name, known)) and (not guess[1] or fits(name, guess[1], guess[0] <= 1))
+    }
     # Match first and last names first, so that a "Member" column is not taken for the full name.
     for name in sorted(
         guesses, key=lambda name: (guesses[name][1] not in NAME_PARTS, guesses[name])
@@ -79,6 +96,9 @@ def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
         return 2, "reason"
     if re.fullmatch(r"20\d\d", text) and "paiduntil" in known:
         return 2, "paid_until"
+    # A header such as "Unpaid" resembles one that means the opposite.
+    if WORDS["opposite"].search(fold_words(header)):
+        return None
     # A year or a remark in brackets says nothing about the field.
     bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))
     if match := process.extractOne(bare, list(known), scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS):

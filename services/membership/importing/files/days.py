@@ -63,15 +63,18 @@ class Days:
         self._questions: dict[str, Finding] = {}
         for shape, orders in fits.items():
             choices = [order for order, _ in orders.most_common()]
-            question = ask(answers, Finding(shape, choices=choices))
+            question = ask(answers, Finding(shape, choices=choices, is_open=True))
             self._orders[shape] = str(question.answer)
             if list(orders.values()).count(counts[shape]) != 1:
                 self._questions[shape] = question
 
-    def read(self, text: str, findings: list[Finding], years_ahead: int = 0) -> Day:
+    def read(
+        self, text: str, findings: list[Finding], years_ahead: int = 0, *, is_fee: bool = False
+    ) -> Day:
         """Parse a date, or raise ValueError.
 
-        A two-digit year is read as a year that is at most `years_ahead` years in the future.
+        A two-digit year is read as a year that is at most `years_ahead` years in the future. If the
+        order of day and month is unclear in a date that `is_fee`, the uploader must choose it.
         """
         if self._lacks_zeros and re.fullmatch(r"\d{5}", text):
             text = f"0{text}"
@@ -79,7 +82,8 @@ class Days:
             day = Day(date.fromisoformat(text))
         elif readings := _read_in_each_order(text, years_ahead):
             if question := self._questions.get(_shape(text)):
-                findings.append(Finding(**vars(question) | {"detail": text}))
+                is_open = is_fee and question.is_open
+                findings.append(Finding(**vars(question) | {"detail": text, "is_open": is_open}))
             if (order := self._orders.get(_shape(text), "")) not in readings:
                 raise ValueError("another order")
             day = Day(readings[order])

@@ -17,6 +17,9 @@ class Finding:
 
     `cause` selects the translated message, and `detail` is an example to show. `subject` is what a
     question is about, such as a misspelt unit name.
+
+    A question `is_open` if it has no safe default and the uploader has not answered it. The preview
+    then uses its first choice, but the import cannot be applied.
     """
 
     cause: str
@@ -25,6 +28,7 @@ class Finding:
     subject: str = ""
     choices: Sequence[str] = ()
     answer: str | None = None
+    is_open: bool = False
 
     @property
     def key(self) -> str:
@@ -34,11 +38,9 @@ class Finding:
 
 def ask(answers: Mapping[str, str], question: Finding) -> Finding:
     """Return the question with the uploader's answer from `answers`, or else its first choice."""
-    answer = answers.get(question.key)
-    proposed = question.choices[0]
-    return Finding(
-        **vars(question) | {"answer": answer if answer in question.choices else proposed}
-    )
+    if (answer := answers.get(question.key)) in question.choices:
+        return Finding(**vars(question) | {"answer": answer, "is_open": False})
+    return Finding(**vars(question) | {"answer": question.choices[0]})
 
 
 class Rejected(Invalid):
@@ -47,3 +49,5 @@ class Rejected(Invalid):
     def __init__(self, cause: str, field: str, text: str, example: str = "") -> None:
         super().__init__("The row is rejected.", {field: [text]})
         self.cause, self.example = cause, example
+        self.questions: Sequence[Finding] = ()
+        """The questions whose answers led to the rejection."""

@@ -13,11 +13,18 @@ from infra.spreadsheets.cells import restore
 from infra.spreadsheets.fields import convert
 from infra.validation.partial_dates import first_day, with_precision
 from infra.validation.schema import schema_of
-from services.membership.importing.files import spellings
+from services.membership.importing.files import fee_days, meanings, spellings
 from services.membership.importing.files.days import Day, Days
 from services.membership.importing.files.findings import SKIP, Finding, ask
-from services.membership.importing.files.spellings import WORDS, fold_words
-from services.membership.importing.rows.schemas import FIELD_TYPES, RegisterRow
+from services.membership.importing.files.meanings import (
+    DEPARTURES,
+    EFFECTS,
+    MEANING_FIELDS,
+    NOTHING,
+    Reading,
+)
+from services.membership.importing.files.spellings import WORDS, fold_header, fold_words
+from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, FIELD_TYPES, RegisterRow
 from services.membership.member_details.schemas import UnionRequest
 
 FIELDS = schema_of(RegisterRow).fields | {
@@ -25,7 +32,7 @@ FIELDS = schema_of(RegisterRow).fields | {
 }
 FIELDS |= dict.fromkeys(("first_name", "last_name", "care_of"), FIELDS["name"])
 
-OFTEN_EMPTY = ("left_on", "reason", "union.organisation", "care_of", "affiliations")
+OFTEN_EMPTY = ("left_on", "union.organisation", "care_of", "affiliations")
 """The columns in which a dash or a "no" is read as an empty cell, without a warning."""
 
 SEVERAL = {
@@ -38,7 +45,6 @@ POSTAL_LINE = re.compile(r"(\d[\d ]{2,6}\d) (\D{3,})")
 WHOLE_ADDRESS = re.compile(rf"(.+), ?{POSTAL_LINE.pattern}")
 YEARS = re.compile(r"\b20\d\d\b")
 MAX_YEARS_PAID = 10
-MIN_ABBREVIATION = 3
 
 EPOCH = date(1970, 1, 1)
 """The date that many programs write in place of an unknown date."""
@@ -51,12 +57,20 @@ class Cells:
         self.values: dict[str, Any] = {}
         self.findings: list[Finding] = []
         self._days, self._answers = days, answers
+        self._has_fee_end = self._is_unpaid = False
 
     def read(self, field: str, text: str, header: str) -> None:
-        if field == "reason" and self._read_status(text, header):
+        # A mark in place of a leaving date says only that the person has left.
+        if field in MEANING_FIELDS or (field == "left_on" and WORDS["marked"].fullmatch(text)):
+            self._read_meaning("reason" if field == "left_on" else field, text, header)
             return
         if field.endswith("name") and WORDS["dead"].search(text):
             self.values["reason"], text = "death", WORDS["dead"].sub("", text).strip()
+        if field.endswith("name") and "(" in text:
+            self.read_left_out(None, text.partition("(")[2], header)
+        if field.endswith("name") and text.isupper() and re.search(r"\w\w", text):
+            question = Finding("capitals", "name", text, choices=["mend", "keep"])
+            text = text.title() if self._ask(question) == "mend" else text
         if field in OFTEN_EMPTY and WORDS["nothing"].fullmatch(text):
             return
         try:
@@ -67,6 +81,26 @@ class Cells:
                 READERS.get(field, Cells.read_plain)(self, field, text)
         except (ValueError, OverflowError, ValidationError):
             self.findings.append(Finding("unreadable", field, text))
+            if field == "left_on":
+                reading = Reading(
+                    fold_words(text)[: meanings.MAX_VALUE_CHARACTERS], "left", "doubtful"
+                )
+                self._settle("meaning", "reason", header, reading)
+
+    def read_left_out(self, field: str | None, text: str, header: str) -> None:
+        """Ask about a cell in a column that is left out, if it could change the person's standing.
+
+        `field` is the field that the column seems to hold, or None for free text such as notes.
+        """
+        if field is None:
+            for remark in meanings.find_remarks(text):
+                self._settle("remark", "reason", header, remark, text)
+        elif (
+            text
+            if field == "paid_until"
+            else self._matters(meanings.interpret(field, header, text))
+        ):
+            self._ask(Finding("left_out", field, text, header, ["ignore", "read"], is_open=True))
 
     def combine(self) -> None:
         """Combine the cells that form one field, such as the first and the last name."""
@@ -80,6 +114,13 @@ class Cells:
         # A departure before the joining date means that the person has since rejoined.
         if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
             self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
+        if self._is_unpaid and values.get("paid_until", date.min) >= clock.today():
+            day = str(values["paid_until"])
+            question = Finding(
+                "unpaid_period", "paid_until", day, choices=[SKIP, "until"], is_open=True
+            )
+            if self._ask(question) == SKIP:
+                del values["paid_until"]
         if care_of := values.pop("care_of", None):
             street = values.pop("street", "")
             care_of = WORDS["care_of"].sub("", care_of).strip()
@@ -92,15 +133,44 @@ class Cells:
         if {"organisation", "consent_at"} <= union.keys():
             values["union"] = union
 
-    def _read_status(self, text: str, header: str) -> bool:
-        """Read a yes or no that says whether the person is a member. Returns True if handled."""
-        if WORDS["still_member"].fullmatch(fold_words(header)):
-            if WORDS["denial"].search(text):
-                self.values["has_left"] = True
-                return True
-            return bool(WORDS["yes"].fullmatch(text))
-        # The status "unpaid" means that the fee is late, and not that the member has left.
-        return bool(WORDS["status"].search(header) and WORDS["no"].fullmatch(text))
+    def _read_meaning(self, field: str, text: str, header: str) -> None:
+        reading = meanings.interpret(field, header, text)
+        if reading == meanings.HARMLESS:
+            self._is_unpaid |= bool(text and WORDS["unpaid"].fullmatch(text))
+            return
+        if field == "reason" and "left_on" in self.values and reading.certainty == "doubtful":
+            # The leaving date shows that the person has left, so only the reason is unknown.
+            if meanings.read_header(field, header)[1] and reading.meaning == NOTHING:
+                self.findings.append(Finding("unreadable", field, text))
+            return
+        meaning = self._settle("meaning", field, header, reading)
+        if meaning in DEPARTURES and reading.value == meanings.ANY_DATE:
+            self.read("left_on", text, header)
+
+    def _matters(self, reading: Reading) -> bool:
+        """Return whether a cell may say something that the row's other cells have not said."""
+        if reading.meaning in DEPARTURES and reading.meaning != "death":
+            return self.values.keys().isdisjoint(DEPARTURE_FIELDS)
+        effect = EFFECTS[reading.meaning]
+        return (
+            not effect.items() <= self.values.items() if effect else reading.certainty != "certain"
+        )
+
+    def _settle(self, cause: str, field: str, header: str, reading: Reading, text: str = "") -> str:
+        """Store what a cell means, after asking the uploader unless it is certain. Returns that."""
+        meaning = reading.meaning
+        if reading.certainty == "doubtful" and not self._matters(reading):
+            return NOTHING
+        if reading.certainty != "certain":
+            choices = [*dict.fromkeys((meaning, NOTHING, MEANING_FIELDS[field], *EFFECTS))]
+            subject, is_open = f"{header}: {reading.value}", reading.certainty == "doubtful"
+            meaning = str(self._ask(Finding(cause, field, text, subject, choices, is_open=is_open)))
+        if meaning == "paid":
+            self.values.setdefault("paid_until", date(clock.today().year, 12, 31))
+        # The first reason for leaving is kept, unless another column says that the person is dead.
+        if meaning == "death" or "reason" not in EFFECTS[meaning].keys() & self.values.keys():
+            self.values |= EFFECTS[meaning]
+        return meaning
 
     def _ask(self, question: Finding) -> str | None:
         self.findings.append(ask(self._answers, question))
@@ -153,7 +223,7 @@ class Cells:
             self.read_plain(field, text)
 
     def read_day(self, field: str, text: str) -> None:
-        day = self._days.read(text, self.findings)
+        day = self._days.read(text, self.findings, years_ahead=int(field == "joined_on"))
         if field == "joined_on" and day == Day(EPOCH):
             raise ValueError("a placeholder")
         if field == "left_on":
@@ -171,43 +241,62 @@ class Cells:
             self.read_day(field, text)
 
     def read_paid(self, text: str, header: str) -> None:
-        """Parse a cell about a paid fee into `paid_until`. With several cells, the latest wins."""
-        if WORDS["no"].fullmatch(text):
-            return
+        """Parse a cell about a paid fee into `paid_until`. With several cells, the latest wins.
+
+        A mark or a day of payment is ignored if an earlier cell has said when the period ends.
+        """
         years, this_year = YEARS.findall(header), clock.today().year
+        if WORDS["no"].fullmatch(text):
+            self._is_unpaid |= not years and any(map(str.isalpha, text))
+            return
+        is_end = bool(WORDS["until"].search(fold_header(header)))
+        if self._has_fee_end and not (is_end or years):
+            return
         if len(listed := YEARS.findall(text)) > 1:
             text = max(listed)
         # Unless the header names a year, 25 means the year 2025 and not an amount.
-        if not years and re.fullmatch(r"\d\d", text) and int(text) <= this_year % 100 + 2:
-            text = f"20{text}"
+        is_short = (
+            not years
+            and text.isdecimal()
+            and len(text) == len("25")
+            and int(text) <= this_year % 100 + 2
+        )
+        text = f"20{text}" if is_short else text
         day: date | None
         if WORDS["yes"].fullmatch(text):
             choices = [*map(str, (this_year, this_year - 1, this_year + 1)), SKIP]
-            question = Finding("paid_mark", "paid_until", text, choices=choices)
+            question = Finding("paid_mark", "paid_until", text, choices=choices, is_open=True)
             year = max(years) if years else self._ask(question)
             day = None if year == SKIP else date(int(str(year)), 12, 31)
         else:
-            read = self._days.read(text, self.findings, MAX_YEARS_PAID)
+            read = self._days.read(text, self.findings, MAX_YEARS_PAID, is_fee=not years)
             # If the header names a year, a date in the cell is the day of that year's payment.
             day = date(int(max(years)), 12, 31) if years else read.last
-            question = Finding("paid_year", "paid_until", text, choices=["year_end", SKIP])
-            if read.precision == "year" and self._ask(question) == SKIP:
-                day = None
+            if read.precision == "year":
+                choices = ["year_end", SKIP]
+                question = Finding(
+                    "paid_year", "paid_until", text, choices=choices, is_open=is_short
+                )
+                day = None if self._ask(question) == SKIP else day
+            elif not (years or is_end):
+                day = self._read_fee_day(read.last, header)
         if day:
+            self._has_fee_end |= is_end
             self.values["paid_until"] = max(day, self.values.get("paid_until", day))
 
-    def read_reason(self, field: str, text: str) -> None:
-        if WORDS["member"].fullmatch(text):
-            return
-        words = fold_words(text)
-        if words in spellings.REASONS:
-            self.values[field] = spellings.REASONS[words]
-        elif WORDS["left"].fullmatch(text):
-            self.values["has_left"] = True
-        elif len(short := re.split(r" \d", words)[0]) >= MIN_ABBREVIATION:
-            self._store(field, spellings.expand(short, spellings.REASONS) or text)
-        else:
-            raise ValueError("no reason")
+    def _read_fee_day(self, day: date, header: str) -> date | None:
+        """Return the last day that is paid, for a date whose header does not say that it is so."""
+        is_payment = WORDS["payment"].search(fold_header(header))
+        # Nobody has paid on a future day, and 31 December ends the period in either reading.
+        if day > clock.today() or (is_payment and (day.month, day.day) == (12, 31)):
+            return day
+        choices = [*fee_days.READINGS, SKIP] if is_payment else ["until", "left", SKIP]
+        answer = str(
+            self._ask(Finding("paid_day", "paid_until", str(day), header, choices, is_open=True))
+        )
+        if answer == "left":
+            self.values.setdefault("left_on", day)
+        return fee_days.last_paid_day(day, answer) if answer in fee_days.READINGS else None
 
     def read_gender(self, field: str, text: str) -> None:
         known = (gender for gender in ("woman", "man", "other") if WORDS[gender].fullmatch(text))
@@ -231,7 +320,6 @@ READERS: dict[str, Callable[[Cells, str, str], None]] = {
     "name": Cells.read_name,
     "member_number": Cells.read_number,
     "union.consent_at": Cells.read_consent,
-    "reason": Cells.read_reason,
     "gender": Cells.read_gender,
     "language": Cells.read_language,
 }

@@ -15,11 +15,12 @@ from infra.validation.schema import load
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.findings import Finding, Rejected
+from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.files.member_cells import Cells
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.roles import read_roles
-from services.membership.importing.files.spellings import WORDS
+from services.membership.importing.files.spellings import WORDS, fold_header
 from services.membership.importing.rows.schemas import (
     DEPARTURE_FIELDS,
     FIELD_TYPES,
@@ -32,6 +33,7 @@ from services.membership.member_details.formats import fold_name
 from services.membership.member_details.schemas import UnionRequest
 
 DATE_FIELDS = [name for name, kind in FIELD_TYPES.items() if kind == "date"]
+MAX_DITTO_CHARACTERS = 6
 PLACE_FIELDS = ("unit", "association", "roles", "role_unit")
 
 PARSERS: dict[str, Callable[[Any], Any]] = {
@@ -45,14 +47,23 @@ PARSERS: dict[str, Callable[[Any], Any]] = {
 
 
 class MemberRows:
-    """Validates the rows of an imported file of members."""
+    """Validates the rows of an imported file of members.
+
+    `left_out` maps the columns that are not imported, but must be checked, to the field that each
+    seems to hold, or to None for free text.
+    """
 
     def __init__(
-        self, table: Table, columns: Columns, places: Places, answers: Mapping[str, str]
+        self,
+        table: Table,
+        columns: Columns,
+        places: Places,
+        answers: Mapping[str, str],
+        left_out: Mapping[str, str | None],
     ) -> None:
         self._table, self._columns, self._places, self._answers = table, columns, places, answers
-        # Of two telephone numbers, the mobile one is kept.
-        headers = sorted(columns, key=lambda header: not WORDS["mobile"].search(header))
+        self._left_out = left_out
+        headers = sorted(columns, key=lambda header: _reading_order(header, columns[header]))
         self._plain = [(h, columns[h]) for h in headers if columns[h] not in ("", *PLACE_FIELDS)]
         self._headers = {
             field: [header for header in columns if columns[header] == field]
@@ -80,7 +91,10 @@ class MemberRows:
             except Rejected as rejection:
                 values, fields = {}, [] if row.problem else list(rejection.errors)
                 problem = row.problem or describe_errors("", rejection.errors)
-                findings = [Finding(rejection.cause, detail=rejection.example)]
+                findings = [
+                    Finding(rejection.cause, detail=rejection.example),
+                    *rejection.questions,
+                ]
                 content |= {"fields": fields, "problem": problem}
             content |= {"values": values, "findings": findings}
             unit = values.get("unit", "")
@@ -97,14 +111,14 @@ class MemberRows:
         above: dict[str, str] = {}
         for row in self._table.records():
             for header, text in row.cells.items():
-                if text and WORDS["ditto"].fullmatch(text):
+                if 0 < len(text) <= MAX_DITTO_CHARACTERS and WORDS["ditto"].fullmatch(text):
                     row.cells[header] = above.get(header, "")
             above = row.cells
             yield row
 
     def _survey(self) -> tuple[Days, list[Row]]:
         """Pre-scan the file. Returns a parser for its date format, and the rows that list roles."""
-        dated = [header for header, field in self._plain if field in DATE_FIELDS]
+        dated = [header for header, field in self._plain if field in (*DATE_FIELDS, "reason")]
         pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
         for row in self._records():
             if not row.problem:
@@ -144,8 +158,11 @@ class MemberRows:
     def _read_cells(self, row: Row) -> Cells:
         cells = Cells(self._days, self._answers)
         for header, field in self._plain:
-            if text := row.cells[header]:
+            if (text := row.cells[header]) or field in MEANING_FIELDS:
                 cells.read(field, text, header)
+        for header, seems in self._left_out.items():
+            if (text := row.cells[header]) or seems:
+                cells.read_left_out(seems, text, header)
         cells.combine()
         return cells
 
@@ -164,6 +181,10 @@ class MemberRows:
             cause = "protected" if row.problem == DROPPED else "hidden" if is_hidden else "broken"
             raise Rejected(cause, "body", row.problem)
         cells = self._read_cells(row)
+        if "is_outsider" in cells.values:
+            rejection = Rejected("not_member", "reason", "The person is no member. Remove the row.")
+            rejection.questions = [each for each in cells.findings if each.answer == "not_member"]
+            raise rejection
         values, place = cells.values, self._places.of(*self._unit_cells(row))
         details = values.keys() - {"name", "is_name_partial"}
         is_person = "name" in values and (details or any(self._unit_cells(row)))
@@ -202,6 +223,16 @@ class MemberRows:
     def _claim(self, role: Mapping[str, Any], place: Place) -> tuple[str, str | None]:
         home = self._places.branch_of(place.unit) if role.get("level") == "branch" else place.unit
         return role["role"], role.get("unit", home)
+
+
+def _reading_order(header: str, field: str) -> int:
+    """Rank a column. A mobile number and a fee's end date win by coming first.
+
+    A status comes last, because the other cells may have settled what it leaves unclear.
+    """
+    if field in MEANING_FIELDS:
+        return 2
+    return 0 if WORDS["mobile"].search(header) or WORDS["until"].search(fold_header(header)) else 1
 
 
 class Person(NamedTuple):

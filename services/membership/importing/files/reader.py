@@ -6,24 +6,20 @@ gets a Task as a line of JSON, followed by the file. It writes messages as lines
 
 import resource
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from itertools import islice
 from typing import Any, NotRequired, TypedDict
 
 import orjson
 
-from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.files import MemoryFile
 from infra.spreadsheets.lists import name_rows
 from infra.spreadsheets.tables import IS_HEADER, IS_TOTAL, Layout, Table, find_table, read_sheets
-from services.membership.importing.files.columns import (
-    OTHER_PERSON,
-    Columns,
-    header_test,
-    propose_columns,
-)
+from services.membership.importing.files import bank_files
+from services.membership.importing.files.column_values import judge_columns
+from services.membership.importing.files.columns import Columns, header_test
 from services.membership.importing.files.protected_rows import read_copy, screened_copy
 
 MAX_MEMORY_BYTES = 320 * 2**20
@@ -32,17 +28,12 @@ MAX_MEMORY_BYTES = 320 * 2**20
 
 MAX_CPU_SECONDS = 600
 MAX_ROWS = 200_000
-MAX_COLUMNS = 200
+MAX_COLUMNS = 500
 MAX_ROW_CHARACTERS = 10_000
 MAX_CELL_CHARACTERS = 200
 EXAMPLE_ROWS = 3
-SAMPLE_ROWS = 30
-
-LOOKS: dict[str, Callable[[str], bool]] = {
-    "email": lambda text: "@" in text,
-    "personal_number": PERSONAL_NUMBERS.is_in,
-}
-"""Tests that guess a column's field from its cells, for columns whose header is not recognised."""
+SAMPLE_VALUES = 30
+"""The number of distinct values by which a column is judged. They may come from any row."""
 
 CHUNK_ROWS = 500
 """The maximum number of rows that the reader process sends to the service in one message."""
@@ -64,6 +55,7 @@ class Task(TypedDict):
     layout: dict[str, Any]
     is_screened: NotRequired[bool]
     columns: NotRequired[Columns]
+    left_out: NotRequired[dict[str, str | None]]
     remembered: NotRequired[Columns]
     answers: NotRequired[dict[str, str]]
     may_create: NotRequired[bool]
@@ -81,7 +73,9 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
         if task.get("is_screened"):
             sheets = read_copy(content, layout.encoding)
         else:
+            bank_files.check_not_bank_format(content)
             sheets = read_sheets(file, is_header, layout)
+            bank_files.check_not_bank_statement(sheets)
             # Remove protected people's rows at the first reading. A preview need not repeat that.
             if "columns" not in task and (
                 copy := screened_copy(sheets, is_header, layout.encoding)
@@ -93,7 +87,7 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
             yield {"table": empty | _describe(table, task), "copy": copy}
             return
     except TableError as error:
-        can_retry = bool(sheets) or error.kind == "encoding"
+        can_retry = (bool(sheets) and error.kind != "bank_file") or error.kind == "encoding"
         problem = {"kind": error.kind, "detail": error.message, "can_retry": can_retry}
         yield {"table": empty, "problem": problem, "copy": copy}
         return
@@ -105,7 +99,11 @@ def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
 
 def _describe(table: Table, task: Task) -> dict[str, Any]:
     count, totals = 0, []
+    values: dict[str, dict[str, None]] = {name: {} for name in table.columns if name}
     for row in table.rows():
+        for name, text in row.cells.items():
+            if text and len(values[name]) < SAMPLE_VALUES:
+                values[name][text[:MAX_CELL_CHARACTERS]] = None
         if row.problem in (IS_TOTAL, IS_HEADER):
             totals.append(row.number)
         else:
@@ -118,21 +116,13 @@ def _describe(table: Table, task: Task) -> dict[str, Any]:
         raise TableError("empty", "The table has no rows below its header. Choose another file.")
     if len(table.columns) > MAX_COLUMNS or max(map(len, table.columns)) > MAX_CELL_CHARACTERS:
         raise TableError("not_a_table", "The header has too many or too long cells. Remove some.")
-    first = [row.cells for row in islice(table.rows(), SAMPLE_ROWS) if row.cells]
-    samples = {
-        name: [cells[name] for cells in first if cells[name]] for name in table.columns if name
-    }
-    proposed = dict(propose_columns(table.columns, task["fields"], task.get("remembered", {})))
-    for field, is_value in LOOKS.items():
-        for name, texts in samples.items():
-            is_open = field in task["fields"] and field not in proposed.values()
-            if is_open and name not in proposed and sum(map(is_value, texts)) * 2 > len(texts):
-                proposed[name] = "" if OTHER_PERSON.search(name) else field
+    samples = {name: list(texts) for name, texts in values.items()}
+    proposed, decisive = judge_columns(samples, task["fields"], task.get("remembered", {}))
     columns = [
         {
             "name": name,
             "field": proposed.get(name) or None,
-            "examples": [text[:MAX_CELL_CHARACTERS] for text in texts[:EXAMPLE_ROWS]],
+            "examples": texts[:EXAMPLE_ROWS],
         }
         for name, texts in samples.items()
     ]
@@ -144,6 +134,7 @@ def _describe(table: Table, task: Task) -> dict[str, Any]:
         "header_row": table.header_row,
         "headers": table.columns,
         "columns": columns,
+        "decisive": decisive,
         "notes": table.notes + notes,
         "rows": count,
     }
@@ -155,7 +146,7 @@ def _validated_rows(task: Task, table: Table) -> Iterator[dict[str, Any]]:
     from services.membership.importing.files.places import Places  # noqa: PLC0415
 
     places = Places(task["units"], task["unit"], task["answers"], may_create=task["may_create"])
-    return iter(MemberRows(table, task["columns"], places, task["answers"]))
+    return iter(MemberRows(table, task["columns"], places, task["answers"], task["left_out"]))
 
 
 def main() -> None:

@@ -3,6 +3,7 @@
 import re
 import tomllib
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from pathlib import Path
 
 from infra.domain.programme.current import PROGRAMME
@@ -20,6 +21,12 @@ WORDS = {
 
 def fold_words(text: str) -> str:
     return " ".join(re.findall(r"[^\W_]+", text.casefold()))
+
+
+@lru_cache(maxsize=1024)
+def fold_header(header: str) -> str:
+    """Return a header's words in lower case, also if it is written like `DoNotCall`."""
+    return fold_words(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", header))
 
 
 def abbreviates(short: str, name: str) -> bool:

@@ -52,6 +52,9 @@ def _stored(member: Member, name: str) -> Any:
 def _is_same(name: str, value: Any, stored: Any) -> bool:
     if name in ("joined_on", "birth_date", "paid_until"):
         return includes(value, stored)
+    if name == "name" and stored and not (stored.isupper() or stored.islower()):
+        # A file in capitals cannot know that the name is written "McLeod".
+        return value in (stored, stored.upper(), stored.title())
     if name == "union":
         # Ignore the date of the consent, because the stored consent is still valid.
         return bool(stored) and (value.organisation, value.official or stored["official"]) == (
@@ -114,6 +117,7 @@ def _seems_another_person(member: Member, personal: PersonalData, row: RegisterR
 
 def _check_not_outdated(member: Member, row: RegisterRow) -> None:
     if is_rejoin(member, row):
+        row.check_has_begun()
         if member.departure_reason == "death":
             text = "The member has died. If that is wrong, void the departure."
             raise Rejected("has_left", "joined_on", text)

@@ -3,19 +3,23 @@ from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
+from infra import clock
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
 from infra.domain.tree import ROOT
 from infra.spreadsheets.fields import types_of
 from infra.validation.fields import UnitCode, Word
-from infra.validation.partial_dates import PartialDate
+from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import provided_fields, schema_of
 from services.membership.importing.files.findings import Rejected
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import SIDE_ORGANISATIONS
 from services.membership.member_details.schemas import MemberPatch, MemberRequest
 
-OWN_FIELDS = ("roles", "role_started_on", "is_name_partial", "has_left")
+OWN_FIELDS = (
+    *("roles", "role_started_on", "is_name_partial", "has_left"),
+    *("refuses_mail", "refuses_calls", "has_bounced"),
+)
 """The fields that only an imported row has, and that a member does not have."""
 
 DEPARTURE_FIELDS = ("left_on", "reason", "has_left")
@@ -67,10 +71,19 @@ class RegisterRow(MemberPatch):
     role_started_on: date | None = None
     is_name_partial: bool = False
     has_left: bool = False
+    refuses_mail: bool = False
+    refuses_calls: bool = False
+    has_bounced: bool = False
 
     @property
     def has_key(self) -> bool:
         return any(getattr(self, name) for name in MEMBER_KEYS)
+
+    def check_has_begun(self) -> None:
+        """Raise Rejected if the membership begins on a future day."""
+        if first_day(self.joined_on) > clock.today():
+            text = "The membership has not begun. The person is left for a later file."
+            raise Rejected("future_member", "joined_on", text)
 
     def without(self, *names: str) -> "RegisterRow":
         return replace(self, **{name: getattr(RegisterRow, name) for name in names})
@@ -85,6 +98,7 @@ class RegisterRow(MemberPatch):
 
     def as_member_request(self) -> MemberRequest:
         """Convert the row to a MemberRequest. Raises Rejected if it lacks a name or a unit."""
+        self.check_has_begun()
         text = "No member matches this row, and a new one needs this field."
         if not self.name:
             raise Rejected("no_member", "name", text)

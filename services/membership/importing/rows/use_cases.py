@@ -33,6 +33,7 @@ from services.membership.importing.rows.new_members import NewMembers
 from services.membership.importing.rows.roles import RowRoles
 from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, RegisterRow
 from services.membership.importing.rows.stale_cells import StaleCells
+from services.membership.importing.rows.wishes import store_wishes
 from services.membership.member_details.identities import (
     Duplicate,
     Erased,
@@ -105,7 +106,26 @@ class RegisterImport:
                     outcomes[n] = self._reconcile(n, member, row)
                 if row.roles and outcomes[n].problem is None and not member.has_code_name:
                     outcomes[n] = self._appoint(n, outcomes[n], row)
-        return [outcomes[n] for n in range(len(rows))]
+        return self._with_wishes(rows, [outcomes[n] for n in range(len(rows))])
+
+    def _with_wishes(
+        self, rows: Sequence[RegisterRow], outcomes: list[Outcome[Member]]
+    ) -> list[Outcome[Member]]:
+        """Record the rows' opt-outs and bounces, in the transaction that stores their members."""
+        wishes = {
+            outcome.id: row
+            for row, outcome in zip(rows, outcomes, strict=True)
+            if (row.refuses_mail or row.refuses_calls or row.has_bounced)
+            and not (outcome.problem or (self.preview and outcome.created))
+            and not (outcome.thing and outcome.thing.has_code_name)
+        }
+        changed = store_wishes(self.session, self.vault, wishes)
+        for member_id, fields in changed.items():
+            self.changed_fields.setdefault(member_id, []).extend(fields)
+        return [
+            replace(each, changed=True) if each.id in changed and not each.created else each
+            for each in outcomes
+        ]
 
     def _find(
         self, rows: Sequence[RegisterRow], lookup: Lookup | None = None

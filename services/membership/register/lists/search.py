@@ -24,6 +24,7 @@ from services.membership.member_details.formats import (
     PersonalNumber,
     Phone,
     matches_name,
+    other_paddings,
     typed_words,
 )
 from services.membership.member_details.identities import (
@@ -99,12 +100,22 @@ def search_members(
         number = vault.index("personal_number", request.personal_number)
         conditions.append(Member.personal_number_index == number)
     if request.member_number:
-        number = vault.index("member_number", request.member_number)
-        conditions.append(Member.member_number_index == number)
+        conditions.append(_has_number(session, vault, request.member_number, conditions[0]))
     members = _search(session, vault, Member, request, Member.status == "member", *conditions)
     if len(members) <= MAX_FOUND:
         members += _search(session, vault, Member, request, Member.status == "left", *conditions)
     return members[: MAX_FOUND + 1]
+
+
+def _has_number(
+    session: Session, vault: Vault, number: str, is_searched: ColumnElement[bool]
+) -> ColumnElement[bool]:
+    """SQL condition: the member has the number. Leading zeros may differ if that is unambiguous."""
+    exact = vault.index("member_number", number)
+    spellings = [exact, *(vault.index("member_number", each) for each in other_paddings(number))]
+    query = select(Member.member_number_index).where(Member.member_number_index.in_(spellings))
+    in_use = set(session.scalars(query.where(is_searched, Member.status != "merged")))
+    return Member.member_number_index == (in_use.pop() if len(in_use) == 1 else exact)
 
 
 def search_prospects(

@@ -119,6 +119,7 @@ def test_fee_is_paid_until_year_end(header: str, text: str, year: int, causes: l
         ({"reason": "inte avliden"}, {}),
         ({"reason": "Aktiv"}, {}),
         ({"reason": "AVL"}, {"reason": "death"}),
+        ({"name": "ANNA-KARIN O'BRIEN"}, {"name": "Anna-Karin O'Brien"}),
         ({"reason": "OBET 2 ÅR"}, {"reason": "unpaid"}),
         ({"name": "Bo Ek †"}, {"name": "Bo Ek", "reason": "death"}),
         ({"joined_on": "2019-03-25", "left_on": "2010-01-01"}, {"joined_on": DAY}),
@@ -132,18 +133,20 @@ def test_cell_is_tidied_or_left_out(texts: dict, values: dict) -> None:
 
 
 @pytest.mark.parametrize(
-    ("header", "text", "values"),
+    ("header", "text", "values", "is_asked"),
     [
-        ("Aktiv", "Nej", {"has_left": True}),
-        ("Are you still a member?", "No, I have left", {"has_left": True}),
-        ("Are you still a member?", "TRUE", {}),
-        ("Status", "Obetald", {}),
-        ("Orsak", "Obetald", {"reason": "unpaid"}),
+        ("Aktiv", "Nej", {"has_left": True}, True),
+        ("Are you still a member?", "No, I have left", {"has_left": True}, True),
+        ("Are you still a member?", "TRUE", {}, False),
+        ("Status", "Obetald", {}, False),
+        ("Orsak", "Obetald", {"reason": "unpaid"}, False),
     ],
 )
-def test_header_says_whether_cell_is_a_departure(header: str, text: str, values: dict) -> None:
+def test_header_says_whether_cell_is_a_departure(
+    header: str, text: str, values: dict, is_asked: bool
+) -> None:
     cells = read(header, reason=text)
-    assert (cells.values, cells.findings) == (values, [])
+    assert (cells.values, [each.is_open for each in cells.findings]) == (values, [True] * is_asked)
 
 
 def test_short_date_gets_back_its_zero() -> None:

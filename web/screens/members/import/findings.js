@@ -24,6 +24,9 @@ const ICONS = {
   association: "network",
   roles: "circle-user",
   email: "mail",
+  refuses_mail: "mail",
+  has_bounced: "mail",
+  refuses_calls: "phone",
   phone: "phone",
   paid_until: "calendar-days",
   joined_on: "calendar-days",
@@ -32,6 +35,7 @@ const ICONS = {
   "union.organisation": "key-round",
 };
 const NAMED_HOLDERS = 2;
+const EXPLAINED_CHOICES = 3;
 
 /**
  * @param {Import} upload
@@ -65,7 +69,15 @@ function aboutQuestion(upload, finding) {
     return () => html`${finding.about} ${holders()}${link}`;
   }
   const sentences = [examplesOf(finding), t("import.row_count", { count: finding.rows })].filter(Boolean);
-  return () => html`${sentences.join(". ")}. ${finding.about} ${link}`;
+  return () => html`${sentences.join(". ")}. ${finding.about} ${link}${consequences(finding)}`;
+}
+
+/** Says what the answer means for one person in the file, or what the likeliest answers would. @param {Finding} finding */
+function consequences({ choices, answer, is_open: isOpen }) {
+  const shown = isOpen ? choices.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
+  return shown.map(({ label, consequence }) =>
+    consequence ? html`<br>${isOpen ? html`<b>${label}:</b> ` : nothing}${consequence}` : nothing,
+  );
 }
 
 /**
@@ -74,7 +86,7 @@ function aboutQuestion(upload, finding) {
  * @param {Finding} finding
  * @param {Show} show
  */
-function answerMenu(upload, { key, title, choices, answer }, show) {
+function answerMenu(upload, { key, title, choices, answer, is_open: isOpen }, show) {
   /** @param {Event & {target: HTMLSelectElement}} event */
   const change = ({ target: { value } }) =>
     act(async () => {
@@ -83,7 +95,8 @@ function answerMenu(upload, { key, title, choices, answer }, show) {
       show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));
     });
   return html`<select class="ds-input" aria-label=${title} autocomplete="off" ?disabled=${!upload.is_mine} @change=${change}>
-    ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === answer}>${label}</option>`)}</select>`;
+    ${isOpen ? html`<option value="" selected disabled>${t("import.choose_answer")}</option>` : nothing}
+    ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${!isOpen && value === answer}>${label}</option>`)}</select>`;
 }
 
 /** @param {Finding} finding */
@@ -117,6 +130,7 @@ export function findingCards(upload, changes) {
     const options = { ...pathOf(upload), query: { language } };
     const { findings } = await get("/membership/imports/{import_id}/findings", options);
     const asked = findings.filter((each) => changes && each.kind === "question");
+    asked.sort((a, b) => Number(b.is_open) - Number(a.is_open));
     const addsRoles = asked.some((each) => each.field === "roles" && each.answer !== "skip");
     const opensRoles = addsRoles && (await get("/access/sign-in", {})).has_single_sign_on;
     const questions = asked.map((finding) => ({ finding, about: aboutQuestion(upload, finding) }));

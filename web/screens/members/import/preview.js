@@ -65,7 +65,7 @@ export function previewHeading(upload) {
   const title = rejected ? t("import.some_fit", { good, all }) : t("import.all_fit", { count: upload.rows });
   const label = t(count === created ? "import.apply_members" : "import.apply_rows", { count });
   // A file that changes nothing still says who is missing, and what the fee system has got.
-  const canApply = upload.is_mine && upload.rows > rejected;
+  const canApply = upload.is_mine && upload.rows > rejected && !upload.open_questions;
   return {
     title: count || rejected ? title : t("import.no_changes"),
     subtitle: `${t("import.nothing_yet")} ${summary(upload)}`,
@@ -84,7 +84,9 @@ export function previewHeading(upload) {
 export function previewStep(upload, show, back) {
   const [findings, rows] = [findingCards(upload, { show, back }), rowsCard(upload)];
   const columns = upload.is_mine ? button(t("import.change_columns"), back) : html`<p>${t("import.not_mine")}</p>`;
-  return () => html`${upload.ends_many ? manyEnded(upload) : nothing}${coverageAlerts(upload)}
+  const count = upload.open_questions;
+  const open = html`<p class="ds-alert" data-color="warning">${t("import.open_questions", { count })}</p>`;
+  return () => html`${count ? open : nothing}${upload.ends_many ? manyEnded(upload) : nothing}${coverageAlerts(upload)}
     ${findings()}${rejectedNotice(upload)}
     <div class="buttons">${columns}${cancelButton(upload)}</div>${rows()}`;
 }

@@ -1,0 +1,154 @@
+"""Judges a file's columns by their values as well as by their headers."""
+
+import re
+from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import cache
+
+from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.vocabulary import SOURCES
+from infra.spreadsheets.cells import ISO_DAY
+from services.membership.importing.files.columns import OTHER_PERSON, Columns, propose_columns
+from services.membership.importing.files.meanings import (
+    MEANING_FIELDS,
+    WISHES,
+    read_header,
+)
+from services.membership.importing.files.spellings import (
+    LANGUAGES,
+    WORDS,
+    fold_header,
+    fold_words,
+)
+from services.membership.importing.files.unit_names import names_association, stem_of
+
+Samples = Mapping[str, Sequence[str]]
+"""Maps each column's header to some of its distinct values."""
+
+Test = Callable[[str], object]
+
+FITS: dict[str, Test] = {
+    **dict.fromkeys(("id", "prospect_id"), re.compile(r"(?i)^[0-9a-f-]{32,36}$").search),
+    **dict.fromkeys(("member_number", "postal_code"), re.compile(r"\d").search),
+    **dict.fromkeys(
+        ("birth_date", "joined_on", "left_on", "role_started_on"), re.compile(r"\d\d").search
+    ),
+    **dict.fromkeys(("name", "first_name", "last_name"), re.compile(r"^(?!.*@).*[^\W\d]").search),
+    "personal_number": lambda text: sum(map(str.isdigit, text)) >= len("YYMMDD"),
+    "email": lambda text: "@" in text,
+    "phone": lambda text: re.search(r"(\d\D{0,3}){5}", text) and not ISO_DAY.match(text),
+    "paid_until": lambda text: re.search(r"\d", text) or _is_fee_mark(text),
+    "gender": lambda text: any(WORDS[each].fullmatch(text) for each in ("woman", "man", "other")),
+    "language": lambda text: fold_words(text) in LANGUAGES,
+    "source": lambda text: text in SOURCES,
+}
+"""Tests whether a value could belong to a field. They are lenient, since cells are often untidy."""
+
+MARKED_FIELDS = (*MEANING_FIELDS, "paid_until", "gender", "member_number", "union.official")
+"""The fields in which a value such as "yes", "x" or "1" makes sense."""
+
+TOPICS = ("has_bounced", "paid_until", "refuses_calls", "refuses_mail", "reason")
+"""The fields that decide who is a member, has paid or is contacted. The first match counts."""
+
+
+def judge_columns(
+    samples: Samples, fields: Collection[str], remembered: Columns
+) -> tuple[Columns, Columns]:
+    """Return the proposed field of each column, and the columns that must not be left out unasked.
+
+    The second result maps each such column to the field, one of TOPICS, that it seems to hold.
+    """
+
+    def fits(header: str, field: str, is_known: bool) -> bool:
+        # "No" is a placeholder beside other values, but shows what a column is if it is alone.
+        values = [*filter(_is_filled, samples[header])] or [*filter(_is_mark, samples[header])]
+        return _most(values, lambda text: _may_be(field, text)) if values else is_known
+
+    proposed = dict(propose_columns(list(samples), fields, remembered, fits))
+    for field, header_test, value_test in SECOND_GUESSES:
+        for header, values in samples.items():
+            is_free = field in fields and field not in proposed.values() and header not in proposed
+            if is_free and values and header_test(header) and _most(values, value_test):
+                proposed[header] = field
+    decisive = {}
+    for header, values in samples.items():
+        if field := proposed.get(header, ""):
+            field, is_sure = "reason" if field == "left_on" else field, True
+        else:
+            field, is_sure = _guess_topic(header, values, fields)
+        if field in TOPICS:
+            decisive[header] = field
+            if is_sure and not OTHER_PERSON.search(header):
+                proposed.setdefault(header, field)
+    return proposed, decisive
+
+
+def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) -> tuple[str, bool]:
+    """Return which of TOPICS a column seems to hold, or "", and whether to propose that field."""
+    words = fold_header(header)
+    if not values or WORDS["irrelevant"].search(words):
+        return "", False
+    topics = (each for each in TOPICS if each in fields and _is_about(each, header))
+    field = next(topics, "")
+    if field == "paid_until":
+        # Payment dates and marks raise a question anyway, but an end date or an amount would not.
+        is_asked = not (WORDS["until"].search(words) or re.search(r"\d", words))
+        is_sure = is_asked and _most(values, lambda text: not re.fullmatch(r"[\d ,.]{2,7}", text))
+        return (field, is_sure) if any(map(FITS[field], values)) else ("", False)
+    if not field:
+        has_payments = any(WORDS["paid"].fullmatch(each) for each in values)
+        return "paid_until" if has_payments else "", False
+    mark = read_header(field, header)[1]
+    if _most(values, WORDS["date"].fullmatch):
+        return field if mark else "", bool(mark)
+    if all(_is_mark(each) or not _is_filled(each) for each in values):
+        return field, mark is not None
+    if any(WORDS[wish].fullmatch(fold_words(each)) for each in values for wish in WISHES):
+        return field, True
+    return field if mark is not None or WORDS["status"].search(words) else "", False
+
+
+def _is_about(field: str, header: str) -> bool:
+    is_marked = field == "reason" and read_header(field, header)[1] is not None
+    return is_marked or bool(WORDS[f"about_{field}"].search(fold_header(header)))
+
+
+def _may_be(field: str, text: str) -> bool:
+    if _is_mark(text) and field not in MARKED_FIELDS:
+        return False
+    return field not in FITS or bool(FITS[field](text))
+
+
+def _is_mark(text: str) -> bool:
+    return bool(WORDS["marked"].fullmatch(text) or WORDS["unmarked"].fullmatch(text))
+
+
+def _is_filled(text: str) -> bool:
+    return bool(WORDS["marked"].fullmatch(text)) or not WORDS["nothing"].fullmatch(text)
+
+
+def _is_fee_mark(text: str) -> bool:
+    return bool(WORDS["yes"].fullmatch(text) or WORDS["no"].fullmatch(text))
+
+
+def _most(values: Sequence[str], test: Test) -> bool:
+    return sum(bool(test(each)) for each in values) * 2 >= len(values)
+
+
+@cache
+def _branch_stems() -> set[str]:
+    return {stem_of(unit.name) for unit in PROGRAMME.units if unit.kind == "branch"}
+
+
+def _is_own(header: str) -> bool:
+    return not OTHER_PERSON.search(header)
+
+
+SECOND_GUESSES: tuple[tuple[str, Test, Test], ...] = (
+    ("email", _is_own, FITS["email"]),
+    ("personal_number", _is_own, PERSONAL_NUMBERS.is_in),
+    ("member_number", WORDS["some_number"].fullmatch, re.compile(r"^\D{0,4}\d{1,12}$").search),
+    ("unit", WORDS["some_unit"].fullmatch, lambda text: stem_of(text) in _branch_stems()),
+    ("association", WORDS["some_unit"].fullmatch, names_association),
+)
+"""For a field that no header names: tests of a vaguer header, and of the column's values."""

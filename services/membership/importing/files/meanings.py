@@ -1,0 +1,151 @@
+"""Works out what a cell says about a person's membership, or about mail and calls to them.
+
+Registers say these things with marks, dates and words whose meaning depends on the header: "1" is
+an opt-out under "Do Not Email", and the opposite under "Newsletter". Whatever the patterns in
+`words.toml` do not settle becomes an open question, which the uploader must answer.
+"""
+
+import re
+from functools import lru_cache
+from typing import Literal, NamedTuple
+
+from services.membership.importing.files import spellings
+from services.membership.importing.files.spellings import WORDS, fold_header, fold_words
+
+NOTHING = "nothing"
+
+EFFECTS: dict[str, dict[str, object]] = {
+    NOTHING: {},
+    "left": {"has_left": True},
+    **{reason: {"reason": reason} for reason in ("unpaid", "own_request", "death", "exclusion")},
+    "not_member": {"is_outsider": True},
+    "no_mail": {"refuses_mail": True},
+    "no_calls": {"refuses_calls": True},
+    "no_contact": {"refuses_mail": True, "refuses_calls": True},
+    "bounced": {"has_bounced": True},
+    "paid": {},
+}
+"""The values that each meaning gives a row. `paid` sets a date, which depends on the year."""
+
+DEPARTURES = ("left", "unpaid", "own_request", "death", "exclusion")
+WISHES = ("no_mail", "no_calls", "no_contact", "bounced")
+
+MEANING_FIELDS = {
+    "reason": "left",
+    "refuses_mail": "no_mail",
+    "refuses_calls": "no_calls",
+    "has_bounced": "bounced",
+}
+"""The fields whose cells this module interprets, each with the meaning that it usually records."""
+
+REMARK = re.compile(
+    r"\b(?:{})\b".format(
+        "|".join(
+            f"(?P<{name.removeprefix('remark_')}>{pattern.pattern})"
+            for name, pattern in WORDS.items()
+            if name.startswith("remark_")
+        )
+    )
+)
+
+ANY_DATE, EMPTY = "YYYY-MM-DD", "-"
+"""What stands for any date, and for an empty cell, in a question's key."""
+
+MIN_ABBREVIATION = 3
+MAX_VALUE_CHARACTERS = 60
+
+
+class Reading(NamedTuple):
+    """The likeliest meaning of a cell. Cells with the same `value` share one question.
+
+    A `certain` reading raises no question. An `obvious` one is shown to the uploader, who can
+    change it. A `doubtful` one must be answered.
+    """
+
+    value: str
+    meaning: str
+    certainty: Literal["certain", "obvious", "doubtful"]
+
+
+HARMLESS = Reading("", NOTHING, "certain")
+
+
+@lru_cache(maxsize=2048)
+def read_header(field: str, header: str) -> tuple[str, bool | None]:
+    """Return the meaning that a column records, and the mark that records it.
+
+    The mark is True for "Do Not Email", False for "Newsletter", and None if it is unclear.
+    """
+    words, meaning = fold_header(header), MEANING_FIELDS[field]
+    if WORDS["double_negative"].search(words):
+        return meaning, None
+    if field == "reason":
+        if WORDS["death_header"].search(words):
+            return "death", True
+        if WORDS["departure_header"].search(words):
+            return meaning, True
+        is_member = WORDS["still_member"].fullmatch(words) or WORDS["is_member"].fullmatch(words)
+        return meaning, False if is_member else None
+    if field == "has_bounced":
+        return meaning, True if WORDS["about_has_bounced"].search(words) else None
+    if WORDS["any_contact"].fullmatch(words):
+        meaning = "no_contact"
+    if WORDS["refusal_header"].search(words):
+        return meaning, True
+    return meaning, False if WORDS["consent_header"].fullmatch(words) else None
+
+
+@lru_cache(maxsize=4096)
+def interpret(field: str, header: str, text: str) -> Reading:
+    """Return the likeliest meaning of a cell in a column that is mapped to `field`."""
+    meaning, mark = read_header(field, header)
+    words = fold_words(text)[:MAX_VALUE_CHARACTERS]
+    if wish := next((each for each in WISHES if WORDS[each].fullmatch(words)), None):
+        return Reading(words, wish, "obvious")
+    is_date = bool(WORDS["date"].fullmatch(text))
+    is_set = is_date or bool(WORDS["marked"].fullmatch(text))
+    if is_set or WORDS["unmarked"].fullmatch(text):
+        if mark not in (None, is_set):
+            return HARMLESS
+        # "Inactive" or "archived" people may well be members, so only a death needs no answer.
+        is_obvious = mark is not None and meaning != "left"
+        value = ANY_DATE if is_date else words or text
+        likeliest = NOTHING if mark is None else meaning
+        return Reading(value, likeliest, "obvious" if is_obvious else "doubtful")
+    if WORDS["nothing"].fullmatch(text):
+        # Where a mark means yes, an empty cell may mean either no or unknown.
+        may_deny = mark is False or (mark is None and field in ("refuses_mail", "refuses_calls"))
+        return Reading(EMPTY, NOTHING, "doubtful") if may_deny else HARMLESS
+    if field == "reason":
+        return _interpret_status(text, words, is_reason=mark is True)
+    if not mark and (WORDS["member"].fullmatch(text) or WORDS["subscribed"].fullmatch(words)):
+        return HARMLESS
+    return Reading(words, meaning, "doubtful")
+
+
+def _interpret_status(text: str, words: str, *, is_reason: bool) -> Reading:
+    """Interpret a word in a column of statuses or, if `is_reason`, of reasons for leaving."""
+    if WORDS["member"].fullmatch(text) or WORDS["subscribed"].fullmatch(words):
+        return HARMLESS
+    # The status "unpaid" means that the fee is late, and "lapsed" may mean no more than that.
+    if not is_reason and WORDS["no"].fullmatch(text):
+        return HARMLESS
+    if reason := spellings.REASONS.get(words):
+        if reason == "unpaid" and not is_reason:
+            return Reading(words, NOTHING, "doubtful")
+        return Reading(words, reason, "certain")
+    if WORDS["left"].fullmatch(text):
+        return Reading(words, "left", "certain")
+    short = re.split(r" \d", words)[0]
+    if len(short) >= MIN_ABBREVIATION and (reason := spellings.expand(short, spellings.REASONS)):
+        return Reading(short, reason, "certain" if is_reason else "doubtful")
+    if WORDS["denial"].search(text):
+        return Reading(words, "left", "doubtful")
+    return Reading(words, "paid" if WORDS["paid"].fullmatch(words) else NOTHING, "doubtful")
+
+
+@lru_cache(maxsize=4096)
+def find_remarks(text: str) -> list[Reading]:
+    """Return a reading for each phrase in a free text that may concern membership or contact."""
+    matches = REMARK.finditer(text.lower())
+    return [Reading(each[0], str(each.lastgroup), "doubtful") for each in matches]

@@ -1,0 +1,260 @@
+"""Imports other systems' exports, and checks who becomes a member, has paid and gets mail."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime
+from pathlib import Path
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict
+from services.membership.member_details.contact_flags import (
+    CallChoice,
+    OptOut,
+    OptOutRequest,
+    opt_out,
+    remove_bounces,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.privacy.export import export_member
+from services.membership.register.lists.search import SearchRequest, search_members
+from tests.membership.factories.changes import Changes
+from tests.membership.factories.fee_files import listed
+from tests.membership.factories.mail import recipients
+from tests.membership.factories.members import published_events, seed_member
+from tests.membership.factories.uploads import OPERATOR, Upload
+
+EXPORTS = Path(__file__).with_name("exports")
+BRANCH = replace(OPERATOR, unit="1280")
+
+
+@pytest.fixture
+def upload(database: Database, vault: Vault):
+    def read(*lines: str, caller=BRANCH, **more) -> Upload:
+        return Upload(database, vault, content="\n".join(lines).encode(), caller=caller, **more)
+
+    return read
+
+
+@pytest.fixture
+def export(upload, monkeypatch: pytest.MonkeyPatch):
+    """Upload one of the files, on the day on which they were made."""
+    monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 22, 12, tzinfo=UTC))
+    return lambda name, **more: upload((EXPORTS / name).read_text("utf-8"), **more)
+
+
+def members(database: Database, vault: Vault) -> dict[str, Member]:
+    with database.read_only() as session:
+        everybody = session.scalars(select(Member)).all()
+        session.expunge_all()
+    return {vault.decrypt(each.personal)["name"].split()[0]: each for each in everybody}
+
+
+def mailed(database: Database, vault: Vault) -> set[str]:
+    """Return the first names of those whom membership lets mail send a mailing to."""
+    ids = [each.id for each in members(database, vault).values()]
+    reached = recipients(database, vault, *ids).recipients
+    return {str(each.first_name) for each in reached if not each.opted_out_at}
+
+
+def open_questions(upload: Upload) -> list[str]:
+    return [key for key, each in upload.findings.items() if each.is_open]
+
+
+def test_civicrm_export_keeps_statuses_and_opt_outs(
+    database: Database, vault: Vault, export
+) -> None:
+    file = export("civicrm.csv").preview()
+    fields = {each.name: each.field for each in file.table.columns}
+    assert [name for name, field in fields.items() if field == "email"] == ["Email"]
+    assert (fields["Membership Status"], fields["Membership Expiration Date"]) == (
+        "reason",
+        "paid_until",
+    )
+    assert open_questions(file) == ["meaning:Membership Status: expired"]
+    with pytest.raises(Conflict, match="no safe default"):
+        file.apply()
+
+    file.preview({"meaning:Membership Status: expired": "unpaid"}).apply()
+
+    people = members(database, vault)
+    assert {name: each.reason for name, each in people.items()} == {
+        "Aina": None,
+        "Bror": None,
+        "Cilla": "death",
+        "Dan": "own_request",
+        "Elin": "unpaid",
+    }
+    assert (people["Cilla"].left_on, people["Aina"].paid_until) == (
+        date(2026, 5, 1),
+        date(2026, 12, 31),
+    )
+    assert mailed(database, vault) == {"Aina"}
+    with database.read_only() as session:
+        assert session.get_one(CallChoice, people["Bror"].id).do_not_call
+    again = export("civicrm.csv").preview()
+    assert (again.statuses, open_questions(again)) == (["unchanged"] * 5, [])
+
+
+def test_action_networks_unsubscribed_get_no_mail(database: Database, vault: Vault, export) -> None:
+    file = export("action-network.csv").preview()
+    question = file.findings["meaning:can2_subscription_status: unsubscribed"]
+    assert str(question.choices[0].consequence).startswith("Bror Nätsson will get no mailings")
+    file.apply()
+    assert mailed(database, vault) == {"Aina"}
+
+
+@pytest.mark.parametrize(
+    ("answer", "day"),
+    [
+        ("until", date(2026, 12, 19)),
+        ("year_end", date(2026, 12, 31)),
+        ("twelve_months", date(2027, 12, 18)),
+    ],
+)
+def test_day_of_payment_is_asked_about(
+    database: Database, vault: Vault, export, answer: str, day: date
+) -> None:
+    file = export("paid-on.csv").preview()
+    question = file.findings["paid_day:Betald"]
+    assert question.is_open
+    assert (
+        question.choices[0].consequence == "Daga Betalsson will have paid until 14 February 2026."
+    )
+    file.preview({question.key: answer}).apply()
+    assert members(database, vault)["Dagb"].paid_until == day
+
+
+def test_future_member_is_left_for_a_later_file(database: Database, vault: Vault, export) -> None:
+    file = export("future.csv", caller=OPERATOR).preview()
+    assert "left for a later file" in file.findings["future_member"].title
+    file.apply()
+    assert list(members(database, vault)) == ["Fa"]
+
+
+def test_file_neither_turns_mail_on_nor_repeats_itself(
+    database: Database, vault: Vault, upload
+) -> None:
+    header = "Namn;E-post;Nyhetsbrev;Studsar"
+    people = "Al Ek;al@example.org;{};Nej", "Bo Ek;bo@example.org;Ja;{}"
+    upload(header, people[0].format("Ja"), people[1].format("Nej")).preview().apply()
+    refusals = header, people[0].format("Nej"), people[1].format("Ja")
+
+    rows = upload(*refusals).preview().apply().rows
+    assert [row.fields for row in rows] == [["refuses_mail"], ["has_bounced"]]
+    upload(header, people[0].format("Ja"), people[1].format("Nej")).preview().apply()
+    assert mailed(database, vault) == set()
+
+    with database.transaction() as session:
+        remove_bounces(session)
+    assert upload(*refusals).preview().apply().statuses == ["unchanged"] * 2
+    assert [name for name, _ in published_events(database)].count("opt_out_recorded") == 1
+
+
+def test_left_out_column_is_asked_about_and_can_be_read(
+    database: Database, vault: Vault, upload
+) -> None:
+    rows = [f"{n};Bo{n} Ek;" for n in range(1, 40)]
+    file = upload("Medlemsnr;Namn;Avliden", *rows, "40;Al Ek;x")
+    fields = ["member_number", "name", None]
+    assert open_questions(file.preview(fields=fields)) == ["left_out:Avliden"]
+    file.preview({"left_out:Avliden": "read"}, fields).apply()
+    assert members(database, vault)["Al"].reason == "death"
+
+
+def test_answer_about_a_note_is_not_remembered(upload) -> None:
+    lines = "Medlemsnr;Namn;Anteckning", "1;Bo Ek;Maken avliden", "2;Al Ek;Ej medlem"
+    answers = {
+        "remark:Anteckning: avliden": "nothing",
+        "remark:Anteckning: ej medlem": "not_member",
+    }
+    assert upload(*lines).preview(answers).apply().statuses == ["created", "rejected"]
+    assert open_questions(upload(*lines).preview()) == list(answers)
+
+
+def test_unpaid_period_is_not_taken_as_paid(database: Database, vault: Vault, upload) -> None:
+    end = date(clock.today().year + 1, 6, 30)
+    file = upload("Medlemsnr;Namn;Betald;Giltig till", f"1;Bo Ek;Nej;{end}", f"2;Al Ek;Ja;{end}")
+    assert open_questions(file.preview()) == ["unpaid_period"]
+    file.preview({"unpaid_period": "skip"}).apply()
+    assert [members(database, vault)[name].paid_until for name in ("Bo", "Al")] == [None, end]
+
+
+@pytest.mark.parametrize("is_fees_only", [True, False])
+def test_number_matches_without_its_zeros(
+    database: Database, vault: Vault, upload, is_fees_only: bool
+) -> None:
+    for number, name in (("004200", "Al Ek"), ("07", "Bo Ek"), ("007", "Cia Ek")):
+        seed_member(database, vault, member_number=number, name=name)
+    day = date(clock.today().year, 12, 31)
+    file = upload("Medlemsnr;Betald till", f"4200;{day}", f"7;{day}", is_fees_only=is_fees_only)
+    assert file.preview().apply().statuses == ["changed", "rejected"]
+    assert vault.decrypt(members(database, vault)["Al"].personal)["member_number"] == "004200"
+    with database.read_only() as session:
+        searches = (SearchRequest(member_number=each) for each in ("4200", "7", "07"))
+        hits = [search_members(session, load_tree(session), vault, "SE", each) for each in searches]
+    assert list(map(len, hits)) == [1, 0, 1]
+
+
+def test_number_without_zeros_restores_no_erased_member(
+    database: Database, vault: Vault, upload
+) -> None:
+    do = Changes(database, vault)
+    seed_member(database, vault, member_number="1")
+    do.leave(erased := seed_member(database, vault, member_number="0042"))
+    do.erase(erased)
+    assert "removed" in upload("Medlemsnr;Namn", "42;Bo Ek").preview().findings
+
+
+@pytest.mark.parametrize(
+    ("is_fees_only", "cause"), [(True, "other_numbers:member_number"), (False, "namesakes")]
+)
+def test_other_numbers_are_shown_with_an_example(
+    database: Database, vault: Vault, upload, is_fees_only: bool, cause: str
+) -> None:
+    seed_member(database, vault, member_number="M-42", name="Bo Ek")
+    finding = (
+        upload("Medlemsnr;Namn", "42;Bo Ek", is_fees_only=is_fees_only).preview().findings[cause]
+    )
+    assert (finding.examples[0].text, finding.is_open) == ("Bo Ek: 42 ≠ M-42", not is_fees_only)
+
+
+@pytest.mark.parametrize(("numbered", "in_file"), [(8, 1), (5, 4)])
+def test_file_of_a_minority_is_not_complete(
+    database: Database, vault: Vault, upload, numbered: int, in_file: int
+) -> None:
+    for n in range(1, 41):
+        seed_member(database, vault, member_number=str(n) if n <= numbered else None)
+    file = upload("Medlemsnr;Ort", *(f"{n};Lund" for n in range(1, in_file + 1))).preview().apply()
+    assert (file.state.is_complete, listed(Changes(database, vault), "missing")) == (False, [])
+
+
+def test_capitals_are_mended_but_replace_no_spelling(
+    database: Database, vault: Vault, upload
+) -> None:
+    seed_member(database, vault, member_number="1", name="Bo McLeod")
+    lines = "Medlemsnr;Namn", "1;BO MCLEOD", "2;LEILA LÅTSASKVIST"
+    upload(*lines).preview().apply()
+    names = {vault.decrypt(each.personal)["name"] for each in members(database, vault).values()}
+    assert names == {"Bo McLeod", "Leila Låtsaskvist"}
+
+
+def test_officers_opt_out_applies_at_once_and_is_erased(
+    any_database: Database, vault: Vault
+) -> None:
+    member_id = seed_member(any_database, vault, email="bo@example.org")
+    with any_database.transaction() as session:
+        opt_out(session, session.get_one(Member, member_id), OptOutRequest(mail=True, calls=True))
+        flags = export_member(session, vault, member_id)["contact_flags"]
+    assert {each["kind"] for each in flags} == {"opt_out_mail", "opt_out_calls", "call_choice"}
+    assert mailed(any_database, vault) == set()
+
+    do = Changes(any_database, vault)
+    do.leave(member_id)
+    do.erase(member_id)
+    with any_database.read_only() as session:
+        assert session.scalars(select(OptOut)).all() == []

@@ -21,6 +21,8 @@ nav:
   - Officers:
       - officers.md
       - sv/funktionarer.md
+      - year.md
+      - sv/aret.md
       - first-day.md
       - rules.md
       - goals.md

@@ -159,7 +159,7 @@ def test_every_text_has_english() -> None:
         for request in requests_of(first_run(CHRISTMAS)):
             fields = {"role", "reason"} if request.path == "/me/nominees" else TEXT_FIELDS
             goals: Any = request.body.get("goals", ())
-            yield from (goal["baseline"]["source"] for goal in goals)
+            yield from (goal["baseline"]["source"] for goal in goals if "baseline" in goal)
             for field in fields & request.body.keys() if request.path not in PEOPLE else ():
                 value = request.body[field]
                 yield from value if isinstance(value, tuple) else [value]

@@ -45,7 +45,8 @@ function unitTable(goal) {
       },
       {
         label: t("goals.target"),
-        cell: (row) => (row.target === null ? "" : html`${formatValue(goal, row.target)}${carriedNote(row.carried_from)}`),
+        cell: ({ target, carried_from }) =>
+          target === null ? "" : html`${formatValue(goal, target)}${carriedNote(carried_from)}`,
         sortBy: (row) => row.target,
         isNumber: true,
       },

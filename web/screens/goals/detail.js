@@ -51,7 +51,7 @@ function figures(goal, outlook) {
   const due = (goal.split.due ?? 0) - waiting;
   const onTime = t(isOffer(goal) ? "goals.offered_on_time" : "goals.called_on_time");
   const own = format(goal.local_target);
-  const concerned = formatNumber(due + waiting);
+  const all = due + waiting;
   return facts([
     [t("goals.expected"), isSum(goal) && goal.expected !== goal.target ? format(goal.expected) : null],
     [t("goals.rate_needed"), format(goal.rate_needed)],
@@ -62,7 +62,7 @@ function figures(goal, outlook) {
     [waitingLabel(goal), waiting ? formatNumber(waiting) : null],
     [
       t("courses.took_part"),
-      isOffer(goal) && due ? t("goals.part_of", { part: formatNumber(took_part), whole: concerned }) : null,
+      isOffer(goal) && all ? t("goals.part_of", { part: formatNumber(took_part), whole: formatNumber(all) }) : null,
     ],
   ]);
 }

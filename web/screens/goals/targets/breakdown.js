@@ -23,8 +23,8 @@ const BASES = /** @type {const} */ (["members", "population", "even"]);
 /** @param {number | null} value */
 const count = (value) => (value === null ? "" : formatNumber(value));
 
-/** @type {(target: number | null, carriedFrom: number | null) => Content} */
-const marked = (target, carriedFrom) => (carriedFrom ? html`${count(target)}${carriedNote(carriedFrom)}` : count(target));
+/** @type {(target: number | null, year: number | null) => Content} */
+const marked = (target, year) => (year ? html`${count(target)}${carriedNote(year)}` : count(target));
 
 /**
  * @param {Draft} draft
@@ -60,7 +60,11 @@ const partTable = (view, draft) =>
       },
       { label: t("units.members"), cell: (row) => count(row.members), isNumber: true },
       { label: t("targets.population"), cell: (row) => count(row.population), isNumber: true },
-      { label: t("goals.local_target"), cell: (row) => marked(row.local_target, row.local_carried_from), isNumber: true },
+      {
+        label: t("goals.local_target"),
+        cell: (row) => marked(row.local_target, row.local_carried_from),
+        isNumber: true,
+      },
       { label: t("targets.stored"), cell: (row) => marked(row.target, row.carried_from), isNumber: true },
       { label: t("targets.target"), cell: (row) => targetField(draft, row), isNumber: true },
     ],

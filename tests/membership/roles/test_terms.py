@@ -13,7 +13,7 @@ from infra.domain.correspondence.weeks import Group, WeekRequest
 from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Invalid
 from services.membership.member_details.vault import Vault
-from services.membership.register.correspondence.weeks import count_people
+from services.membership.register.correspondence.weeks import count_people, list_officers
 from services.membership.roles.boards import BoardRequest, BoardSeat, record_board
 from services.membership.roles.held_roles import end_role
 from services.membership.roles.holders import has_roles
@@ -190,3 +190,15 @@ def test_officer_has_one_record_and_not_a_role_and_a_title(
     assert held(database) == {(member_id, "treasurer")}
     with pytest.raises(Conflict, match="already holds"):
         create_role(database, elected_office_request(member_id, title="treasurer"))
+
+
+def test_only_leaders_get_the_weekly_mail_above_the_branches(
+    database: Database, vault: Vault
+) -> None:
+    for unit in ("1280", "skane"):
+        for role in ("chair", "treasurer"):
+            holder(database, vault, role, unit=unit)
+    with database.read_only() as session:
+        officers = list_officers(session, load_tree(session), "SE").items
+    listed = {(each.unit, each.role) for each in officers}
+    assert listed == {("1280", "chair"), ("1280", "treasurer"), ("skane", "chair")}

@@ -54,6 +54,8 @@ ConflictCode = Literal[
     "person_ambiguous",
     "person_erased",
     "person_registered",
+    "ending_running",
+    "more_lapsed",
     "rejoined_today",
     "stale_revision",
     "unit_not_correctable",

@@ -32,6 +32,7 @@ class AdvisoryLock(Enum):
     """Serialises recording and voiding that a unit has done one of its required tasks."""
     COMMITMENT_PUBLICATION = 20191110
     IDENTITIES = 20261226
+    LAPSE_COUNTS = 20270102
     PARTY_CHAIRS = 20261227
     PROSPECT_REGISTRATIONS = 20191114
     # Metrics

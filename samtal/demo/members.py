@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from random import Random
 
 from infra.clock import add_months
+from infra.domain.programme.current import PROGRAMME
 from samtal.demo import people
 from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.people import Person
@@ -36,6 +37,8 @@ WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
 """The name of the counter of new members who are still waiting for their welcome call."""
 
+LAPSED_EVERY = 40
+"""One in this many of the demo branch's earlier members has stopped paying over a year ago."""
 FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
 WAITING_PROSPECTS = ((-2, None), (-4, None), (-5, None), (-12, "later"), (-30, "later"))
 """Prospects who have not joined, as (days from the demo's first run, answer when asked to join)."""
@@ -76,6 +79,8 @@ def generate(plan: Plan) -> list[Member]:
             if number < (ACTIVE_IN_DEMO if branch.is_demo else ACTIVE):
                 member.is_active, member.left_on = True, None
                 member.paid_until = add_months(member.paid_until, 12)
+            elif branch.is_demo and number % LAPSED_EVERY == 0:
+                member.paid_until = plan.day(-400)
             members.append(member)
     joins = [(plan.day(offset), plan.demo) for offset in LATEST_JOINING_DAYS]
     for year in plan.years:
@@ -121,7 +126,7 @@ def _draw(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date)
 
 def _paid(plan: Plan, rng: Random, joined_on: date) -> date:
     """Return a random anniversary of `joined_on` until which the member has paid the fee."""
-    (horizon,) = rng.choices((plan.day(-45), plan.started_on, plan.day(45)), (20, 10, 70))
+    (horizon,) = rng.choices((plan.day(-105), plan.started_on, plan.day(45)), (20, 10, 70))
     paid_until = add_months(joined_on, 12 * max(1, horizon.year - joined_on.year))
     return paid_until if paid_until > horizon else add_months(paid_until, 12)
 
@@ -189,7 +194,8 @@ def calls(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             counts = [Count(name, member.joined_on, member.path, n) for name, n in changes.items()]
             steps = [_call(plan, member, day, "reached")]
             yield Fact(day, steps, counts if days <= WELCOME_DAYS else [])
-    unpaid = [m for m in members[: plan.demo.size] if m.paid_until < plan.day(-3) and not m.left_on]
+    overdue_on = plan.day(-3 - PROGRAMME.fees.grace_days)
+    unpaid = [m for m in members[: plan.demo.size] if m.paid_until < overdue_on and not m.left_on]
     for member, (offset, answer) in zip(unpaid, FEE_CALLS, strict=False):
         yield Fact(plan.started_on, [_call(plan, member, plan.day(offset), answer)])
 

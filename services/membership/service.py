@@ -9,6 +9,7 @@ from services.membership.panel.entrypoints import PanelEntrypoints
 from services.membership.privacy.entrypoints import PrivacyEntrypoints
 from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
 from services.membership.register.entrypoints import RegisterEntrypoints
+from services.membership.register.lapses.entrypoints import LapseEntrypoints
 from services.membership.register.lists.entrypoints import ListEntrypoints
 from services.membership.register.own_pages.entrypoints import LeaderEntrypoints, OwnPageEntrypoints
 from services.membership.register.segments.entrypoints import SegmentEntrypoints
@@ -28,6 +29,7 @@ class MembershipService(
     OrganisationEntrypoints,
     RegisterEntrypoints,
     ListEntrypoints,
+    LapseEntrypoints,
     SegmentEntrypoints,
     OwnPageEntrypoints,
     LeaderEntrypoints,

@@ -84,6 +84,7 @@ ONLY = {
     "membership GET /prospects/{prospect_id}/export": {REGISTRAR, CHAIR},
     "membership POST /prospects/{prospect_id}/erase": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/leave": {REGISTRAR, CHAIR},
+    "membership POST /lapses/endings": {REGISTRAR, CHAIR},
     "membership POST /members/{member_id}/merge": {REGISTRAR, CHAIR},
     "membership POST /members/search": {WELCOME, REGISTRAR, CHAIR},
     "membership GET /fee-system/changes": {REGISTRAR, CHAIR},

@@ -19,6 +19,7 @@ TIMERS = {
     "campaign.year_counted.v1",
     "membership.role_term_changed.v1",
     "membership.segment_counted.v1",
+    "membership.lapses_counted.v1",
     "metrics.goal_status_changed.v1",
     "training.obligation_overdue.v1",
     # A background job publishes these two events shortly after the change that causes them.
@@ -29,7 +30,7 @@ TIMERS = {
 }
 """Event types that background jobs may publish at any time, independently of requests."""
 
-TABLES_OF_JOBS = {"published_commitment"}
+TABLES_OF_JOBS = {"published_commitment", "published_lapses"}
 """Tables that background jobs write to when they publish the `TIMERS` events."""
 
 EXPIRING = {"application", "attempt", "challenge", "sign_in_code"}

@@ -267,6 +267,7 @@ EVENTS: dict[str, Body] = {
         "registered_on": "day",
         "asked_on?": "day",
     },
+    "membership.lapses_counted.v1": {"unit": "unit", "year": int, "unrenewed": int, "lapsed": int},
     "membership.segment_counted.v1": {
         "unit": "unit",
         "on": "day",
@@ -411,6 +412,7 @@ EVENTS: dict[str, Body] = {
 IN_THEIR_TIME = {
     "campaign.year_counted.v1",
     "membership.commitment_reopened.v1",
+    "membership.lapses_counted.v1",
     "membership.reading_limit_passed.v1",
     "membership.role_term_changed.v1",
     "membership.segment_counted.v1",

@@ -55,6 +55,8 @@ class PeopleFacts:
     owed: Group | None = None
     willing: Group | None = None
     like_expelled: int = 0
+    lapsed: Group | None = None
+    """The members who have not paid their fee within the lapse period."""
     vacancies: list[str]
     vacated_on: date | None = None
     expired_terms: Group | None = None

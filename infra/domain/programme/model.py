@@ -115,6 +115,21 @@ class Term:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Fees:
+    """What follows when a membership fee expires. Both periods run from the last day paid for."""
+
+    grace_days: Annotated[int, Count(0, 365)] = 60
+    """The number of days during which nobody is called about the fee."""
+    lapse_months: Annotated[int, Count(1, 60)] = 12
+    """The number of months after which the membership has lapsed, and an officer may end it."""
+
+    def __post_init__(self) -> None:
+        if self.grace_days > self.lapse_months * 31:
+            text = "Longer than `lapse_months`. Use a grace period that ends before the lapse."
+            raise ValidationError(text, "grace_days")
+
+
+@dataclass(frozen=True, kw_only=True)
 class Level:
     """The grammatical forms of a level's name, such as "branch", "branches" and "a branch"."""
 
@@ -245,6 +260,7 @@ class Decisions:
     elections: Elections | None = None
     features: Features = field(default_factory=Features)
     term: Term = field(default_factory=lambda: Term(first_year=2020, years=1))
+    fees: Fees = field(default_factory=Fees)
     levels: dict[LevelKey, Level]
     roles: dict[Key, Role]
     obligations: dict[Annotated[str, one_of(WELCOME_CALL, *TRAINING_OBLIGATIONS)], Obligation] = (

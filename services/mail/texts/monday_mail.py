@@ -23,6 +23,7 @@ PAGES = {
     "call_newcomers": "/calls?list=newcomers&",
     "call_prospects": "/calls?list=prospects&",
     "confirm_board": "/roles/new-board?",
+    "end_lapses": "/fees?list=lapsed&",
     "call": "/calls?list=prospects&",
     "knock": "/doors?",
     "talk": "/doors/reports?",

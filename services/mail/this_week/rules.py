@@ -33,6 +33,7 @@ Kind = Literal[
     "confirm_board",
     "confirm_boards_below",
     "confirm_departure",
+    "end_lapses",
     "plan_activity",
     "support_branches",
     "catch_up",
@@ -116,6 +117,7 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "confirm_board": (LEADERSHIP,),
     "confirm_boards_below": (LEADERSHIP,),
     "confirm_departure": (LEADERSHIP,),
+    "end_lapses": ("register",),
     "plan_activity": ("activities", "union"),
     "support_branches": (LEADERSHIP,),
     "call": ("welcome",),
@@ -245,6 +247,13 @@ def confirm_departure(facts: Facts) -> Thing | None:
     )
 
 
+def end_lapses(facts: Facts) -> Thing | None:
+    """Suggest ending the memberships whose fee is still unpaid after the lapse period."""
+    if not facts.people or not (lapsed := facts.people.lapsed):
+        return None
+    return Thing(kind="end_lapses", count=lapsed.count)
+
+
 def plan_activity(facts: Facts) -> Thing | None:
     """Suggest planning an activity, if nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
@@ -282,6 +291,7 @@ RULES = (
     call_newcomers,
     offer_course,
     call_prospects,
+    end_lapses,
     plan_activity,
     fill_role,
     confirm_boards_below,

@@ -36,6 +36,8 @@ AUDIT_KINDS = (
     "merge_voided",
     "list_exported",
     "member_confirmed",
+    "lapses_ended",
+    "lapses_restored",
     "member_exported",
     "member_erased",
     "member_pseudonymised",

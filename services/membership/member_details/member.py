@@ -95,6 +95,8 @@ class Member(Joining, Base):
 
     `leaves_on` and `leaving_reason` describe a departure that is scheduled for a later day.
 
+    `fee_recorded_on` is the day on which the member's latest payment was recorded.
+
     `confirmed_at` is None until the party has verified a member who joined through the public form.
     """
 
@@ -118,6 +120,7 @@ class Member(Joining, Base):
     departure_recorded_on: Mapped[date | None]
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
+    fee_recorded_on: Mapped[date | None]
     merged_into: Mapped[UUID | None]
     revision: Mapped[int | None]
     unpublished_until: Mapped[date | None]
@@ -151,7 +154,7 @@ class Member(Joining, Base):
         return cls.status.not_in([status for status in STATUSES if status != "member"])
 
     @classmethod
-    def has_lapsed_fee(cls) -> ColumnElement[bool]:
+    def has_expired_fee(cls) -> ColumnElement[bool]:
         """SQL condition: the paid period has ended. Records kept under a code name never match."""
         return (cls.paid_until < clock.today()) & ~cls.has_code_name
 
@@ -360,6 +363,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "revision": Column(),
     "unpublished_until": Column(),
     "imported_on": Column(),
+    "fee_recorded_on": Column(),
     "confirmed_at": Column(),
     # `identities.py` derives the blind indexes from the encrypted fields, and erases them.
     "personal_number_index": Column(exported=False),

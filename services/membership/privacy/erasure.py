@@ -36,6 +36,7 @@ from services.membership.privacy.references import erase_references
 from services.membership.register.addresses import erase_address_changes
 from services.membership.register.duplicates import EXPELLED, erase_pairs, merged_ids_of
 from services.membership.register.fee_system.changes import erase_changes
+from services.membership.register.lapses.endings import erase_ended_lapse
 from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import erase_roles
@@ -83,6 +84,7 @@ ERASE_FUNCTIONS: tuple[Callable[[Session, UUID], None], ...] = (
     erase_details,
     erase_address_changes,
     erase_changes,
+    erase_ended_lapse,
     erase_references,
 )
 """The functions that erase a member's data, one per feature. The access and audit logs are kept."""

@@ -43,6 +43,7 @@ from services.membership.privacy.references import SECTIONS
 from services.membership.register.addresses import export_address_changes, export_address_requests
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.fee_system.changes import export_changes
+from services.membership.register.lapses.endings import export_ended_lapse
 from services.membership.register.merges import export_details
 from services.membership.register.union_contacts import export_union_consent
 from services.membership.roles.held_roles import export_roles
@@ -111,6 +112,7 @@ EXPORTS: Mapping[str, ExportRows] = {
     "address_changes": export_address_changes,
     "address_requests": export_address_requests,
     "unsent_changes": export_changes,
+    "ended_lapse": export_ended_lapse,
     "officer_name": export_officer_name,
     "import_rows": export_import_rows,
     "prospects": export_prospects,

@@ -275,6 +275,7 @@ def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Membe
         joined_unit=request.unit,
         joined=request.joined_on,
         imported_on=None if isinstance(request.joined_on, date) else clock.today(),
+        fee_recorded_on=clock.today() if request.paid_until else None,
         source=request.source,
         prospect_id=request.prospect_id,
         identified_by=caller_unit(),

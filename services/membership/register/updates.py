@@ -6,7 +6,7 @@ from typing import Final
 
 from sqlalchemy.orm import Session
 
-from infra import context
+from infra import clock, context
 from infra.domain.date_checks import check_not_before
 from infra.errors import Conflict, invalid
 from infra.validation.partial_dates import first_day, last_day, updated
@@ -79,6 +79,8 @@ def _update(
     provided = provided_fields(changes)
     if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):
         check_may_change(session, member)
+    if provided.get("paid_until", member.paid_until) != member.paid_until:
+        member.fee_recorded_on = clock.today() if changes.paid_until else None
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
             setattr(member, name, value)

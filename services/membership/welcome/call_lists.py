@@ -42,6 +42,7 @@ from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.schemas import Wish
 from services.membership.member_details.access_log import Acted
 from services.membership.member_details.contact_flags import has_bounced, refuses_calls
+from services.membership.member_details.fee_status import overdue_before
 from services.membership.member_details.member import Member
 from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.roles.models import HeldRole
@@ -91,8 +92,8 @@ class CallCounts:
     """The number of people on each of the lists of people to phone.
 
     `newcomers` await a welcome call, and `prospects` are non-members who await a call. `offers` are
-    further new members who must be offered training, and `fees` are further members whose fee has
-    expired. Nobody is on two of these four lists, and `all` is their sum.
+    further new members who must be offered training, and `fees` are further members whose fee is
+    unpaid after the grace period. Nobody is on two of these four lists, and `all` is their sum.
 
     `leaving` members said that they want to leave. `done` people were called or offered training in
     the last 30 days, and need no call now. `requests` are the prospects from the public form whom
@@ -152,7 +153,7 @@ class ProspectToCall:
 class MemberToCall:
     """What an officer needs to know when calling a member.
 
-    `fee_due_on` is the last day that an expired fee covered. `welcome_due_on` is the deadline of a
+    `fee_due_on` is the last day that an overdue fee covered. `welcome_due_on` is the deadline of a
     pending welcome call. If the member is in a randomised trial, `instruction` guides the call.
     """
 
@@ -288,7 +289,8 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
             return due(4, _seconds(due_on), awaits_offer, ~awaits_welcome())
         case "fees":
             is_listed_above = or_(awaits_welcome(), awaits_offer)
-            return due(5, _seconds(Member.paid_until), Member.has_lapsed_fee(), ~is_listed_above)
+            is_overdue = (Member.paid_until < overdue_before()) & ~Member.has_code_name
+            return due(5, _seconds(Member.paid_until), is_overdue, ~is_listed_above)
         case "leaving":
             return _calls(MemberCall.call_again_on.is_(None), members)
         case "done":
@@ -439,11 +441,11 @@ def _describe_members(
         call = None
         if latest := calls.get(member.id):
             call = from_attributes(LatestCall, latest, caller_name=callers.get(member.id))
-        has_lapsed = member.paid_until is not None and member.paid_until < clock.today()
+        is_overdue = member.paid_until is not None and member.paid_until < overdue_before()
         details = MemberToCall(
             joined_on=member.joined,
             left=member.status != "member",
-            fee_due_on=member.paid_until if has_lapsed else None,
+            fee_due_on=member.paid_until if is_overdue else None,
             welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,
             instruction=arms[member.id].instruction if member.id in arms else None,
             interests=member.interests,

@@ -14,13 +14,29 @@ from infra.domain.privacy.cell_suppression import MIN_PEOPLE, Numbers, parts_to_
 from infra.domain.tree import ROOT, Tree
 from infra.errors import invalid
 from infra.validation.query_strings import UnitQuery
+from services.membership.member_details.fee_status import (
+    fees_recorded_on,
+    has_lapsed,
+    has_not_paid_for,
+    last_paid_day,
+)
 from services.membership.member_details.member import Member, PastMembership
 
 MONTHS = (3, 6, 12, 18, 24, 36, 48, 60, 84, 120)
 """The lengths of membership, in months, at which a retention curve can have a point."""
 
-MIN_AT_RISK = 20
-"""A retention curve ends where fewer members than this remain to base the estimate on."""
+MIN_FOLLOWED = 20
+"""A point on a retention curve needs this many members followed since the previous point."""
+
+MIN_AT_RISK = 10
+"""A retention curve ends at the first month in which fewer members than this are followed."""
+
+NEW_AT_IMPORT_MONTHS = 3
+"""A member who was imported within this time of joining is followed from the joining day.
+
+Otherwise a party that gets its new members from a monthly or quarterly file would have nobody in
+the first month, and no curve could begin.
+"""
 
 Grouping = Literal["unit", "year", "source"]
 
@@ -57,10 +73,18 @@ class Curve:
 class RetentionResponse:
     """The retention curve of the whole unit, followed by its groups' curves, largest first.
 
-    Points and curves that could reveal an individual member are left out.
+    Points and curves that rest on too few members, or could reveal one, are left out.
+
+    `as_of` is the last day that counts. If `waits_for_fees` is true, later days wait until expired
+    fees are paid or lapse. `imports_count_from` is set while the imported register has not been
+    followed for a whole year, and is the earliest day on which it can count. `fees_recorded_on` is
+    the day on which a payment was last recorded in the unit.
     """
 
     as_of: date
+    waits_for_fees: bool
+    imports_count_from: date | None
+    fees_recorded_on: date | None
     curves: list[Curve]
 
 
@@ -100,8 +124,11 @@ def describe_retention(session: Session, tree: Tree, unit: str, by: Grouping) ->
     if by != "unit" and unit != ROOT:
         # Subtracting a unit's group from the party's could leave a single member.
         raise invalid("by", "Only the party has curves by year and source. Use `unit`.")
+    unsettled_on, imported_on = _first_unsettled_day(session), _day_of_largest_import(session)
     # Count only whole months, so that two requests cannot reveal somebody who left in between.
-    as_of = clock.today().replace(day=1) - timedelta(days=1)
+    as_of = (unsettled_on or clock.today()).replace(day=1) - timedelta(days=1)
+    if imported_on:
+        as_of = _cut_to_whole_years(imported_on, as_of)
     curves: list[Curve] = []
     months: Collection[int] = MONTHS
     path, rows = tree.path(unit)[::-1], _count(session, tree, unit, by, as_of)
@@ -117,7 +144,54 @@ def describe_retention(session: Session, tree: Tree, unit: str, by: Grouping) ->
         for key in sorted(groups.keys() - {unit}, key=lambda k: (-groups[k].entries.total(), k)):
             name = tree.check_known(key).name if by == "unit" else key
             curves.append(_curve(by, name, groups[key], points[key]))
-    return RetentionResponse(as_of=as_of, curves=[curve for curve in curves if curve.points])
+    first_year_end = imported_on and _end_of_year(imported_on, 1)
+    return RetentionResponse(
+        as_of=as_of,
+        waits_for_fees=unsettled_on is not None and unsettled_on < clock.today().replace(day=1),
+        imports_count_from=first_year_end if first_year_end and first_year_end > as_of else None,
+        fees_recorded_on=fees_recorded_on(session, tree, unit),
+        curves=[curve for curve in curves if curve.points],
+    )
+
+
+def _first_unsettled_day(session: Session) -> date | None:
+    """Return the earliest last paid day of the members who have neither renewed nor lapsed yet."""
+    is_unsettled = has_not_paid_for(clock.today()) & ~has_lapsed()
+    return session.scalar(select(func.min(last_paid_day())).where(is_unsettled))
+
+
+def _day_of_largest_import(session: Session) -> date | None:
+    """Return the day on which most members were imported. Files of only new members are ignored."""
+    query = (
+        select(Member.imported_on, func.min(Member.joined_on))
+        .where(Member.imported_on.is_not(None), Member.joined_precision == "day")
+        .group_by(Member.imported_on)
+        .order_by(func.count().desc(), Member.imported_on)
+    )
+    for day, joined_on in session.execute(query).all():
+        if day and _position(day) - _position(joined_on) > NEW_AT_IMPORT_MONTHS * 31:
+            return day
+    return None
+
+
+def _cut_to_whole_years(imported_on: date, day: date) -> date:
+    """Move `day` back to the end of a whole year since the import, if there has been one.
+
+    If fees expire at New Year, most members leave on one day, so a part of a year would have too
+    many departures or too few. Before the first year has ended, only new members count.
+    """
+    for years in range(day.year - imported_on.year, 0, -1):
+        if (end := _end_of_year(imported_on, years)) <= day:
+            return end
+    return min(day, clock.add_months(imported_on, 12) - timedelta(days=1))
+
+
+def _end_of_year(imported_on: date, years: int) -> date:
+    """Return the day by which every imported member has been followed for this many years.
+
+    It is a month after the anniversary, since only whole months of membership count.
+    """
+    return clock.add_months(imported_on, 12 * years + 1) - timedelta(days=1)
 
 
 def _curve(
@@ -158,21 +232,21 @@ def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str
 
 def _is_publishable(step: Numbers) -> bool:
     followed, departures = step
-    return followed >= MIN_AT_RISK and not 0 < departures < MIN_PEOPLE
+    return followed >= MIN_FOLLOWED and not 0 < departures < MIN_PEOPLE
 
 
 def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -> Sequence[Any]:
     """Count memberships by group, first and last month with data, and whether the member left."""
     spells = _spells(by, as_of).c
     part = _sql_part(spells.part, tree, ROOT, tree.path(unit)) if by == "unit" else spells.part
-    followed = (_position(as_of) - spells.joined) // 31
-    # A member imported within a month of joining counts from the start, or no curve could begin.
-    wait = spells.imported - spells.joined
+    age, wait = (_position(as_of) - spells.joined) // 31, spells.imported - spells.joined
+    is_imported, entry = wait > NEW_AT_IMPORT_MONTHS * 31, (wait + 30) // 31
+    followed = case((is_imported, entry + (age - entry) // 12 * 12), else_=age)
     # The division truncates, so that leaving on the day of joining falls in the first month.
     ended = (spells.ended - spells.joined - 1) // 31 + 1
     months = select(
         part.label("part"),
-        case((wait > 31, (wait + 30) // 31), else_=0).label("entry"),
+        case((is_imported, entry), else_=0).label("entry"),
         case((ended <= followed, ended), else_=followed).label("end"),
         case(((ended <= followed) & (spells.reason != "death"), 1), else_=0).label("has_left"),
     ).subquery()
@@ -202,7 +276,11 @@ def _spells(by: Grouping, as_of: date) -> CTE:
     """Select one row per period of membership, so a member who rejoined has several rows."""
 
     def select_spells(
-        spell: type[Member | PastMembership], began_in: Any, reason: Any, is_rejoin: Any
+        spell: type[Member | PastMembership],
+        began_in: Any,
+        left_on: Any,
+        reason: Any,
+        is_rejoin: Any,
     ) -> Select[*tuple[Any, ...]]:
         is_imported = spell.joined_on <= Member.imported_on
         parts = {
@@ -214,7 +292,7 @@ def _spells(by: Grouping, as_of: date) -> CTE:
             parts[by].label("part"),
             _sql_position(spell.joined_on).label("joined"),
             case((is_imported, _sql_position(Member.imported_on))).label("imported"),
-            _sql_position(spell.left_on).label("ended"),
+            _sql_position(left_on).label("ended"),
             reason.label("reason"),
         ).where(
             Member.status != "merged",
@@ -226,9 +304,17 @@ def _spells(by: Grouping, as_of: date) -> CTE:
     # A pseudonymised member is erased without a departure, so their retention is unknown.
     is_followed = (Member.status != "erased") | Member.left_on.is_not(None)
     is_rejoin = Member.previous_left_on.is_not(None)
-    latest = select_spells(Member, Member.joined_unit, Member.departure_reason, is_rejoin)
+    left_on = case((has_lapsed(), last_paid_day()), else_=Member.left_on)
+    reason = func.coalesce(Member.departure_reason, "unpaid")
+    latest = select_spells(Member, Member.joined_unit, left_on, reason, is_rejoin)
     was_rejoin = PastMembership.number > 1
-    past = select_spells(PastMembership, PastMembership.unit, PastMembership.reason, was_rejoin)
+    past = select_spells(
+        PastMembership,
+        PastMembership.unit,
+        PastMembership.left_on,
+        PastMembership.reason,
+        was_rejoin,
+    )
     past = past.join_from(PastMembership, Member, Member.id == PastMembership.member_id)
     return union_all(latest.where(is_followed), past).cte().prefix_with("MATERIALIZED")
 

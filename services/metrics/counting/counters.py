@@ -24,6 +24,7 @@ ROLES = "roles."
 STOCKS = frozenset(
     {name for each in COUNTERS.values() if each.kind is Kind.STOCK for name in each.measures}
     | {"leader_education.due", "leader_education.on_time", "leader_education.took_part"}
+    | {"lapsed"}
 ) - {ROLES}
 """Measures that are running totals (stocks), such as the number of members.
 

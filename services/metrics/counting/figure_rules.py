@@ -1,6 +1,7 @@
 """Stateless counting rules for statistics that are not tied to a goal."""
 
 from collections.abc import Callable, Iterator, Sequence
+from datetime import date
 from typing import Any
 
 from infra.events.event import Event
@@ -9,6 +10,7 @@ from services.metrics.counting.counters import FIRST_TASK, Increment, reversed_i
 from services.metrics.counting.measures import MeasureFamily, claim_measure
 from services.metrics.counting.schemas import (
     CourseData,
+    LapsesData,
     MentorshipEndedData,
     MentorshipStartedData,
     PolicyAnswerData,
@@ -22,6 +24,10 @@ from services.metrics.counting.schemas import (
 
 PROSPECTS = MeasureFamily("prospects.")
 SIGNATURES = claim_measure("signatures")
+LAPSED = claim_measure("lapsed")
+"""A running total: the lapsed members whose departure would be dated in the year or before it."""
+LAPSED_IN_YEAR = claim_measure("lapsed_in_year")
+UNRENEWED = claim_measure("unrenewed")
 MENTORSHIPS = claim_measure("mentorships")
 COURSES = MeasureFamily("courses.")
 POLICY_INPUTS = MeasureFamily("policy_inputs.")
@@ -43,6 +49,14 @@ def prospect_withdrawn(event: Event[WithdrawnProspectData]) -> Iterator[Incremen
 
 def signatures_counted(event: Event[SignaturesData]) -> Iterator[Increment]:
     yield Increment(event.data.unit, SIGNATURES, event.data.counted_on, event.data.change)
+
+
+def lapses_counted(event: Event[LapsesData]) -> Iterator[Increment]:
+    """Count lapsed and unrenewed members from 1 January of the year that they last paid for."""
+    data, day = event.data, date(event.data.year, 1, 1)
+    yield Increment(data.unit, LAPSED, day, data.lapsed)
+    yield Increment(data.unit, LAPSED_IN_YEAR, day, data.lapsed)
+    yield Increment(data.unit, UNRENEWED, day, data.unrenewed)
 
 
 def mentorship_started(event: Event[MentorshipStartedData]) -> Iterator[Increment]:
@@ -95,6 +109,7 @@ RULES: Rules = {
     "membership.prospect_registered.v1": prospect_registered,
     "membership.prospect_withdrawn.v1": prospect_withdrawn,
     "membership.signatures_counted.v1": signatures_counted,
+    "membership.lapses_counted.v1": lapses_counted,
     "membership.mentorship_started.v1": mentorship_started,
     "membership.mentorship_ended.v1": mentorship_ended,
     "membership.mentorship_voided.v1": mentorship_voided,

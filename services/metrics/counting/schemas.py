@@ -144,6 +144,13 @@ class SignaturesData(UnitFact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class LapsesData(UnitFact):
+    year: Annotated[int, Count(1, 9999)]
+    unrenewed: Annotated[int, Count(-1_000_000, 1_000_000)]
+    lapsed: Annotated[int, Count(-1_000_000, 1_000_000)]
+
+
+@dataclass(frozen=True, kw_only=True)
 class WithdrawnProspectData(ProspectData):
     asked_on: date | None = None
 

@@ -13,6 +13,7 @@ from infra.domain.programme.counters import SHARES, Kind
 from infra.domain.tree import Node, Tree
 from infra.validation.schema import from_attributes
 from services.metrics.counting.counters import FIRST_TASK, STOCKS
+from services.metrics.counting.figure_rules import LAPSED
 from services.metrics.counting.panel_answers import latest_answers
 from services.metrics.counting.queries import (
     DECIDING_KINDS,
@@ -23,7 +24,7 @@ from services.metrics.counting.queries import (
     values_in_year,
 )
 from services.metrics.counting.reported_totals import segment_totals, year_totals
-from services.metrics.goals import schemas
+from services.metrics.goals import lapses, schemas
 from services.metrics.goals.pace import Pace, Period, as_number, pace_of_goal
 from services.metrics.goals.programme import GOALS, MEMBERS, PANEL_UNITS, Goal, goals_of
 from services.metrics.goals.targets.models import EffectiveTargets, effective_targets
@@ -76,6 +77,7 @@ class GoalReader:
             year=self.period.year,
             as_of=self.period.as_of,
             goals=[self._describe(goal, unit, measures, targets) for goal in goals],
+            lapsed=lapses.count_lapsed(MEMBERS, measures),
             counters={**summed_figures(measures), **reported},
             counter_splits=split_figures(measures),
         )
@@ -168,8 +170,8 @@ class GoalReader:
     def _counted(self, units: Sequence[str], goal: Goal | None = None) -> dict[str, Measures]:
         year, day, past = self.period
         stocks = goal.stocks if goal else STOCKS.union(*(each.stocks for each in GOALS.values()))
-        flows = goal is None or not stocks
-        stocks |= MEMBERS.stocks
+        flows = goal is None or not stocks or goal.must_grow
+        stocks |= MEMBERS.stocks | {LAPSED}
         measures = values_in_year(self.session, units, year, stocks=stocks, flows=flows)
         later = set(stocks)
         if past:
@@ -198,6 +200,11 @@ class GoalReader:
         if goal.kind is Kind.PANEL:
             pace = self._judge_survey(goal, unit, measures, targets, pace)
         local_target = targets.local(goal, unit) or None
+        lapsed = lapses.count_lapsed(goal, measures)
+        if lapsed and target and pace.status in ("met", "on_pace"):
+            origin = targets.origin(goal, unit)
+            status = lapses.status_without_lapsed(goal, measures, target, origin, self.period)
+            pace = replace(pace, status=status)
         return schemas.GoalResponse(
             key=goal.key,
             counts=goal.counts,
@@ -212,6 +219,8 @@ class GoalReader:
             else None,
             baseline=targets.baseline(goal, unit),
             split=goal.split(measures) if goal.has_split_in(kind) else {},
+            lapsed=lapsed,
+            provisional=lapses.is_provisional(goal, measures, self.period),
             **vars(pace),
         )
 

@@ -90,6 +90,13 @@ class GoalResponse:
     """The goal's value before the programme began."""
     split: CountsByName
     """The goal's value by category, such as new members by how they were recruited."""
+    lapsed: int = 0
+    """Lapsed members whom a number of members includes, or a number of departures still lacks.
+
+    They have not paid within the lapse period. `status` treats them as having left.
+    """
+    provisional: bool = False
+    """Whether a number of departures can still rise, because of fees that are not renewed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -111,6 +118,8 @@ class Board(UnitResponse):
     """The day that the figures apply to."""
     goals: list[GoalResponse]
     """The unit's goals. Those that the caller may not read are left out."""
+    lapsed: int = 0
+    """How many of the members have not paid their fee within the lapse period."""
     counters: dict[str, Number]
     """Figures without a target, by name. Null means suppressed or unknown."""
     counter_splits: dict[str, CountsByName]
@@ -180,6 +189,8 @@ class ChildResponse(MemberCount):
     """The target that the unit has set for itself."""
     status: Status
     """How the value compares with the target and with what is expected by now."""
+    provisional: bool = False
+    """Whether a number of departures can still rise, because of fees that are not renewed."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -78,6 +78,7 @@ class Lessons:
     """The retention curves, trials and activity templates that are included in a frozen report."""
 
     curves_as_of: date
+    fees_recorded_on: date | None = None
     curves: Annotated[list[LessonCurve], Length(max=500)]
     trials: Annotated[list[LessonTrial], Length(max=200)]
     templates: Annotated[list[LessonTemplate], Length(max=100)]

@@ -59,6 +59,7 @@ class AnnualReportGoal:
     `part_names` has the display names of the categories in `split`. For a survey goal, `wave` is
     the latest survey's result. `parts_exceed_target` is true if the child units' targets add up to
     more than `target`. `carried_from` is the earlier year for which the target was set, if any.
+    `lapsed` and `provisional` are as on the goal board.
     """
 
     key: str
@@ -80,6 +81,8 @@ class AnnualReportGoal:
     part_names: dict[str, Texts]
     wave: WaveResponse | None
     parts_exceed_target: bool = False
+    lapsed: int = 0
+    provisional: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

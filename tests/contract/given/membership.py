@@ -236,6 +236,9 @@ class MembershipFactory(Factory):
         """Create an open survey round (a panel wave) and return its id."""
         return str(self.write("POST", "/panel/waves", _wave(self.given))["id"])
 
+    def ending(self) -> str:
+        return str(self.write("POST", "/lapses/endings", _ending(self.given))["id"])
+
     def trial(self) -> str:
         return str(self.write("POST", "/trials", _trial(self.given))["id"])
 
@@ -384,6 +387,11 @@ def _task(given: Given) -> Body:
     }
 
 
+def _ending(given: Given) -> Body:
+    """A new unit has no lapsed members, so no other test loses a member."""
+    return {"id": str(uuid4()), "unit": given.membership.unit(), "count": 1}
+
+
 def _trial(given: Given) -> Body:
     """Only one trial enrols at a time, so this stops the one before."""
     for each in given.api.system.call("GET", "membership", "/trials").json()["items"]:
@@ -505,6 +513,7 @@ IN_PATHS: PathValues = {
     "nomination_id": lambda given: given.membership.nomination(),
     "prospect_id": lambda given: given.membership.prospect(),
     "task_id": lambda given: given.membership.task(),
+    "ending_id": lambda given: given.membership.ending(),
     "trial_id": lambda given: given.membership.trial(),
     "wave_id": lambda given: given.membership.wave(),
 }
@@ -676,6 +685,8 @@ EXAMPLES = {
     "membership PUT /members/{member_id}/fee": Example(
         lambda _: {"paid_until": str(TOMORROW)}, replay="harmless"
     ),
+    "membership POST /lapses/endings": Example(_ending, conflict={"count": 2}),
+    "membership POST /lapses/endings/{ending_id}/undo": Example(empty, replay="harmless"),
     "membership POST /me/tasks": Example(
         lambda given: {"task_id": given.membership.task()}, replay="harmless"
     ),

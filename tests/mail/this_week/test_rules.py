@@ -168,6 +168,7 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
         ),
         "campaign:activities": ("plan_activity", "plan"),
         "campaign:write": ("knock", "talk"),
+        "membership:write": ("end_lapses",),
         "metrics:targets": ("support_branches", "set_targets", "freeze_report"),
     }
     able = {

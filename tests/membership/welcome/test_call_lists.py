@@ -108,7 +108,7 @@ def test_voided_ask_restores_the_prospect_exactly(
 def test_called_member_returns_after_a_pause(
     database: Database, vault: Vault, answer: str, days: int
 ) -> None:
-    due, paused, _ = create_members(database, vault, *map(paid_request, (-3, -3, 31)))
+    due, paused, _ = create_members(database, vault, *map(paid_request, (-63, -63, 31)))
     call_member(database, due, answer, days_ago=days)
     call_member(database, paused, answer, days_ago=days - 1)
 
@@ -116,7 +116,7 @@ def test_called_member_returns_after_a_pause(
 
 
 def test_voided_call_lets_the_earlier_answer_apply(any_database: Database, vault: Vault) -> None:
-    (member,) = create_members(any_database, vault, paid_request(-3, unit="2409"))
+    (member,) = create_members(any_database, vault, paid_request(-63, unit="2409"))
     calls = [call_member(any_database, member, each) for each in ("wants_to_leave", "will_pay")]
 
     for name in ("done", "leaving"):
@@ -155,11 +155,11 @@ def test_newcomer_without_offer_is_listed_for_one_year(database: Database, vault
     assert lists(database) == {"offers": [owed]}
 
 
-def test_only_lapsed_fees_are_listed_oldest_first(database: Database, vault: Vault) -> None:
-    requests = (paid_request(days) for days in (-1, -90, 7, None, 0))
-    yesterday, past, *_ = create_members(database, vault, *requests)
+def test_fees_are_listed_after_grace_period_oldest_first(database: Database, vault: Vault) -> None:
+    requests = (paid_request(days) for days in (-61, -90, 7, None, 0, -2, -60))
+    just_overdue, past, *_ = create_members(database, vault, *requests)
 
-    assert lists(database) == {"fees": [past, yesterday]}
+    assert lists(database) == {"fees": [past, just_overdue]}
 
 
 def test_newcomer_is_listed_until_a_call_reaches_them(any_database: Database, vault: Vault) -> None:
@@ -176,8 +176,8 @@ def test_newcomer_is_listed_until_a_call_reaches_them(any_database: Database, va
 
 def test_member_with_several_reasons_is_listed_once(any_database: Database, vault: Vault) -> None:
     new, owed, veteran = (
-        seed_member(any_database, vault, unit="2418", joined_on=day, paid_until=TODAY - DAY)
-        for day in (TODAY - 2 * DAY, TODAY - 40 * DAY, TODAY - 400 * DAY)
+        seed_member(any_database, vault, unit="2418", joined_on=day, paid_until=day)
+        for day in (TODAY - 2 * DAY, TODAY - 70 * DAY, TODAY - 400 * DAY)
     )
     handle_obligations(any_database, obligation_opened(new), obligation_opened(owed))
     prospect_id = prospect(any_database, vault, 1, unit="2418")

@@ -14,6 +14,7 @@ import {
   isOffer,
   isShare,
   isSum,
+  lapseNote,
   meaningOf,
   nameOf,
   partName,
@@ -141,5 +142,5 @@ export function goalDetail(board, goal) {
 const summary = (goal, outlook) => html`
   <section class="card goal-card" data-goal=${goal.key}>
     <div class="heading">${figure(goal, { isLarge: true })}${statusTag(goal)}</div>
-    ${goalBar(goal)}${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal, outlook)}
+    ${goalBar(goal)}${lapseNote(goal)}${meaningOf(goal.key) ? html`<p class="soft">${meaningOf(goal.key)}</p>` : nothing}${figures(goal, outlook)}
   </section>`;

@@ -37,6 +37,17 @@ export function groupName({ by, name }) {
   return by === "source" ? t(`person.source.${/** @type {Membership["MemberResponse"]["source"]} */ (name)}`) : name;
 }
 
+/** @param {string | null | undefined} day */
+export const feesNote = (day) => (day ? t("retention.fees_recorded", { day: formatDay(day) }) : "");
+
+/** Says what the curves are waiting for. @param {Membership["RetentionResponse"]} retention */
+function waitingNote({ as_of, waits_for_fees, imports_count_from: from, fees_recorded_on }) {
+  const imports = from ? t("retention.waits_for_year", { day: formatDay(from) }) : "";
+  const fees = waits_for_fees ? t("retention.waits_for_fees", { day: formatDay(as_of) }) : "";
+  const text = `${imports} ${fees} ${feesNote(fees_recorded_on)}`.trim();
+  return text ? html`<p class="soft">${text}</p>` : nothing;
+}
+
 /** @param {number} months */
 const formatMonths = (months) =>
   months % 12 ? t("retention.months", { count: months }) : t("retention.years", { count: months / 12 });
@@ -96,10 +107,10 @@ export function retentionCard({ unit, query }) {
   const title = t("retention.title");
   const chart = lineChart(title);
   const retention = load(async () => {
-    const { as_of, curves } = await readRetention(unit.code, by);
-    const columns = [{ label: t("retention.group"), cell: groupName }, ...curveColumns(curves)];
+    const response = await readRetention(unit.code, by);
+    const columns = [{ label: t("retention.group"), cell: groupName }, ...curveColumns(response.curves)];
     const key = (/** @type {Curve} */ curve) => `${curve.by} ${curve.name}`;
-    return { as_of, curves, table: new Table({ label: title, key, columns, empty: nothing }) };
+    return { ...response, table: new Table({ label: title, key, columns, empty: nothing }) };
   });
   /** @param {NonNullable<typeof retention.value>} loaded */
   const view = ({ as_of, curves, table }) => {
@@ -112,5 +123,9 @@ export function retentionCard({ unit, query }) {
   const counting = html`<details class="counting"><summary>${t("path.counting")}</summary>
     <p>${t("retention.counting.method")}</p><p>${t("retention.counting.privacy")}</p></details>`;
   const actions = groupings.length > 1 && groupingMenu(groupings, by);
-  return () => card({ title, actions }, html`${part(retention, view)}${counting}`);
+  return () =>
+    card(
+      { title, actions },
+      html`${part(retention, (loaded) => html`${view(loaded)}${waitingNote(loaded)}`)}${counting}`,
+    );
 }

@@ -59,7 +59,10 @@ function coming({ session, unit }) {
 /** @param {Metrics["BoardResponse"]} board */
 function mainGoals(board) {
   const goals = board.goals.filter((goal) => goal.main);
-  return html`${lagNotice(board)}<div class="main-goals">${goalRows(board, goals)}</div>`;
+  // A goal about members says this by itself.
+  const count = goals.some((goal) => goal.counts === "members") ? 0 : board.lapsed;
+  const lapsed = count ? html`<p class="soft">${t("overview.lapsed", { count })}</p>` : nothing;
+  return html`${lagNotice(board)}<div class="main-goals">${goalRows(board, goals)}</div>${lapsed}`;
 }
 
 /** @type {Screen} */

@@ -13,7 +13,7 @@ await loadStyles(new URL("goals.css", import.meta.url));
 
 /** @typedef {Metrics["BoardResponse"]} Board */
 /** @typedef {Metrics["GoalResponse"]} Goal */
-/** @typedef {Pick<Goal, "value" | "target" | "status"> & {expected?: number | null}} Result */
+/** @typedef {Pick<Goal, "value" | "target" | "status"> & {expected?: number | null, provisional?: boolean}} Result */
 
 const COLOURS = /** @type {const} */ ({
   met: "success",
@@ -93,8 +93,21 @@ export const isBehind = ({ status }) => status === "behind" || status === "misse
 /** The status, or "nothing" if there is a target but no value yet. @param {Result} result */
 export const stateOf = ({ status, target }) => (status === "no_target" && target !== null ? "nothing" : status);
 
-/** @param {Result} result */
-export const statusTag = (result) => tag(t(`goals.state.${stateOf(result)}`), COLOURS[stateOf(result)]);
+/** A success is not green while the number is provisional. @param {Result} result */
+export function statusTag(result) {
+  const [text, colour] = [t(`goals.state.${stateOf(result)}`), COLOURS[stateOf(result)]];
+  return result.provisional && colour === "success" ? tag(t("goals.so_far", { status: text })) : tag(text, colour);
+}
+
+/**
+ * Says how lapsed members affect a number of members or of departures.
+ * @param {{kind: string, lapsed?: number, provisional?: boolean}} goal
+ */
+export function lapseNote({ kind, lapsed: count, provisional }) {
+  const lapsed = count ? t(kind === "ceiling" ? "goals.lapsed.missing" : "goals.lapsed.included", { count }) : "";
+  const text = `${provisional ? t("goals.provisional") : ""} ${lapsed}`.trim();
+  return text ? html`<small class="soft took-part">${text}</small>` : nothing;
+}
 
 /**
  * @param {Pick<Goal, "kind">} goal
@@ -193,7 +206,7 @@ export const goalCard = (board, goal) => html`
   <section class="card goal goal-card" data-goal=${goal.key}>
     <div class="heading"><h2>${goalLink(board, goal)}</h2>${statusTag(goal)}</div>
     <div class="values">
-      ${figure(goal, { isLarge: true })}${goalBar(goal)}
+      ${figure(goal, { isLarge: true })}${goalBar(goal)}${lapseNote(goal)}
       ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}</small>` : nothing}
       <small class="soft">${footnote(goal)}</small>
     </div>
@@ -214,7 +227,7 @@ export const goalRows = (board, goals) => html`
     ${goals.map(
       (goal) => html`<li class="goal" data-goal=${goal.key}>
         ${goalLink(board, goal)}${statusTag(goal)}${figure(goal)}${goalBar(goal)}
-        ${shareNote(goal)}
+        ${shareNote(goal)}${lapseNote(goal)}
       </li>`,
     )}
   </ul>`;

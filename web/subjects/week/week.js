@@ -32,6 +32,7 @@ const ICONS = {
   confirm_board: "key-round",
   confirm_boards_below: "network",
   confirm_departure: "key-round",
+  end_lapses: "users",
   plan_activity: "calendar-days",
   support_branches: "network",
   catch_up: "target",
@@ -81,6 +82,7 @@ function reasonOf(thing) {
   if (kind === "check_expelled") return t("week.why.expelled");
   if (kind === "freeze_report" || kind === "set_targets") return t(`week.why.${kind}`);
   if (kind === "fill_role") return t("week.why.willing", { count });
+  if (kind === "end_lapses") return t("week.why.lapsed");
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
   if (kind !== "call_newcomers" && kind !== "call_prospects") return courseReason(thing);
@@ -92,6 +94,7 @@ function listOf({ kind }) {
   if (kind === "check_expelled") return addressOf("/members/duplicates", { list: "expelled" });
   if (kind === "call_newcomers") return addressOf("/calls", { list: "newcomers" });
   if (kind === "call_prospects") return addressOf("/calls", { list: "prospects" });
+  if (kind === "end_lapses") return addressOf("/fees", { list: "lapsed" });
   if (kind === "support_branches") return addressOf("/", { list: "unplanned" });
   return kind === "offer_course" ? addressOf("/courses") : null;
 }

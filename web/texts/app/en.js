@@ -795,6 +795,8 @@ export default {
   "fees.confirms":
     "This person joined by themselves. A payment confirms the membership, unless the {role.register} must first compare it with an earlier one. That cannot be undone.",
   "fees.day": "A new payment lasts until",
+  "fees.empty.lapsed": "No membership has lapsed.",
+  "fees.empty.lapsed_officers": "No officer’s membership has lapsed.",
   "fees.empty.missing": "Nobody is missing. This list follows the fee system’s latest complete file.",
   "fees.empty.never_paid": "Nobody is known to have never paid.",
   "fees.empty.paid": "No payment is recorded yet. Record one from the other lists.",
@@ -810,6 +812,8 @@ export default {
   "fees.find": "Find a member",
   "fees.mark_paid": "Mark as paid",
   "fees.joined": "Joined",
+  "fees.list.lapsed": "Lapsed",
+  "fees.list.lapsed_officers": "Lapsed officers",
   "fees.list.missing": "Not in the latest file",
   "fees.list.never_paid": "No payment",
   "fees.list.paid": "Paid",
@@ -842,6 +846,42 @@ export default {
   },
   "fees.system.lacks_nothing": "The fee system has all new members and changes.",
   "fees.unconfirmed": "Unconfirmed",
+  "lapses.about": {
+    one: "A membership has lapsed when the fee has been unpaid for more than a month.",
+    other: "A membership has lapsed when the fee has been unpaid for more than {count} months.",
+  },
+  "lapses.for_registrar": "These members have not paid for a long time. The {role.register} can end their memberships.",
+  "lapses.open": "End lapsed memberships",
+  "lapses.ask": "End the lapsed memberships?",
+  "lapses.submit": "End the memberships",
+  "lapses.will_end": { one: "One membership will end.", other: "{count} memberships will end." },
+  "lapses.never_paid": "For {count} of them, no payment was ever recorded.",
+  "lapses.dated":
+    "Each departure is dated to the last day that was paid for, or to the joining day or latest transfer if that is later. Departures by year: {years}.",
+  "lapses.stale":
+    "No payment has been recorded since {day}, so some of these members may have paid. Record the latest payments first.",
+  "lapses.none_recorded":
+    "No payment has been recorded here, so some of these members may have paid. Record the latest payments first.",
+  "lapses.skips.lapsed_officers": { one: "One officer is skipped:", other: "{count} officers are skipped:" },
+  "lapses.skips.unknown": {
+    one: "One member whose fee is unknown is skipped:",
+    other: "{count} members whose fees are unknown are skipped:",
+  },
+  "lapses.whole_list": "Open the whole list",
+  "lapses.can_undo": "A member whose payment is recorded meanwhile is kept. You can undo this for 30 days.",
+  "lapses.status.ending": "Ending memberships: {part} of {whole}. You can leave this page.",
+  "lapses.status.ended": "Memberships ended on {day}: {part} of {whole}.",
+  "lapses.status.undoing": "Restoring memberships: {part} of {whole}. You can leave this page.",
+  "lapses.status.undone": "Memberships restored: {part} of {whole}.",
+  "lapses.kept": "The others had paid, moved, left or been appointed since the preview.",
+  "lapses.not_restored": "The others had since rejoined, been corrected or erased, or their unit had closed.",
+  "lapses.undo.open": "Undo the ending",
+  "lapses.undo.ask": "Restore the memberships?",
+  "lapses.undo.about": {
+    one: "One person becomes a member again, as if they had never left.",
+    other: "{count} people become members again, as if they had never left.",
+  },
+  "lapses.undo.submit": "Restore the memberships",
   "duplicates.people": "Members",
   "duplicates.personal_number": "Personal number",
   "duplicates.phone": "Telephone",
@@ -1086,6 +1126,16 @@ export default {
     "This year's new members who have not stated a union. Some of them may be in one.",
 
   "goals.not_yet_late_offer": "Can still get the offer in time",
+  "goals.so_far": "{status} so far",
+  "goals.provisional": "Provisional: members who do not renew their fee are added when their memberships are ended.",
+  "goals.lapsed.included": {
+    one: "One of the memberships has lapsed, and does not count towards the status.",
+    other: "{count} of the memberships have lapsed, and do not count towards the status.",
+  },
+  "goals.lapsed.missing": {
+    one: "One lapsed membership is not included yet, but counts in the status.",
+    other: "{count} lapsed memberships are not included yet, but count in the status.",
+  },
   "goals.not_yet_late": "Can still be called in time",
   "guides.about": "What the roles involve, and how to run a campaign",
   "guides.change": "Change the guide",
@@ -1434,6 +1484,8 @@ export default {
   "log.kind.connection_secret_replaced": "The system {connection} got a new secret.",
   "log.kind.invitation_issued": "{name} got an invitation to {unit}.",
   "log.kind.list_exported": "A list of members in {unit} was exported.",
+  "log.kind.lapses_ended": "The lapsed memberships in {unit} were ended.",
+  "log.kind.lapses_restored": "The lapsed memberships in {unit} were restored.",
   "log.kind.member_confirmed": "{name} was confirmed as a member in {unit}.",
   "log.kind.member_erased": "The data of {name} in {unit} was erased.",
   "log.kind.member_exported": "The data of {name} in {unit} was exported.",
@@ -2252,6 +2304,10 @@ export default {
   "overview.signed_up": { one: "{count} signed up", other: "{count} signed up" },
   "overview.search": "Find a member",
   "overview.support": "Who needs support?",
+  "overview.lapsed": {
+    one: "One membership has lapsed because the fee is unpaid.",
+    other: "{count} memberships have lapsed because the fee is unpaid.",
+  },
   "overview.this_year": "So far this year",
 
   "own_calendar.create": "Subscribe",
@@ -2425,9 +2481,14 @@ export default {
   "retention.no_cause": "The groups differ in more ways than this. Only a trial shows what causes what.",
   "retention.some": "The chart shows {shown} of {count} groups. The table has them all.",
   "retention.none":
-    "There is too little to go on yet. A curve needs at least 20 members who were followed in their first three months, and must not reveal individuals.",
+    "There is too little to go on yet. A curve needs at least 20 new members who have been followed since they joined, and must not reveal individuals. With few new members, that can take a couple of years.",
+  "retention.waits_for_year":
+    "Imported members count once they have been followed for a whole year, on {day} at the earliest.",
+  "retention.waits_for_fees":
+    "Nothing after {day} counts yet, because some expired fees have neither been paid nor lapsed.",
+  "retention.fees_recorded": "A fee was last recorded on {day}.",
   "retention.counting.method":
-    "The curves are Kaplan-Meier estimates. Imported members count from their import, and members without a joining day do not count. A death or a move is not leaving. Somebody who rejoins starts again from zero.",
+    "The curves are Kaplan-Meier estimates. Fees often expire at New Year, so after an import the curves cover whole years since that import. A lapsed member counts as having left on their last paid day. Members without a joining day do not count. A death or a move is not leaving. Somebody who rejoins starts again from zero.",
   "retention.counting.privacy":
     "A point is left out if fewer than 20 were followed, if one to four have left since the previous point, or if that could otherwise be worked out.",
   "usage.title": "How it has gone",
@@ -3571,7 +3632,7 @@ export default {
   "trials.choice.did_introduction": "Did the introduction",
   "trials.choice.took_task": "Took a task or another role",
   "trials.choice.paid": "Paid the fee",
-  "trials.choice.stayed": "Is still a member",
+  "trials.choice.stayed": "Is still a member, without an overdue fee",
   "trials.outcome.attended": "Came to an activity within {days} days",
   "trials.outcome.did_introduction": "Did the introduction within {days} days",
   "trials.outcome.took_task": "Took a task or another role within {days} days",
@@ -3706,6 +3767,7 @@ export default {
   "week.plan_course": "Arrange member education for {count}",
   "week.invite_to_course": "Invite {count} to member education",
   "week.fill_role": "Appoint a {role}",
+  "week.end_lapses": { one: "One membership has lapsed", other: "{count} memberships have lapsed" },
   "week.plan_activity": "Set the next activity",
   "week.confirm_board": "Confirm or replace the board",
   "week.confirm_boards_below": {
@@ -3735,6 +3797,7 @@ export default {
     one: "The role is vacant, and one member would like a task.",
     other: "The role is vacant, and {count} members would like a task.",
   },
+  "week.why.lapsed": "They count as members until they pay or their memberships are ended.",
   "week.why.unplanned": "Nothing is planned for the next 30 days.",
   "week.why.last": "Nothing is planned for the next 30 days. The last one was on {day}.",
   "week.why.expired": "A term ended on {day}. Its holder still has access, but no longer counts as elected.",

@@ -786,6 +786,8 @@ export default {
   "fees.confirms":
     "Personen gick med på egen hand. En betalning bekräftar medlemskapet, om inte en {role.register} först måste jämföra det med ett tidigare. Det går inte att ångra.",
   "fees.day": "En ny betalning gäller till",
+  "fees.empty.lapsed": "Inget medlemskap har förfallit.",
+  "fees.empty.lapsed_officers": "Ingen förtroendevalds medlemskap har förfallit.",
   "fees.empty.missing": "Ingen saknas. Listan följer avgiftssystemets senaste fullständiga fil.",
   "fees.empty.never_paid": "Ingen saknar sin första betalning.",
   "fees.empty.paid": "Ingen betalning är registrerad än. Registrera en från de andra listorna.",
@@ -801,6 +803,8 @@ export default {
   "fees.find": "Sök medlem",
   "fees.mark_paid": "Markera betald",
   "fees.joined": "Gick med",
+  "fees.list.lapsed": "Förfallna",
+  "fees.list.lapsed_officers": "Förfallna med uppdrag",
   "fees.list.missing": "Saknas i senaste filen",
   "fees.list.never_paid": "Ingen betalning",
   "fees.list.paid": "Betald",
@@ -834,6 +838,46 @@ export default {
   },
   "fees.system.lacks_nothing": "Avgiftssystemet har alla nya medlemmar och ändringar.",
   "fees.unconfirmed": "Obekräftad",
+  "lapses.about": {
+    one: "Ett medlemskap har förfallit när avgiften har varit obetald i mer än en månad.",
+    other: "Ett medlemskap har förfallit när avgiften har varit obetald i mer än {count} månader.",
+  },
+  "lapses.for_registrar":
+    "De här medlemmarna har inte betalat på länge. Den som är {role.register} kan avsluta deras medlemskap.",
+  "lapses.open": "Avsluta förfallna medlemskap",
+  "lapses.ask": "Avsluta de förfallna medlemskapen?",
+  "lapses.submit": "Avsluta medlemskapen",
+  "lapses.will_end": { one: "Ett medlemskap avslutas.", other: "{count} medlemskap avslutas." },
+  "lapses.never_paid": "För {count} av dem har ingen betalning någonsin registrerats.",
+  "lapses.dated":
+    "Varje utträde dateras till den sista betalda dagen, eller till inträdet eller den senaste flytten om det är senare. Utträden per år: {years}.",
+  "lapses.stale":
+    "Ingen betalning har registrerats sedan {day}, så några av medlemmarna kan ha betalat. Registrera de senaste betalningarna först.",
+  "lapses.none_recorded":
+    "Ingen betalning har registrerats här, så några av medlemmarna kan ha betalat. Registrera de senaste betalningarna först.",
+  "lapses.skips.lapsed_officers": {
+    one: "En förtroendevald hoppas över:",
+    other: "{count} förtroendevalda hoppas över:",
+  },
+  "lapses.skips.unknown": {
+    one: "En medlem med okänd avgift hoppas över:",
+    other: "{count} medlemmar med okänd avgift hoppas över:",
+  },
+  "lapses.whole_list": "Öppna hela listan",
+  "lapses.can_undo": "Den vars betalning registreras under tiden får vara kvar. Du kan ångra i 30 dagar.",
+  "lapses.status.ending": "Avslutar medlemskap: {part} av {whole}. Du kan lämna sidan.",
+  "lapses.status.ended": "Medlemskap som avslutades {day}: {part} av {whole}.",
+  "lapses.status.undoing": "Återställer medlemskap: {part} av {whole}. Du kan lämna sidan.",
+  "lapses.status.undone": "Återställda medlemskap: {part} av {whole}.",
+  "lapses.kept": "De övriga hade betalat, flyttat, lämnat eller fått ett uppdrag sedan granskningen.",
+  "lapses.not_restored": "De övriga hade gått med igen, rättats eller raderats, eller så var deras enhet nedlagd.",
+  "lapses.undo.open": "Ångra avslutet",
+  "lapses.undo.ask": "Återställa medlemskapen?",
+  "lapses.undo.about": {
+    one: "En person blir medlem igen, som om hen aldrig hade lämnat.",
+    other: "{count} personer blir medlemmar igen, som om de aldrig hade lämnat.",
+  },
+  "lapses.undo.submit": "Återställ medlemskapen",
   "duplicates.people": "Medlemmar",
   "duplicates.personal_number": "Personnummer",
   "duplicates.phone": "Telefon",
@@ -1077,6 +1121,16 @@ export default {
     "Årets nya medlemmar som inte har angett något fackförbund. En del av dem kan vara med i ett.",
 
   "goals.not_yet_late_offer": "Kan ännu erbjudas i tid",
+  "goals.so_far": "{status} hittills",
+  "goals.provisional": "Preliminärt: de som inte förnyar sin avgift läggs till när deras medlemskap avslutas.",
+  "goals.lapsed.included": {
+    one: "Ett av medlemskapen har förfallit och räknas inte i läget.",
+    other: "{count} av medlemskapen har förfallit och räknas inte i läget.",
+  },
+  "goals.lapsed.missing": {
+    one: "Ett förfallet medlemskap ingår inte än, men räknas i läget.",
+    other: "{count} förfallna medlemskap ingår inte än, men räknas i läget.",
+  },
   "goals.not_yet_late": "Kan ännu ringas i tid",
   "guides.about": "Vad uppdragen innebär, och hur man gör en kampanj",
   "guides.change": "Ändra guiden",
@@ -1423,6 +1477,8 @@ export default {
   "log.kind.connection_secret_replaced": "Systemet {connection} fick en ny hemlighet.",
   "log.kind.invitation_issued": "{name} fick en inbjudan till {unit}.",
   "log.kind.list_exported": "En lista över medlemmar i {unit} exporterades.",
+  "log.kind.lapses_ended": "De förfallna medlemskapen i {unit} avslutades.",
+  "log.kind.lapses_restored": "De förfallna medlemskapen i {unit} återställdes.",
   "log.kind.member_confirmed": "{name} bekräftades som medlem i {unit}.",
   "log.kind.member_erased": "Uppgifterna om {name} i {unit} raderades.",
   "log.kind.member_exported": "Uppgifterna om {name} i {unit} exporterades.",
@@ -2241,6 +2297,10 @@ export default {
   "overview.signed_up": { one: "{count} anmäld", other: "{count} anmälda" },
   "overview.search": "Sök medlem",
   "overview.support": "Vilka behöver stöd?",
+  "overview.lapsed": {
+    one: "Ett medlemskap har förfallit eftersom avgiften är obetald.",
+    other: "{count} medlemskap har förfallit eftersom avgiften är obetald.",
+  },
   "overview.this_year": "Hittills i år",
 
   "own_calendar.create": "Prenumerera",
@@ -2408,9 +2468,13 @@ export default {
   "retention.no_cause": "Grupperna är olika på fler sätt än detta. Bara ett försök visar vad som orsakar vad.",
   "retention.some": "Diagrammet visar {shown} av {count} grupper. Tabellen har alla.",
   "retention.none":
-    "Underlaget är för litet än. En kurva behöver minst 20 medlemmar som har följts under sina första tre månader, och får inte avslöja enskilda.",
+    "Underlaget är för litet än. En kurva behöver minst 20 nya medlemmar som har följts sedan de gick med, och får inte avslöja enskilda. Med få nya medlemmar kan det ta ett par år.",
+  "retention.waits_for_year": "Importerade medlemmar räknas när de har följts i ett helt år, tidigast {day}.",
+  "retention.waits_for_fees":
+    "Inget efter {day} räknas än, eftersom några utgångna avgifter varken har betalats eller förfallit.",
+  "retention.fees_recorded": "En avgift registrerades senast {day}.",
   "retention.counting.method":
-    "Kurvorna är Kaplan–Meier-skattningar. Importerade medlemmar räknas från importen, och den som saknar inträdesdag räknas inte. Dödsfall och flytt är inga utträden. Den som går med igen börjar om från noll.",
+    "Kurvorna är Kaplan–Meier-skattningar. Avgifter går ofta ut vid nyår, så efter en import omfattar kurvorna hela år sedan importen. Den vars medlemskap har förfallit räknas som utträdd sin sista betalda dag. Den som saknar inträdesdag räknas inte. Dödsfall och flytt är inga utträden. Den som går med igen börjar om från noll.",
   "retention.counting.privacy":
     "En punkt utelämnas om färre än 20 följdes, om en till fyra har lämnat sedan förra punkten, eller om sådant annars kunde räknas ut.",
   "usage.title": "Så har det gått",
@@ -3545,7 +3609,7 @@ export default {
   "trials.choice.did_introduction": "Gjorde introduktionen",
   "trials.choice.took_task": "Tog en syssla eller ett uppdrag",
   "trials.choice.paid": "Betalade avgiften",
-  "trials.choice.stayed": "Är kvar som medlem",
+  "trials.choice.stayed": "Är kvar som medlem, utan försenad avgift",
   "trials.outcome.attended": "Kom på ett möte inom {days} dagar",
   "trials.outcome.did_introduction": "Gjorde introduktionen inom {days} dagar",
   "trials.outcome.took_task": "Tog en syssla eller ett uppdrag inom {days} dagar",
@@ -3681,6 +3745,7 @@ export default {
   "week.plan_course": "Ordna medlemsutbildning för {count}",
   "week.invite_to_course": "Bjud in {count} till medlemsutbildning",
   "week.fill_role": "Utse {role}",
+  "week.end_lapses": { one: "Ett medlemskap har förfallit", other: "{count} medlemskap har förfallit" },
   "week.plan_activity": "Bestäm nästa möte",
   "week.confirm_board": "Bekräfta eller byt ut styrelsen",
   "week.confirm_boards_below": {
@@ -3710,6 +3775,7 @@ export default {
     one: "Uppdraget är vakant, och en medlem vill hjälpa till.",
     other: "Uppdraget är vakant, och {count} medlemmar vill hjälpa till.",
   },
+  "week.why.lapsed": "De räknas som medlemmar tills de betalar eller medlemskapen avslutas.",
   "week.why.unplanned": "Inget är planerat de närmaste 30 dagarna.",
   "week.why.last": "Inget är planerat de närmaste 30 dagarna. Det senaste var {day}.",
   "week.why.expired": "En mandattid gick ut {day}. Personen har kvar sin behörighet, men räknas inte längre som vald.",

@@ -307,6 +307,9 @@ export default {
   "refusal.import_year_unchecked": "The file seems to be for another year. Confirm that it is the right file.",
   "refusal.internal_error": "Something went wrong in Samtal. Try again, and tell the operator if it happens again.",
   "refusal.invalid": "Something in the request is not valid. Correct it, or reload the page.",
+  "refusal.ending_running": "Memberships are already being ended or restored here. Wait until that is done.",
+  "refusal.more_lapsed":
+    "More memberships have lapsed since the preview, so nothing was ended. Read the new numbers, and try again.",
   "refusal.last_chair":
     "{Party.the} cannot be without its {role.leadership}. Appoint a successor first, and then end this role.",
   "refusal.later_merge_exists": "The remaining record has since been merged with another. Undo that merge first.",

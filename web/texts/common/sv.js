@@ -311,6 +311,9 @@ export default {
   "refusal.import_year_unchecked": "Filen verkar gälla ett annat år. Bekräfta att det är rätt fil.",
   "refusal.internal_error": "Något gick fel i Samtal. Försök igen, och kontakta driften om det upprepas.",
   "refusal.invalid": "Någon uppgift är ogiltig. Rätta den, eller ladda om sidan.",
+  "refusal.ending_running": "Medlemskap håller redan på att avslutas eller återställas här. Vänta tills det är klart.",
+  "refusal.more_lapsed":
+    "Fler medlemskap har förfallit sedan granskningen, så inget avslutades. Läs de nya siffrorna och försök igen.",
   "refusal.last_chair":
     "{Party.the} måste ha en {role.leadership}. Utse en efterträdare först, och avsluta sedan det här uppdraget.",
   "refusal.later_merge_exists":

@@ -117,6 +117,7 @@ def upgrade() -> None:
         sa.Column("personal", sa.LargeBinary, nullable=False),
         sa.Column("digest", sa.LargeBinary),
         sa.Column("paid_until", sa.Date),
+        sa.Column("fee_recorded_on", sa.Date),
         sa.Column("previous_left_on", sa.Date),
         sa.Column("merged_into", sa.Uuid),
         sa.Column("personal_number_index", sa.LargeBinary),
@@ -145,6 +146,12 @@ def upgrade() -> None:
         "member",
         ["status", "paid_until", "id", "unit"],
         **where("paid_until IS NOT NULL"),
+    )
+    op.create_index(
+        "member_by_fee_recording",
+        "member",
+        ["unit", "fee_recorded_on"],
+        **where("fee_recorded_on IS NOT NULL"),
     )
     op.create_index("member_by_status", "member", ["status", "joined_on", "id"])
     op.create_index("member_by_unit_and_day", "member", ["unit", "joined_on", "id"])
@@ -291,6 +298,33 @@ def upgrade() -> None:
         sa.Column("counted_on", sa.Date),
     )
     op.bulk_insert(counting, [{"id": 1, "run": 0}])
+    op.create_table(
+        "published_lapses",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("unrenewed", sa.Integer, nullable=False),
+        sa.Column("lapsed", sa.Integer, nullable=False),
+    )
+    op.create_table(
+        "lapse_ending",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("unit", sa.String(64), nullable=False),
+        sa.Column("count", sa.Integer, nullable=False),
+        sa.Column("started_at", INSTANT, nullable=False),
+        sa.Column("status", sa.String(10), nullable=False),
+        sa.Column("ended", sa.Integer, nullable=False),
+        sa.Column("restored", sa.Integer, nullable=False),
+        sa.Column("sender", sa.LargeBinary),
+    )
+    op.create_table(
+        "ended_lapse",
+        sa.Column("member_id", sa.Uuid, primary_key=True),
+        sa.Column("ending_id", sa.Uuid, nullable=False),
+        sa.Column("left_on", sa.Date),
+        sa.Column("leaves_on", sa.Date),
+        sa.Column("leaving_reason", sa.String(20)),
+    )
+    op.create_index("ended_lapse_by_ending", "ended_lapse", ["ending_id", "left_on"])
     op.create_table(
         "different_members",
         sa.Column("first", sa.Uuid, primary_key=True),

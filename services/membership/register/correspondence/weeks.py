@@ -23,6 +23,7 @@ from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.fee_status import has_lapsed, last_paid_day
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
 from services.membership.register.duplicates import PairsQuery, count_duplicates
@@ -141,6 +142,7 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
         .where(OwedTraining.kind.in_(PROGRAMME.obligations))
         # This redundant filter lets SQLite start with the few members who are owed training.
         .where(Member.id.in_(select(OwedTraining.member_id).where(is_owed).correlate(None))),
+        "lapsed": members(last_paid_day()).where(has_lapsed()),
         "willing": members(TaskConsent.consent_at)
         .join(TaskConsent, TaskConsent.member_id == Member.id)
         .where(Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks))),

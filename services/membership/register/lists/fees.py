@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import is_within
+from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.validation.fields import UnitCode
@@ -19,16 +20,19 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
+from services.membership.member_details.fee_status import has_joined_here, has_lapsed
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import count_lacking
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
 from services.membership.register.updates import update_member
+from services.membership.roles.models import HeldRole
+from services.membership.roles.report_recipients import receives_reports
 
 FEES_SCOPE = "membership:fees"
 
-FeeList = Literal["unpaid", "never_paid", "unknown", "paid", "missing"]
+FeeList = Literal["unpaid", "lapsed", "lapsed_officers", "never_paid", "unknown", "paid", "missing"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -44,9 +48,14 @@ class FeeCounts:
     `unpaid` members have a fee that has expired, and `never_paid` members have no payment.
     `unknown` members were imported without fee data. `missing` members were absent from the latest
     complete import. `lacking` members have data that the party's external fee system still lacks.
+
+    `lapsed` members have not paid within the programme's lapse period, and are also counted as
+    `unpaid` or `never_paid`. `lapsed_officers` are the lapsed members who hold an office.
     """
 
     unpaid: int
+    lapsed: int
+    lapsed_officers: int
     never_paid: int
     unknown: int
     paid: int
@@ -71,12 +80,19 @@ class ListedFee(Fee):
     missing_since: date | None
 
 
+def holds_office() -> ColumnElement[bool]:
+    """SQL condition: the member has a role other than a task, or receives harassment reports."""
+    is_office = HeldRole.role.not_in(TASK_ROLES) & HeldRole.ended_on.is_(None) & ~HeldRole.voided
+    return Member.id.in_(select(HeldRole.member_id).where(is_office)) | receives_reports(Member.id)
+
+
 def _lists() -> dict[str, ColumnElement[bool]]:
     today = clock.today()
-    joined_here = Member.imported_on.is_(None) & (Member.source != "import")
-    is_known = joined_here | Member.filed_on.is_not(None)
+    is_known = has_joined_here() | Member.filed_on.is_not(None)
     return {
-        "unpaid": Member.has_lapsed_fee(),
+        "unpaid": Member.has_expired_fee(),
+        "lapsed": has_lapsed(),
+        "lapsed_officers": has_lapsed() & holds_office(),
         "never_paid": Member.paid_until.is_(None) & is_known,
         "unknown": Member.paid_until.is_(None) & ~is_known,
         "paid": Member.paid_until >= today,

@@ -156,7 +156,7 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
         & (Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS)),
         "never_came": ~has_unknown_past()
         & ~exists().where(Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)),
-        "unpaid": Member.has_lapsed_fee(),
+        "unpaid": Member.has_expired_fee(),
         "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
         "has_task": Member.id.in_(
             select(HeldRole.member_id).where(HeldRole.ended_on.is_(None), ~HeldRole.voided)

@@ -4,12 +4,17 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, delete, exists, false, or_, select, update
+from sqlalchemy import ColumnElement, Row, delete, exists, false, func, or_, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
 from services.membership.member_details.contact_flags import has_bounced
+from services.membership.member_details.fee_status import (
+    has_not_paid_for,
+    last_paid_day,
+    overdue_before,
+)
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
@@ -124,12 +129,18 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
         done.completed_on > RandomAssignment.enrolled_on
     )
     was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
+    # A result is final, so it cannot wait for the lapse period or for an officer to end the
+    # membership. An overdue fee therefore counts as the departure that it will become.
+    is_overdue = has_not_paid_for(overdue_before())
+    stopped_paying = func.coalesce(
+        is_overdue & (last_paid_day() <= RandomAssignment.last_day), False
+    )
     return {
         "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),
         "attended": _in_time(*completion, is_later_activity),
         "took_task": _in_time(HeldRole.member_id, HeldRole.started_on, ~HeldRole.voided),
         "paid": or_(is_paid & is_running, RandomAssignment.has_outcome & (is_paid | has_rejoined)),
-        "stayed": _covers(Member) | was_member,
+        "stayed": (_covers(Member) & ~stopped_paying) | was_member,
     }[outcome]
 
 

@@ -48,7 +48,14 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
             for name in ("unpaid", "never_paid", "unknown", "paid", "missing")
         ]
         assert fees.count_fees(session, tree, "SE", ()) == fees.FeeCounts(
-            unpaid=2, never_paid=1, unknown=1, paid=1, missing=1, lacking=5
+            unpaid=2,
+            lapsed=1,
+            lapsed_officers=0,
+            never_paid=1,
+            unknown=1,
+            paid=1,
+            missing=1,
+            lacking=5,
         )
     assert [[each.name for each in page.items] for page in lists] == [
         ["Ada", "Ulf"],

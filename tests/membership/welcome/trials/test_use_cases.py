@@ -30,6 +30,7 @@ from services.membership.welcome.calls import MemberCall
 from services.membership.welcome.onboarding import AttendedData, apply_attendance
 from services.membership.welcome.trials import random_assignments, use_cases
 from services.membership.welcome.trials.comparison import compare_shares
+from services.membership.welcome.trials.counting import count_groups
 from services.membership.welcome.trials.models import RandomAssignment, Trial
 from services.membership.welcome.trials.schemas import TrialArm, TrialRequest, TrialResponse
 from tests.membership.concurrency import locked
@@ -285,6 +286,19 @@ def test_erased_former_member_counts_as_not_staying(party: Party) -> None:
     leave(party.database, left_later, day(31))
     party.rejoin(returned_later)
     assert party.result() == [(4, 6), (6, 6)]
+
+
+@pytest.mark.parametrize(("today", "stayed"), [(70, 6), (71, 5)])
+def test_overdue_fee_counts_as_not_staying(party: Party, today: int, stayed: int) -> None:
+    party.start(outcome="stayed")
+    stopped_paying, paid_throughout, *_ = party.join(12)
+    party.pay(stopped_paying, day(10))
+    party.pay(paid_throughout, day(31))
+    party.today = day(today)
+    with party.database.read_only() as session:
+        groups = count_groups(session, session.scalars(select(Trial)).one(), with_outcomes=True)
+
+    assert [each.with_outcome for each in groups] == [stayed, 6]
 
 
 def test_erased_member_counts_and_opted_out_does_not(

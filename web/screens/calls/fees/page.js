@@ -19,10 +19,20 @@ import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { readCounts } from "./count.js";
 import { endMemberships, feeSystemButtons } from "./fee_system.js";
+import { lapsesBar } from "./lapses.js";
 
 /** @typedef {Membership["ListedFee"]} Fee */
 
-const LISTS = /** @type {const} */ (["unpaid", "never_paid", "missing", "unknown", "paid"]);
+const LISTS = /** @type {const} */ ([
+  "unpaid",
+  "lapsed",
+  "lapsed_officers",
+  "never_paid",
+  "missing",
+  "unknown",
+  "paid",
+]);
+const HIDDEN_IF_EMPTY = ["lapsed", "lapsed_officers", "unknown"];
 const purpose = storedText("purpose.fees");
 
 /** A payment in the last two months of a year is usually for the next. */
@@ -107,7 +117,7 @@ function columnsOf(name, unit, mayEnd) {
     { label: t("roles.who"), cell: nameCell },
     name === "unknown" || name === "never_paid"
       ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
-      : { label: t("fees.paid_until"), cell: (each) => dayCell(each.paid_until) },
+      : { label: t("fees.paid_until"), cell: (each) => dayCell(each.paid_until) ?? t("fees.list.never_paid") },
     name === "missing"
       ? { label: t("fees.missing_since"), cell: (each) => dayCell(each.missing_since) }
       : { cell: action },
@@ -132,7 +142,10 @@ function missingBar(ticked, selected) {
 /** @type {Screen} */
 export default function fees({ session, unit, query }) {
   const name = LISTS.find((each) => each === query.get("list")) ?? "unpaid";
-  const mayEnd = name === "missing" && hasScope(session.scopes, "membership:write");
+  const isRegistrar = hasScope(session.scopes, "membership:write");
+  const mayEnd = name === "missing" && isRegistrar;
+  const aboutLapsed = () => (name === "lapsed" ? html`<p class="soft">${t("lapses.for_registrar")}</p>` : nothing);
+  const lapses = name === "lapsed" && isRegistrar ? lapsesBar(unit) : aboutLapsed;
   const counts = load(() => readCounts(unit));
   const rows = loadPages((cursor) =>
     get("/membership/fees", { query: { unit: unit.code, fee_list: name, limit: 50, cursor }, purpose }),
@@ -145,8 +158,14 @@ export default function fees({ session, unit, query }) {
     empty: empty(t(`fees.empty.${name}`)),
     ...(mayEnd && { selectAs: (each) => each.name }),
   });
+  /** A registrar keeps an empty list of the lapsed, where an ending is undone. @param {(typeof LISTS)[number]} each */
+  const isShown = (each) =>
+    !HIDDEN_IF_EMPTY.includes(each) ||
+    each === name ||
+    counts.value?.[each] ||
+    (each === "lapsed" && isRegistrar && counts.value?.paid);
   const entries = () =>
-    LISTS.filter((each) => each !== "unknown" || each === name || counts.value?.unknown).map((each) => ({
+    LISTS.filter(isShown).map((each) => ({
       label: t(`fees.list.${each}`),
       address: addressWith({ list: each === "unpaid" ? null : each }),
       isCurrent: each === name,
@@ -163,7 +182,7 @@ export default function fees({ session, unit, query }) {
     ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;
   // A treasurer has only this tab, and the menu calls it by its own name.
   const title = t(hasScope(session.scopes, "membership:welcome") ? "calls.title" : "fees.title");
-  const content = () => html`${listMenu(t("frame.list"), entries())}${tools()}
+  const content = () => html`${listMenu(t("frame.list"), entries())}${lapses()}${tools()}
     ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
   return () => {
     const count = counts.value?.lacking;

@@ -6,7 +6,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatShare, today } from "../../../texts/formats.js";
-import { curveColumns, groupingsOf, groupName, readRetention } from "../retention.js";
+import { curveColumns, feesNote, groupingsOf, groupName, readRetention } from "../retention.js";
 import { describeOptOuts, describeOutcome, describeResult } from "../trials/words.js";
 import { partOf, section, table } from "./tables.js";
 
@@ -58,14 +58,15 @@ export async function readLessons({ unit }, firstYear, lastYear) {
   ]);
   // Each grouping begins with the same curve of all members.
   const curves = retentions.flatMap((each, index) => each.curves.slice(index ? 1 : 0));
-  return { curves_as_of: retentions[0]?.as_of ?? today(), curves, trials, templates };
+  const fees_recorded_on = retentions[0]?.fees_recorded_on ?? null;
+  return { curves_as_of: retentions[0]?.as_of ?? today(), fees_recorded_on, curves, trials, templates };
 }
 
 /** @param {string} text */
 const note = (text) => html`<p class="soft">${text}</p>`;
 
 /** @param {Lessons} lessons */
-function retention({ curves, curves_as_of }) {
+function retention({ curves, curves_as_of, fees_recorded_on }) {
   if (!curves.length) return note(t("retention.none"));
   const columns = curveColumns(curves);
   const tables = /** @type {const} */ (["all", "source", "year", "unit"]).map((by) =>
@@ -78,7 +79,7 @@ function retention({ curves, curves_as_of }) {
     ),
   );
   return html`${note(`${t("retention.about", { day: formatDay(curves_as_of) })} ${t("retention.no_cause")}`)}${tables}
-    ${note(`${t("retention.counting.method")} ${t("retention.counting.privacy")}`)}`;
+    ${note(`${t("retention.counting.method")} ${t("retention.counting.privacy")} ${feesNote(fees_recorded_on)}`)}`;
 }
 
 /** @param {Lessons["trials"][number]} trial */

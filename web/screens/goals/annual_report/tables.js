@@ -9,6 +9,7 @@ import {
   formatValue,
   isOffer,
   labelOf,
+  lapseNote,
   statusTag,
   waitingLabel,
 } from "../../../subjects/goals/goal_card.js";
@@ -83,8 +84,8 @@ function base({ counts, value, wave, split: { due, on_time = 0, took_part, waiti
 }
 
 /** A goal without a result is neither met nor missed. @param {Goal} goal */
-export const status = ({ status, value, target }) =>
-  status === "not_reported" || value === null ? "" : statusTag({ status, value, target });
+export const status = ({ status, value, target, provisional }) =>
+  status === "not_reported" || value === null ? "" : statusTag({ status, value, target, provisional });
 
 /** @param {Goal} goal */
 function target(goal) {
@@ -100,7 +101,7 @@ export const goalTable = (goals) =>
     [t("annual_report.measure"), t("goals.value"), t("goals.target"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
       defined(textOf(goal.name), textOf(goal.meaning)),
-      html`${result(goal)}${base(goal)}`,
+      html`${result(goal)}${base(goal)}${lapseNote(goal)}`,
       target(goal),
       formatValue(goal, goal.baseline),
       status(goal),

@@ -1,0 +1,80 @@
+"""SQL for how far behind a member is with the membership fee.
+
+A fee that has expired becomes overdue after the programme's grace period, and the membership has
+lapsed after the lapse period. Both periods are counted from the last day that was paid for.
+"""
+
+from datetime import date, timedelta
+from functools import cache
+from typing import Any
+
+from sqlalchemy import ColumnElement, case, func, null, select
+from sqlalchemy.orm import Session, aliased
+
+from infra import clock
+from infra.database.queries import is_within
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from services.membership.member_details.member import Member
+
+
+def overdue_before() -> date:
+    """Return the day before which a fee must have expired for its grace period to be over."""
+    return clock.today() - timedelta(days=PROGRAMME.fees.grace_days)
+
+
+def lapsed_before() -> date:
+    """Return the day before which a fee must have expired for the membership to have lapsed."""
+    return clock.add_months(clock.today(), -PROGRAMME.fees.lapse_months)
+
+
+def has_joined_here() -> ColumnElement[bool]:
+    """SQL condition: the member joined through Samtal, which therefore knows of every payment."""
+    return Member.imported_on.is_(None) & (Member.source != "import")
+
+
+# Cached, because building the expression takes longer than most queries that use it.
+@cache
+def last_paid_day() -> ColumnElement[date]:
+    """SQL expression: the last day that a current member has paid for.
+
+    For a member who never paid, it is the joining day. If that member was imported, it is the day
+    on which a file first showed no payment, because nothing is known about earlier years. It is
+    NULL for former members, for unknown fees, and where nobody records payments in the unit.
+    """
+    payer = aliased(Member)
+    units_with_fees = select(payer.unit).where(payer.fee_recorded_on.is_not(None)).distinct()
+    return case(
+        (~Member.is_current() | Member.has_code_name, null()),
+        (Member.paid_until.is_not(None), _not_before(Member.paid_until, Member.joined_on)),
+        (Member.unit.not_in(units_with_fees), null()),
+        (has_joined_here(), Member.joined_on),
+        else_=_not_before(Member.filed_on, Member.joined_on),
+    )
+
+
+def departure_day(last_paid: Any, moved_on: Any) -> ColumnElement[date]:
+    """SQL expression: the day on which the membership ends if the member does not pay again."""
+    return _not_before(last_paid, moved_on)
+
+
+def has_not_paid_for(day: date) -> ColumnElement[bool]:
+    """SQL condition: the member's last paid day is known, and is before `day`."""
+    # The first condition is redundant, but quickly rules out most members.
+    return (Member.paid_until.is_(None) | (Member.paid_until < day)) & (last_paid_day() < day)
+
+
+def has_lapsed() -> ColumnElement[bool]:
+    """SQL condition: the person is still a member, but has not paid within the lapse period."""
+    return has_not_paid_for(lapsed_before())
+
+
+def fees_recorded_on(session: Session, tree: Tree, unit: str) -> date | None:
+    """Return the day on which a payment was last recorded in the unit or below it, if ever."""
+    is_recorded = Member.fee_recorded_on.is_not(None) & is_within(Member.unit, tree, unit)
+    return session.scalar(select(func.max(Member.fee_recorded_on)).where(is_recorded))
+
+
+def _not_before(day: Any, earliest: Any) -> ColumnElement[date]:
+    """Return the later of two days in SQL. A NULL `day` stays NULL, and a NULL limit is ignored."""
+    return case((earliest > day, earliest), else_=day)

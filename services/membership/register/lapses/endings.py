@@ -1,0 +1,288 @@
+"""Ends all of a unit's lapsed memberships when an officer asks for it, and can undo that.
+
+The request only notes whom it concerns. A job then ends the memberships in small batches, so that
+tens of thousands block nobody, and a restart loses nothing. Every change calls `lock_identities`.
+"""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
+from typing import Annotated, Literal
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, String, Uuid, delete, insert, literal, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import Base, Instant
+from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.database.queries import is_within
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from infra.errors import Conflict
+from infra.ids import new_id
+from infra.validation.fields import Count, NewId, UnitCode
+from infra.validation.schema import from_attributes
+from services.membership.member_details.audit_log import record
+from services.membership.member_details.fee_status import (
+    departure_day,
+    fees_recorded_on,
+    has_lapsed,
+    last_paid_day,
+)
+from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.register.corrections import void_departure
+from services.membership.register.lapses.counts import count_by_year
+from services.membership.register.lists.fees import count_fees, holds_office
+from services.membership.register.memberships import DepartureRequest, end_membership
+
+BATCH_MEMBERS = 25
+UNDO_PERIOD = timedelta(days=30)
+STALE_FEES = timedelta(days=60)
+"""If no payment has been recorded for this long, members may only appear to have lapsed."""
+
+Status = Literal["ending", "ended", "undoing", "undone"]
+
+
+class LapseEnding(Replayable):
+    """One request to end a unit's lapsed memberships. `EndingResponse` describes the columns."""
+
+    __tablename__ = "lapse_ending"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    count: Mapped[int]
+    started_at: Mapped[datetime] = mapped_column(Instant)
+    status: Mapped[str] = mapped_column(String(10))
+    ended: Mapped[int]
+    restored: Mapped[int]
+
+
+_IS_RUNNING = LapseEnding.status.in_(("ending", "undoing"))
+
+
+class EndedLapse(Base):
+    """A member whom a `LapseEnding` concerns. `left_on` is None until the membership has ended.
+
+    Ending cancels a scheduled departure, so `leaves_on` and `leaving_reason` keep it for an undo.
+    """
+
+    __tablename__ = "ended_lapse"
+
+    member_id: Mapped[UUID] = mapped_column(primary_key=True)
+    ending_id: Mapped[UUID]
+    left_on: Mapped[date | None]
+    leaves_on: Mapped[date | None]
+    leaving_reason: Mapped[str | None] = mapped_column(String(20))
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndingRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+    count: Annotated[int, Count(1, 1_000_000)]
+    """The preview's `to_end`. The request is refused if it would end more memberships."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class EndingResponse:
+    """The progress of ending lapsed memberships, and of undoing that.
+
+    `ended` stays below `count` if members have paid, moved, left or been appointed since the
+    preview. `restored` stays below `ended` if people have since rejoined, been erased or had their
+    departure changed, or if their unit has closed.
+    """
+
+    id: UUID
+    unit: UnitCode
+    started_at: datetime
+    status: Status
+    count: int
+    ended: int
+    restored: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class YearOfLapses:
+    year: int
+    count: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class LapsesPreview:
+    """What ending a unit's lapsed memberships would do.
+
+    It would end `to_end` memberships, of which `never_paid` have no payment at all. `years` counts
+    them by the year of the departure. It skips `officers` who have lapsed, and members whose fees
+    are `unknown`. `are_fees_stale` is true if no payment has been recorded for 60 days.
+
+    `endings` are the unit's requests of the last 30 days, newest first. They can still be undone.
+    """
+
+    lapse_months: int
+    to_end: int
+    never_paid: int
+    years: list[YearOfLapses]
+    officers: int
+    unknown: int
+    fees_recorded_on: date | None
+    are_fees_stale: bool
+    endings: list[EndingResponse]
+
+
+def _may_end(tree: Tree, unit: str) -> ColumnElement[bool]:
+    return is_within(Member.unit, tree, unit) & has_lapsed() & ~holds_office()
+
+
+def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[int]:
+    years = Counter[int]()
+    for _, year, _, lapsed in count_by_year(session, condition):
+        years[year] += lapsed
+    return years
+
+
+def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
+    """Describe what ending the lapsed memberships in the unit and below it would do."""
+    years = _count_to_end(session, _may_end(tree, unit))
+    never_paid = _count_to_end(session, _may_end(tree, unit) & Member.paid_until.is_(None))
+    fees, recorded_on = count_fees(session, tree, unit, ()), fees_recorded_on(session, tree, unit)
+    endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
+    return LapsesPreview(
+        lapse_months=PROGRAMME.fees.lapse_months,
+        to_end=years.total(),
+        never_paid=never_paid.total(),
+        years=[YearOfLapses(year=year, count=count) for year, count in sorted(years.items())],
+        officers=fees.lapsed_officers,
+        unknown=fees.unknown,
+        fees_recorded_on=recorded_on,
+        are_fees_stale=recorded_on is None or recorded_on + STALE_FEES <= clock.today(),
+        endings=[from_attributes(EndingResponse, each) for each in session.scalars(endings)],
+    )
+
+
+def start_ending(session: Session, tree: Tree, request: EndingRequest) -> tuple[LapseEnding, bool]:
+    """Note whose memberships the job is to end. Return (ending, created).
+
+    Raises Conflict if more have lapsed than the preview showed, or if the unit's previous ending is
+    still running.
+    """
+    lock_identities(session)
+    may_end = _may_end(tree, request.unit)
+    to_end = _count_to_end(session, may_end).total()
+
+    def check() -> None:
+        if session.scalar(select(LapseEnding.id).filter_by(unit=request.unit).where(_IS_RUNNING)):
+            raise Conflict("ending_running", "An earlier request is still running. Wait for it.")
+        if to_end > request.count:
+            raise Conflict(
+                "more_lapsed", "More memberships have lapsed than `count`. Read the preview again."
+            )
+
+    status = "ending" if to_end else "ended"
+    new = LapseEnding(**vars(request), started_at=clock.now(), status=status, ended=0, restored=0)
+    ending, is_new = create_one(
+        session, new, check=check, is_replay=lambda stored: matches_request(stored, request)
+    )
+    if is_new:
+        members = select(Member.id).where(may_end)
+        session.execute(delete(EndedLapse).where(EndedLapse.member_id.in_(members)))
+        rows = members.add_columns(literal(ending.id, Uuid))
+        session.execute(insert(EndedLapse).from_select(["member_id", "ending_id"], rows))
+        record(session, "lapses_ended", ending.unit, [None])
+    return ending, is_new
+
+
+def undo_ending(session: Session, ending: LapseEnding) -> None:
+    """Stop the ending, and let the job restore the memberships that it ended. Lock it first."""
+    if ending.status in ("ending", "ended"):
+        ending.status = "undoing" if ending.ended else "undone"
+        session.execute(delete(EndedLapse).filter_by(ending_id=ending.id, left_on=None))
+        record(session, "lapses_restored", ending.unit, [None])
+
+
+def find_running(session: Session) -> LapseEnding | None:
+    """Return the oldest ending for which the job still has work to do."""
+    query = select(LapseEnding).where(_IS_RUNNING).order_by(LapseEnding.started_at)
+    return session.scalar(query.limit(1))
+
+
+def advance_endings(session: Session, tree: Tree) -> bool:
+    """End or restore the next batch of memberships. Return False once an ending is complete."""
+    lock_identities(session)
+    if (ending := find_running(session)) is None:
+        return False
+    is_ending = ending.status == "ending"
+    query = select(EndedLapse).filter_by(ending_id=ending.id).limit(BATCH_MEMBERS)
+    rows = session.scalars(query.filter_by(left_on=None) if is_ending else query).all()
+    if not rows:
+        ending.status = "ended" if is_ending else "undone"
+        return False
+    by_member = {row.member_id: row for row in rows}
+    members = select(Member).where(Member.id.in_(by_member))
+    locked = session.scalars(members.order_by(Member.id).with_for_update()).all()
+    (_end if is_ending else _restore)(session, tree, ending, locked, by_member)
+    return True
+
+
+def _end(
+    session: Session,
+    tree: Tree,
+    ending: LapseEnding,
+    members: Sequence[Member],
+    rows: Mapping[UUID, EndedLapse],
+) -> None:
+    # The members are locked, so this check sees every payment that has arrived since the preview.
+    query = select(Member.id, departure_day(last_paid_day(), Member.moved_on))
+    days = dict(
+        session.execute(query.where(Member.id.in_(rows), _may_end(tree, ending.unit))).all()
+    )
+    for member in members:
+        row = rows[member.id]
+        if (day := days.get(member.id)) is None:
+            session.delete(row)
+            continue
+        if day == member.previous_left_on:
+            # Two of a person's memberships cannot end on the same day.
+            day += timedelta(days=1)
+        row.left_on = day
+        row.leaves_on, row.leaving_reason = member.leaves_on, member.leaving_reason
+        end_membership(session, member, DepartureRequest(left_on=day, reason="unpaid"))
+        ending.ended += 1
+
+
+def _restore(
+    session: Session,
+    tree: Tree,
+    ending: LapseEnding,
+    members: Sequence[Member],
+    rows: Mapping[UUID, EndedLapse],
+) -> None:
+    for member in members:
+        row = rows[member.id]
+        left_on = row.left_on
+        is_unchanged = (member.status, member.left_on, member.reason) == ("left", left_on, "unpaid")
+        if left_on and is_unchanged and tree.check_known(member.unit).open:
+            void_departure(session, tree, member, left_on, must_reach=lambda _: None)
+            member.leaves_on, member.leaving_reason = row.leaves_on, row.leaving_reason
+            ending.restored += 1
+        session.delete(row)
+
+
+def delete_old_endings(session: Session) -> None:
+    """Delete the endings that can no longer be undone, with their lists of members."""
+    is_old = ~_IS_RUNNING & (LapseEnding.started_at < clock.now() - UNDO_PERIOD)
+    if ids := session.scalars(select(LapseEnding.id).where(is_old).with_for_update()).all():
+        session.execute(delete(EndedLapse).where(EndedLapse.ending_id.in_(ids)))
+        session.execute(delete(LapseEnding).where(LapseEnding.id.in_(ids)))
+
+
+def export_ended_lapse(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
+    query = select(EndedLapse.left_on, EndedLapse.leaves_on, EndedLapse.leaving_reason)
+    return [row._asdict() for row in session.execute(query.filter_by(member_id=member_id))]
+
+
+def erase_ended_lapse(session: Session, member_id: UUID) -> None:
+    session.execute(delete(EndedLapse).filter_by(member_id=member_id))

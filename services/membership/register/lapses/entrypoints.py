@@ -1,0 +1,74 @@
+import time
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.domain.tree import Tree
+from infra.http import Created, route
+from infra.service.job import job
+from infra.validation.query_strings import UnitQuery
+from infra.validation.schema import from_attributes
+from services.membership.dependencies import EntrypointsBase
+from services.membership.member_details.identities import lock_identities
+from services.membership.register.lapses import endings
+from services.membership.register.lapses.counts import publish_lapses
+from services.membership.register.lapses.endings import EndingResponse, LapseEnding
+from services.membership.register.own_pages.details import EmptyRequest
+
+PAUSE_SECONDS = 0.05
+"""The pause after each batch of memberships, which lets the process serve requests."""
+
+
+class LapseEntrypoints(EntrypointsBase):
+    @route("GET", "/lapses", "membership:write")
+    def preview_lapses(
+        self, session: Session, tree: Tree, query: UnitQuery
+    ) -> endings.LapsesPreview:
+        """Preview ending the memberships whose fee is unpaid after the programme's lapse period."""
+        return endings.preview_lapses(session, tree, query.unit)
+
+    @route("POST", "/lapses/endings", "membership:write", response=EndingResponse)
+    def end_lapses(
+        self, session: Session, tree: Tree, body: endings.EndingRequest
+    ) -> Created[LapseEnding]:
+        """Start ending the lapsed memberships in a unit and below it, except those of officers.
+
+        An officer must have just used their passkey. `GET /lapses` shows the progress.
+        """
+        self.caller.require_confirmation()
+        return Created(*endings.start_ending(session, tree, body))
+
+    @route(
+        "POST",
+        "/lapses/endings/<uuid:ending_id>/undo",
+        "membership:write",
+        checks_itself=("ending_id",),
+    )
+    def undo_ended_lapses(
+        self, session: Session, ending_id: UUID, body: EmptyRequest
+    ) -> EndingResponse:
+        """Start restoring the lapsed memberships that one request ended, within 30 days of it."""
+        lock_identities(session)
+        ending = self.get_reachable(session, LapseEnding, ending_id, lock=True)
+        endings.undo_ending(session, ending)
+        return from_attributes(EndingResponse, ending)
+
+    @job(2)
+    def advance_lapse_endings(self) -> bool:
+        """End or restore the next batch of lapsed memberships, if an officer has asked for that."""
+        with self.database.read_only() as session:
+            if endings.find_running(session) is None:
+                return False
+        with self.database.transaction() as session:
+            if not endings.advance_endings(session, self.unit_tree(session, lock=True)):
+                publish_lapses(session)
+        time.sleep(PAUSE_SECONDS)
+        return True
+
+    @job(300)
+    def count_lapses(self) -> bool:
+        with self.database.transaction() as session:
+            endings.delete_old_endings(session)
+        with self.database.transaction() as session:
+            publish_lapses(session)
+        return False

@@ -1,0 +1,243 @@
+"""Tests who has lapsed, ending those memberships, undoing that, and the published counts."""
+
+from collections import Counter
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID
+
+import pytest
+from sqlalchemy import select, text, update
+
+from infra import clock
+from infra.database import Database
+from infra.domain.correspondence.weeks import WeekRequest
+from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.register.correspondence.weeks import count_people
+from services.membership.register.lapses import endings
+from services.membership.register.lapses.counts import publish_lapses
+from services.membership.register.lapses.endings import EndedLapse, EndingRequest, LapseEnding
+from services.membership.roles.report_recipients import ReportRecipient
+from tests.membership.factories.changes import LATER, Changes
+from tests.membership.factories.members import clear_outbox, leave, published_events
+
+TODAY, JOINED, LAST_PAID = date(2027, 1, 2), date(2024, 5, 6), date(2024, 12, 31)
+
+
+class Register(Changes):
+    def add(self, paid_until: date | None, **changes: Any) -> UUID:
+        return self.join(paid_until=paid_until, **{"joined_on": JOINED, **changes})
+
+    def set(self, member_id: UUID, **values: Any) -> None:
+        with self.database.transaction() as session:
+            session.execute(update(Member).filter_by(id=member_id).values(values))
+
+    def preview(self, unit: str = "SE") -> endings.LapsesPreview:
+        with self.database.read_only() as session:
+            return endings.preview_lapses(session, load_tree(session), unit)
+
+    def start(self, request: EndingRequest) -> bool:
+        with self.database.transaction() as session:
+            return endings.start_ending(session, load_tree(session), request)[1]
+
+    def advance(self) -> bool:
+        with self.database.transaction() as session:
+            return endings.advance_endings(session, load_tree(session))
+
+    def finish(self) -> None:
+        while self.advance():
+            pass
+
+    def undo(self, request: EndingRequest) -> None:
+        with self.database.transaction() as session:
+            endings.undo_ending(session, session.get_one(LapseEnding, request.id))
+        self.finish()
+
+    def departures(self) -> dict[UUID, date | None]:
+        with self.database.read_only() as session:
+            left = session.scalars(select(Member).filter_by(status="left"))
+            return {member.id: member.left_on for member in left}
+
+    def progress(self) -> tuple[str, int, int]:
+        [latest] = self.preview().endings
+        return latest.status, latest.ended, latest.restored
+
+
+@pytest.fixture(autouse=True)
+def _today(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(clock, "today", lambda: TODAY)
+    monkeypatch.setattr(endings, "BATCH_MEMBERS", 2)
+
+
+@pytest.fixture
+def any_database(any_database: Database) -> Database:
+    """Remove what earlier tests left in PostgreSQL, because these tests count every member."""
+    if any_database.engine.dialect.name == "postgresql":
+        with any_database.transaction() as session:
+            session.execute(text("TRUNCATE member, lapse_ending, ended_lapse CASCADE"))
+    return any_database
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Register:
+    return Register(database, vault)
+
+
+def test_ending_dates_each_departure_and_skips_officers_and_unknown_fees(
+    any_database: Database, vault: Vault
+) -> None:
+    do, filed_on = Register(any_database, vault), date(2025, 6, 1)
+    stopped, moved, returned, officer = (do.add(LAST_PAID) for _ in range(4))
+    never_paid, just_lapsed = do.add(None), do.add(date(2026, 1, 1))
+    filed, _ = (do.add(None, source="import") for _ in range(2))
+    do.add(date(2026, 1, 2))
+    do.set(filed, filed_on=filed_on)
+    do.set(do.add(LAST_PAID), has_code_name=True)
+    do.transfer(moved)
+    leave(any_database, returned, LATER)
+    do.rejoin(returned)
+    with any_database.transaction() as session:
+        session.add(ReportRecipient(member_id=officer))
+        week = count_people(session, load_tree(session), WeekRequest(unit="SE")).items[0]
+
+    preview = do.preview()
+    assert (preview.to_end, preview.never_paid, preview.officers, preview.unknown) == (6, 3, 1, 1)
+    assert {each.year: each.count for each in preview.years} == {2024: 2, 2025: 3, 2026: 1}
+    assert week.lapsed is not None
+    assert week.lapsed.count == 7
+    do.start(EndingRequest(unit="SE", count=6))
+    do.finish()
+
+    assert do.departures() == {
+        stopped: LAST_PAID,
+        moved: LATER,
+        returned: LATER + timedelta(days=1),
+        never_paid: JOINED,
+        filed: filed_on,
+        just_lapsed: date(2026, 1, 1),
+    }
+
+
+def test_nobody_lapses_where_no_fees_are_recorded(do: Register) -> None:
+    do.add(None)
+    do.add(TODAY, unit="1281")
+
+    assert do.preview().to_end == 0
+
+
+def test_payment_before_or_during_the_ending_keeps_the_member(do: Register) -> None:
+    before, during, lapsed = (do.add(LAST_PAID) for _ in range(3))
+    request = EndingRequest(unit="SE", count=do.preview().to_end)
+    do.edit(before, paid_until=TODAY)
+    do.start(request)
+    do.edit(during, paid_until=TODAY)
+    do.finish()
+
+    assert (do.departures(), do.progress()) == ({lapsed: LAST_PAID}, ("ended", 1, 0))
+
+
+def test_ending_is_limited_to_what_was_previewed(do: Register) -> None:
+    do.add(LAST_PAID, unit="1281")
+    own = [do.add(LAST_PAID) for _ in range(2)]
+    request = EndingRequest(unit="1280", count=1)
+    with pytest.raises(Conflict, match="More memberships"):
+        do.start(request)
+
+    request = replace(request, count=2)
+    assert [do.start(request), do.start(request)] == [True, False]
+    with pytest.raises(Conflict, match="still running"):
+        do.start(EndingRequest(unit="1280", count=2))
+    do.add(LAST_PAID)
+    do.finish()
+    assert set(do.departures()) == set(own)
+
+
+def test_undo_restores_only_departures_that_are_unchanged(
+    any_database: Database, vault: Vault
+) -> None:
+    do = Register(any_database, vault)
+    corrected, erased, returned, *_ = (do.add(LAST_PAID) for _ in range(6))
+    request = EndingRequest(unit="SE", count=6)
+    do.start(request)
+    do.finish()
+    do.correct(corrected, reason="death")
+    do.erase(erased)
+    do.rejoin(returned)
+    do.undo(request)
+
+    assert (set(do.departures()), do.progress()) == ({corrected}, ("undone", 6, 3))
+
+
+def test_undo_brings_back_a_scheduled_departure(do: Register) -> None:
+    member_id, request = do.add(LAST_PAID), EndingRequest(unit="SE", count=1)
+    do.set(member_id, leaves_on=date(2027, 12, 31), leaving_reason="own_request")
+    do.start(request)
+    do.finish()
+    do.undo(request)
+
+    with do.database.read_only() as session:
+        member = session.get_one(Member, member_id)
+        assert (member.leaves_on, member.leaving_reason) == (date(2027, 12, 31), "own_request")
+
+
+def test_undo_stops_an_ending_that_is_running(do: Register) -> None:
+    for _ in range(3):
+        do.add(LAST_PAID)
+    request = EndingRequest(unit="SE", count=3)
+    do.start(request)
+    do.advance()
+    do.undo(request)
+
+    assert (do.departures(), do.progress()) == ({}, ("undone", 2, 2))
+
+
+@pytest.mark.parametrize(("days", "is_kept"), [(29, True), (31, False)])
+def test_ending_is_forgotten_after_thirty_days(do: Register, days: int, is_kept: bool) -> None:
+    do.add(LAST_PAID)
+    do.start(EndingRequest(unit="SE", count=1))
+    do.finish()
+    with do.database.transaction() as session:
+        session.execute(update(LapseEnding).values(started_at=clock.now() - timedelta(days=days)))
+        endings.delete_old_endings(session)
+        assert bool(session.scalar(select(EndedLapse))) == is_kept
+
+    assert bool(do.preview().endings) == is_kept
+
+
+def test_preview_warns_after_sixty_days_without_a_new_payment(do: Register) -> None:
+    member = do.add(LAST_PAID)
+    do.add(TODAY, unit="1281")
+    do.set(member, fee_recorded_on=TODAY - timedelta(days=59))
+    assert not do.preview("1280").are_fees_stale
+
+    do.set(member, fee_recorded_on=TODAY - timedelta(days=60))
+    do.edit(member, paid_until=LAST_PAID)
+    assert do.preview("1280").are_fees_stale
+
+    do.edit(member, paid_until=TODAY)
+    assert not do.preview("1280").are_fees_stale
+
+
+def test_published_changes_add_up_to_the_register(any_database: Database, vault: Vault) -> None:
+    do, sums = Register(any_database, vault), Counter[tuple[int, str]]()
+
+    def publish() -> int:
+        clear_outbox(any_database)
+        with any_database.transaction() as session:
+            publish_lapses(session)
+        events = [data for _, data in published_events(any_database)]
+        for data in events:
+            sums.update({(data["year"], name): data[name] for name in ("unrenewed", "lapsed")})
+        return len(events)
+
+    lapsed, _, late = do.add(LAST_PAID), do.add(LAST_PAID), do.add(date(2026, 12, 31))
+    assert [publish(), publish()] == [2, 0]
+    assert +sums == {(2024, "unrenewed"): 2, (2024, "lapsed"): 2, (2026, "unrenewed"): 1}
+
+    do.leave(lapsed)
+    do.edit(late, paid_until=date(2028, 12, 31))
+    publish()
+    assert sums == Counter({(2024, "unrenewed"): 1, (2024, "lapsed"): 1})

@@ -1,0 +1,35 @@
+"""The registrar is told of lapsed memberships, ends them in one action, and undoes that."""
+
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.client import Member
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_doors import click
+
+BRANCH = "0428"
+"""Vingåker, which no other test uses."""
+
+
+def test_registrar_ends_lapsed_memberships_and_undoes_it(page: Page, embedded: System) -> None:
+    year, main, dialog = today().year - 2, page.locator("main"), page.get_by_role("dialog")
+    for name in ("Lars Lind", "Mona Malm"):
+        Member(embedded, BRANCH, name=name, joined_on=f"{year}-01-10", paid_until=f"{year}-12-31")
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto("/")
+    # The registrar has never paid either.
+    page.get_by_role("link", name="3 medlemskap har förfallit").click()
+
+    click(page, "Avsluta förfallna medlemskap")
+    expect(dialog).to_contain_text(f"Utträden per år: {year}: 2.")
+    expect(dialog).to_contain_text("En förtroendevald hoppas över: Kim Öst")
+    check(page)
+    click(dialog, "Avsluta medlemskapen")
+    expect(main).not_to_contain_text("Mona Malm", timeout=15_000)
+    check(page)
+
+    click(page, "Ångra avslutet")
+    click(dialog, "Återställ medlemskapen")
+    expect(main).to_contain_text("Återställda medlemskap: 2 av 2", timeout=15_000)
+    expect(main).to_contain_text("Mona Malm")

@@ -1,0 +1,117 @@
+/** Ends all lapsed memberships in one action: the preview, the progress, and the way back. */
+
+/** @import { Unit } from "../../../types.js" */
+import { get, post } from "../../../api/client.js";
+import { newId } from "../../../api/requests.js";
+import { addressWith } from "../../../parts/address.js";
+import { openForm } from "../../../parts/form.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button } from "../../../parts/layout.js";
+import { load, loadOnce, part, reloadAll } from "../../../parts/loading.js";
+import { askAndAct } from "../../../parts/notice.js";
+import { poll } from "../../../subjects/goals/live_board.js";
+import { t } from "../../../texts/app/index.js";
+import { formatDay, formatNumber } from "../../../texts/formats.js";
+import { storedText } from "../../../texts/stored/index.js";
+
+/** @typedef {Membership["LapsesPreview"]} Preview */
+/** @typedef {Membership["EndingResponse"]} Ending */
+
+const PROGRESS_INTERVAL_MS = 2000;
+const MAX_NAMES = 10;
+
+/** @param {Ending} ending */
+const isRunning = ({ status }) => status === "ending" || status === "undoing";
+
+/**
+ * Loads the first names on a list of members who are skipped, and returns the function that draws them.
+ * @param {Unit} unit
+ * @param {"lapsed_officers" | "unknown"} list
+ * @param {number} count
+ */
+function skipped(unit, list, count) {
+  if (!count) return () => nothing;
+  const query = { unit: unit.code, fee_list: list, limit: MAX_NAMES };
+  const members = loadOnce(() => get("/membership/fees", { query, purpose: storedText("purpose.fees") }));
+  const all = html`<a href=${addressWith({ list })}>${t("lapses.whole_list")}</a>`;
+  return () =>
+    part(members, ({ items, next }) => {
+      const names = items.map(({ name }) => name).join(", ");
+      return html`<p><b>${t(`lapses.skips.${list}`, { count })}</b> ${names}${next ? html` … ${all}` : nothing}</p>`;
+    });
+}
+
+/** @param {Preview} preview */
+function describe({ to_end, never_paid, years, are_fees_stale, fees_recorded_on: day }) {
+  const stale = day ? t("lapses.stale", { day: formatDay(day) }) : t("lapses.none_recorded");
+  const byYear = years.map(({ year, count }) => `${year}: ${formatNumber(count)}`).join(" · ");
+  return html`${are_fees_stale ? html`<p class="ds-alert" data-color="warning">${stale}</p>` : nothing}
+    <p><b>${t("lapses.will_end", { count: to_end })}</b>
+      ${never_paid ? t("lapses.never_paid", { count: never_paid }) : nothing}</p>
+    <p>${t("lapses.dated", { years: byYear })}</p>`;
+}
+
+/**
+ * @param {Unit} unit
+ * @param {Preview} first The preview when the form opens.
+ * @param {() => Preview} latest It is read again if more have lapsed meanwhile.
+ */
+function openEnding(unit, first, latest) {
+  const id = newId();
+  const [officers, unknown] = [
+    skipped(unit, "lapsed_officers", first.officers),
+    skipped(unit, "unknown", first.unknown),
+  ];
+  return openForm({
+    title: t("lapses.ask"),
+    submit: t("lapses.submit"),
+    fields: () => html`${describe(latest())}${officers()}${unknown()}<p class="soft">${t("lapses.can_undo")}</p>`,
+    save: async () => {
+      await post("/membership/lapses/endings", { body: { id, unit: unit.code, count: latest().to_end || 1 } });
+    },
+  });
+}
+
+/** @param {Ending} ending */
+function undo({ id, ended }) {
+  const question = {
+    title: t("lapses.undo.ask"),
+    consequence: t("lapses.undo.about", { count: ended }),
+    action: t("lapses.undo.submit"),
+    isDestructive: false,
+  };
+  return askAndAct(question, async () => {
+    await post("/membership/lapses/endings/{ending_id}/undo", { path: { ending_id: id }, body: {} });
+  });
+}
+
+/** @param {Ending} ending */
+function progress(ending) {
+  const { status, count, ended, restored, started_at } = ending;
+  const isBack = status === "undoing" || status === "undone";
+  const [done, whole] = isBack ? [restored, ended] : [ended, count];
+  const words = { part: formatNumber(done), whole: formatNumber(whole), day: formatDay(started_at) };
+  const rest = !isRunning(ending) && done < whole && t(isBack ? "lapses.not_restored" : "lapses.kept");
+  return html`<div class="buttons"><span role="status">${t(`lapses.status.${status}`, words)} ${rest || nothing}</span>
+    ${!isBack && ended ? button(t("lapses.undo.open"), () => undo(ending), { icon: "undo-2" }) : nothing}</div>`;
+}
+
+/**
+ * Loads the preview, and returns the function that draws the action above the list of the lapsed.
+ * @param {Unit} unit
+ */
+export function lapsesBar(unit) {
+  const preview = load(() => get("/membership/lapses", { query: { unit: unit.code } }));
+  poll(async () => {
+    if (!preview.value?.endings.some(isRunning)) return;
+    await preview.reload();
+    if (!preview.value?.endings.some(isRunning)) await reloadAll();
+  }, PROGRESS_INTERVAL_MS);
+  return () =>
+    part(preview, (value) => {
+      const open = () => openEnding(unit, value, () => preview.value ?? value);
+      const action = html`<div class="buttons"><span class="soft">${t("lapses.about", { count: value.lapse_months })}</span>
+        ${value.to_end && !value.endings.some(isRunning) ? button(t("lapses.open"), open) : nothing}</div>`;
+      return html`${action}${value.endings.map(progress)}`;
+    });
+}

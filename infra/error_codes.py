@@ -24,6 +24,7 @@ ForbiddenCode = Literal[
 
 InvalidCode = Literal[
     "invalid",
+    "too_young",
     "training_not_owed",
     "unknown_member",
     "unknown_unit",

@@ -173,6 +173,9 @@ class Count(fields.Integer):
 Version = Annotated[int, Count(1)]
 """A number that increases with each change, so that subscribers can order events."""
 
+NoticeVersion = Annotated[int | None, Count(1, 1_000_000)]
+"""The version of the privacy notice that a person was shown when they consented."""
+
 
 class Flag(fields.Boolean):
     """A JSON boolean. Strings and numbers are rejected."""

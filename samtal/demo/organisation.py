@@ -52,7 +52,8 @@ def units(plan: Plan) -> Iterator[Fact]:
         body = {"code": code, "name": name, "kind": "association", "parent": plan.demo.code}
         steps.append(Request("membership", "/units", {**body, "on": "1952-01-01"}))
     yield Fact(
-        plan.started_on, [*steps, _name_party, _set_fee, partial(_set_contact_addresses, plan)]
+        plan.started_on,
+        [*steps, _name_party, _set_fee, _review_notice, partial(_set_contact_addresses, plan)],
     )
 
 
@@ -74,6 +75,12 @@ def _set_fee(client: Client) -> None:
     if rule["fee_text"] is None:
         fee = {"fee_text": "200 kr om året.", "payment_url": "https://example.org/betala"}
         client.put("membership", "/joining/rule", rule | fee)
+
+
+def _review_notice(client: Client) -> None:
+    if not client.get("membership", "/privacy-notice")["is_reviewed"]:
+        draft = client.get("membership", "/privacy-notice/source")["draft"]
+        client.put("membership", "/privacy-notice/source", {"texts": draft})
 
 
 def party_targets(plan: Plan, year: int) -> dict[str, int]:

@@ -14,6 +14,7 @@ JOINING_CODE = re.compile(r"(?:din kod för att bli medlem i|your code for joini
 SIGNATURE_CODE = re.compile(
     r"(?:din kod för att skriva under|your code for signing) [”“].*:\n\n(.+)"
 )
+SUBSCRIPTION_TOKEN = re.compile(r"#m=(\w+)")
 INVITATION_TOKEN = re.compile(r"/start#i=(\S+)")
 ADDRESS_CODE = re.compile(r"din kod för att bekräfta den här adressen hos .*:\n\n(.+)")
 NOTICE = re.compile(r"i medlemsregistret .*(togs bort|slogs ihop|ångrades)")
@@ -45,6 +46,10 @@ def signature_code_sent_to(system: System, address: str) -> str:
 def signature_link_sent_to(system: System, address: str) -> str:
     """Return the path in the last message about a petition. Its token follows `#s=`."""
     return str(re.findall(r"://[^/]+(/\S+#s=\w+)", "\n".join(texts_sent_to(system, address)))[-1])
+
+
+def subscription_token_sent_to(system: System, address: str) -> str:
+    return _next_secret(system, address, SUBSCRIPTION_TOKEN, "a link that confirms mailings")
 
 
 def invitation_sent_to(system: System, address: str) -> str:

@@ -117,8 +117,8 @@ class Recipient:
 
     `address_id` is an opaque id for the current e-mail address. `housemate_ids` are the other
     members of the unit who use that address. `invitation_token` lets a prospect sign up for an
-    activity without typing their details. `opted_out_at` is when an officer or a file last reported
-    that the member wants no mail.
+    activity without typing their details, and `subscription_token` confirms their mailings.
+    `opted_out_at` is when an officer or a file last reported that the member wants no mail.
     """
 
     person_id: UUID
@@ -131,6 +131,7 @@ class Recipient:
     reply_to: Annotated[str | None, Text(high=320)] = None
     welcome_text: Annotated[str | None, Text(high=2000)] = None
     invitation_token: str | None = None
+    subscription_token: str | None = None
     opted_out_at: datetime | None = None
 
 

@@ -3,7 +3,14 @@
 import re
 from collections.abc import Iterator, Mapping
 
-from infra.domain.programme.faults import COURSES_FILE, GUIDES_FILE, TEMPLATES_FILE, Fault, unknown
+from infra.domain.programme.faults import (
+    COURSES_FILE,
+    GUIDES_FILE,
+    PRIVACY_FILE,
+    TEMPLATES_FILE,
+    Fault,
+    unknown,
+)
 from infra.domain.programme.model import Programme
 from infra.domain.programme.vocabulary import (
     CAMPAIGN_METHODS,
@@ -18,9 +25,11 @@ MAX_TEXT_LENGTH = 10_000
 MAX_MATERIAL_LENGTH = 19_000
 """The maximum length of the text material in a template for activities, over all languages."""
 
+MAX_NOTICE_LENGTH = 30_000
+
 
 def find_content_faults(programme: Programme) -> Iterator[Fault]:
-    for check in (_activity_kinds, _topics, _commitments, _templates, _guides, _courses):
+    for check in (_activity_kinds, _topics, _commitments, _templates, _guides, _courses, _privacy):
         yield from check(programme)
 
 
@@ -126,6 +135,28 @@ def _courses(programme: Programme) -> Iterator[Fault]:
         title, text = introduction.title, introduction.text
         yield from _too_long(COURSES_FILE, "introduction.title", title, MAX_TITLE_LENGTH)
         yield from _too_long(COURSES_FILE, "introduction.text", text, MAX_TEXT_LENGTH)
+
+
+def _privacy(programme: Programme) -> Iterator[Fault]:
+    for language, text in programme.privacy_notice.items():
+        if message := find_notice_fault(text):
+            yield Fault(f"privacy_notice.{language}", message, PRIVACY_FILE)
+    yield from _too_long(
+        PRIVACY_FILE, "privacy_notice", programme.privacy_notice, MAX_NOTICE_LENGTH
+    )
+
+
+def find_notice_fault(text: str) -> str | None:
+    """Return what is wrong with the placeholders in a privacy notice, or None.
+
+    The retention periods must be a placeholder, because typed periods would become untrue when the
+    programme or a new release changes them.
+    """
+    if "{retention_periods}" not in text:
+        return "Lacks {retention_periods}. Add it on a line of its own."
+    if re.search(r"[{}]", re.sub(r"\{(retention_periods|minimum_age)\}", "", text)):
+        return "Has an unknown placeholder. Use only {retention_periods} and {minimum_age}."
+    return None
 
 
 def _too_long(file: str, key: str, texts: Mapping[str, str], limit: int) -> Iterator[Fault]:

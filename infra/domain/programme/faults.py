@@ -15,6 +15,7 @@ UNITS_FILE = "units.csv"
 TEMPLATES_FILE = "templates.toml"
 GUIDES_FILE = "guides.toml"
 COURSES_FILE = "courses.toml"
+PRIVACY_FILE = "privacy.toml"
 
 REMEDIES = {
     "Missing data for required field.": "Is missing. Add it.",

@@ -16,6 +16,7 @@ from infra.domain.programme.faults import (
     COURSES_FILE,
     DECISIONS_FILE,
     GUIDES_FILE,
+    PRIVACY_FILE,
     TEMPLATES_FILE,
     UNITS_FILE,
     Fault,
@@ -28,6 +29,7 @@ from infra.domain.programme.model import (
     Decisions,
     Guides,
     Languages,
+    Privacy,
     Programme,
     Templates,
     Unit,
@@ -60,6 +62,7 @@ def load_programme(folder: Path) -> Programme:
     contents = _read_toml(folder, DECISIONS_FILE)
     with Languages(_languages(folder, contents)):
         parts = dict(vars(_load(folder, DECISIONS_FILE, Decisions, contents)))
+        parts |= vars(_load(folder, PRIVACY_FILE, Privacy, _read_toml(folder, PRIVACY_FILE)))
         for file, cls in OPTIONAL_FILES.items():
             if (folder / file).exists():
                 parts |= vars(_load(folder, file, cls, _read_toml(folder, file)))

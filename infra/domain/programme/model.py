@@ -256,6 +256,8 @@ class Decisions:
 
     languages: list[str]
     """The programme's languages, of which the first is the default."""
+    minimum_age: Annotated[int, Count(1, 30)] = 16
+    """The age from which people can join by themselves. The default is that of GDPR article 8."""
     country: Country
     elections: Elections | None = None
     features: Features = field(default_factory=Features)
@@ -344,7 +346,15 @@ class Courses:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Programme(Decisions, Templates, Guides, Courses):
+class Privacy:
+    """The contents of `privacy.toml`."""
+
+    privacy_notice: Translated
+    """The draft of the privacy notice, which is published until the party has edited it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Programme(Decisions, Templates, Guides, Courses, Privacy):
     folder: Path
     digest: str
     """A hash of the programme's files."""

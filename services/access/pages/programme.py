@@ -12,6 +12,7 @@ from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
 MAP = PROGRAMME.folder / "map.json"
 BASICS = ("languages", "country", "features", "levels", "topics")
 DETAILS = (
+    "minimum_age",
     "elections",
     "term",
     "obligations",

@@ -31,6 +31,8 @@ from services.campaign.known_members import (
 
 MAX_TOPICS = 200
 
+NOT_PUBLIC = {"leader_is_public": False, "leader_notice_version": None}
+
 
 class LeaderOffer(Base):
     """A member's offer to lead activities in any unit, valid while they hold public office."""
@@ -143,7 +145,7 @@ def release_leaders(
 ) -> None:
     """Delete these members' offers to lead activities, and remove the members as leaders."""
     led = update(Activity).where(Activity.leader_id.in_(member_ids), *only)
-    session.execute(led.values(leader_id=None, leader_answer=None, leader_is_public=False))
+    session.execute(led.values(leader_id=None, leader_answer=None, **NOT_PUBLIC))
     session.execute(delete(LeaderOffer).where(LeaderOffer.member_id.in_(member_ids)))
 
 
@@ -155,7 +157,7 @@ def reassign_leader(session: Session, member_id: UUID, into_id: UUID) -> None:
     """
     led = update(Activity).filter_by(leader_id=member_id)
     coming = led.filter_by(leader_answer="accepted").where(Activity.status != "held")
-    session.execute(coming.values(leader_answer="asked", leader_is_public=False))
+    session.execute(coming.values(leader_answer="asked", **NOT_PUBLIC))
     session.execute(led.values(leader_id=into_id))
     if session.get(LeaderOffer, into_id) is None:
         session.execute(

@@ -37,7 +37,7 @@ class Activity(Replayable):
     a separate activity, and `series_id` is the id of the first activity.
 
     `leader_id` is the member who was asked to lead. `leader_is_public` is true if the leader has
-    agreed to be named on the public page.
+    agreed to be named on the public page, under the privacy notice `leader_notice_version`.
 
     `board_only` marks a board meeting. The flag is stored on each activity, so that changing the
     rules for a kind of activity cannot reveal existing meetings.
@@ -70,6 +70,7 @@ class Activity(Replayable):
     leader_id: Mapped[UUID | None]
     leader_answer: Mapped[str | None] = mapped_column(String(10))
     leader_is_public: Mapped[bool] = mapped_column(server_default=false())
+    leader_notice_version: Mapped[int | None]
     partners: Mapped[list[str]] = mapped_column(JSON)
     other_partners: Mapped[list[str]] = mapped_column(JSON)
     areas: Mapped[list[str]] = mapped_column(JSON)
@@ -109,6 +110,7 @@ class Activity(Replayable):
 
     def reset_leader_answer(self) -> None:
         self.leader_answer, self.leader_is_public = "asked" if self.leader_id else None, False
+        self.leader_notice_version = None
 
     def check_planned(self) -> None:
         if self.status != "planned":

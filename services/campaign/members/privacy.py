@@ -49,7 +49,11 @@ SECTIONS = {
         ProspectAttendance.prospect_id,
     ),
     "led_activities": Section(
-        _ACTIVITIES.add_columns(Activity.leader_answer.label("answer"), Activity.leader_is_public),
+        _ACTIVITIES.add_columns(
+            Activity.leader_answer.label("answer"),
+            Activity.leader_is_public,
+            Activity.leader_notice_version.label("notice_version"),
+        ),
         Activity.leader_id,
     ),
     "offer_to_lead": Section(
@@ -92,6 +96,7 @@ SECTIONS = {
             PolicyInput.text,
             PolicyInput.unit,
             PolicyInput.may_show,
+            PolicyInput.notice_version,
         ),
         PolicyInput.member_id,
         is_secret=True,

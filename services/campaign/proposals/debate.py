@@ -16,7 +16,7 @@ from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.security.caller import Caller
-from infra.validation.fields import UnitCode, Word
+from infra.validation.fields import NoticeVersion, UnitCode, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.known_members import SignedInMember, own_ids
@@ -41,6 +41,7 @@ class Support(Base):
 @dataclass(frozen=True, kw_only=True)
 class ConsentRequest:
     may_show: bool
+    notice_version: NoticeVersion = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,13 +72,19 @@ class PublishedProposal(SupportRequest):
 
 
 def set_consent(
-    session: Session, member_id: UUID, input_id: UUID, *, may_show: bool
+    session: Session,
+    member_id: UUID,
+    input_id: UUID,
+    *,
+    may_show: bool,
+    notice_version: int | None = None,
 ) -> PolicyInput:
     """Store whether the author lets members see a proposal. Refusing deletes its support votes."""
     proposal = session.get(PolicyInput, input_id, with_for_update=True)
     if proposal is None or proposal.member_id not in own_ids(session, member_id):
         raise NotFound("You have no such proposal. Choose one from your list.")
     proposal.may_show = may_show
+    proposal.notice_version = notice_version if may_show else None
     if not may_show:
         proposal.shown_to, proposal.shown_at, proposal.supporters = None, None, 0
         session.execute(delete(Support).filter_by(input_id=input_id))

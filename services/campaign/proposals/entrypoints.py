@@ -167,7 +167,7 @@ class ProposalEntrypoints(Service):
         """
         lock_merges(session)
         member = signed_in_member(session, self.caller)
-        proposal = debate.set_consent(session, member.id, input_id, may_show=body.may_show)
+        proposal = debate.set_consent(session, member.id, input_id, **vars(body))
         return describe_input(tree, proposal)
 
     @route("GET", "/me/published-proposals", "me")

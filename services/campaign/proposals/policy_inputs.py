@@ -21,7 +21,7 @@ from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from infra.security.caller import Caller
-from infra.validation.fields import Day, NewId, QueryFlag, Text, UnitCode, Word
+from infra.validation.fields import Day, NewId, NoticeVersion, QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.campaigns.topics import known_topics
@@ -59,6 +59,8 @@ class PolicyInput(Replayable):
     answer: Mapped[str | None] = mapped_column(TEXT)
     answered_on: Mapped[date | None]
     may_show: Mapped[bool]
+    notice_version: Mapped[int | None]
+    """The version of the privacy notice that the author's page showed with that consent."""
     shown_to: Mapped[str | None] = mapped_column(String(64))
     shown_at: Mapped[datetime | None] = mapped_column(Instant)
     supporters: Mapped[int]
@@ -133,6 +135,7 @@ class OwnInputRequest(InputText):
     """A member's proposal. With `may_show`, officers may show it to members anonymously."""
 
     may_show: bool = False
+    notice_version: NoticeVersion = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -192,6 +195,7 @@ def receive_input(
     member_id: UUID | None = None,
     *,
     may_show: bool = False,
+    notice_version: int | None = None,
 ) -> tuple[PolicyInput, bool]:
     to_unit = request.to_unit or request.unit
 
@@ -206,6 +210,7 @@ def receive_input(
     # A unit may show what it has heard from others, but a member's proposal needs that member's
     # consent.
     values["may_show"] = may_show or request.origin != "member"
+    values["notice_version"] = notice_version if may_show else None
     policy_input, is_new = create_one(
         session,
         PolicyInput(**values, received_at=clock.now()),
@@ -246,7 +251,14 @@ def receive_own_input(
         unit=next(branches, unit),
         origin="member",
     )
-    return receive_input(session, tree, of_branch, member_id, may_show=request.may_show)
+    return receive_input(
+        session,
+        tree,
+        of_branch,
+        member_id,
+        may_show=request.may_show,
+        notice_version=request.notice_version,
+    )
 
 
 def pass_input(tree: Tree, caller: Caller, policy_input: PolicyInput, to_unit: str) -> None:

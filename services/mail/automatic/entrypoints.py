@@ -25,7 +25,7 @@ from services.mail.automatic.use_cases import (
     reminder_day,
 )
 from services.mail.dependencies import MailBase
-from services.mail.members.changes import merge_joined_prospects
+from services.mail.members.changes import ProspectData, merge_joined_prospects
 from services.mail.messages.kinds import TO_FORMER_ADDRESSES
 
 
@@ -59,6 +59,11 @@ class AutomaticMailEntrypoints(MailBase):
     ) -> None:
         for event in new_events(session, events):
             queue_notice(session, event, "joining_declined", [event.data.application_id])
+
+    @subscribe("membership.subscription_requested.v1")
+    def confirm_subscriptions(self, session: Session, events: list[Event[ProspectData]]) -> None:
+        for event in new_events(session, events):
+            queue_notice(session, event, "subscription", [event.data.prospect_id])
 
     @subscribe("membership.signature_submitted.v1")
     def send_signature_codes(

@@ -26,6 +26,7 @@ KINDS = {
     # A bot can request these, so they must not delay sign-in codes.
     "joining": Kind(INVITATION, is_security=True, flags_address=False),
     "signature_code": Kind(INVITATION, is_security=True, flags_address=False),
+    "subscription": Kind(INVITATION, is_security=True, flags_address=False),
     "address_code": Kind(INVITATION, is_security=True, flags_address=False),
     "joining_declined": Kind(URGENT, is_security=True, flags_address=False),
     "role_invitation": Kind(INVITATION, is_security=True),

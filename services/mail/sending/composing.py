@@ -34,7 +34,7 @@ HTML = (
     '<div style="font-family:sans-serif;line-height:1.5;max-width:40em">\n{text}\n'
     "{footer}</div></body></html>\n"
 )
-HTML_FOOTER = '<hr>\n<p style="font-size:small">{origin} <a href="{choices}">{choose}</a>.</p>\n'
+HTML_FOOTER = '<hr>\n<p style="font-size:small">{origin} {links}</p>\n'
 
 BOUNDARY = "=_files"
 """The MIME boundary. It is safe because neither base64 nor quoted-printable can contain `=_`."""
@@ -102,14 +102,17 @@ class Composer:
         if KINDS[self.kind].choice:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
             email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
+        phrases = PHRASES[self.language]
+        notice = (phrases.privacy_notice, f"{site}{ADDRESSES['privacy']}")
         if KINDS[self.kind].is_security:
-            _set_security_body(email, self.language, text)
+            _set_security_body(email, self.language, text, _footer("", [notice]))
         else:
             choices = f"{site}{ADDRESSES['unsubscribe']}#k={token}"
-            phrases = PHRASES[self.language]
             label = phrases.withdraw_consent if self.is_to_prospects else phrases.choose_mail
             unit = content.values.get("unit")
-            _set_body(email, self.language, text, words, unit, (label, choices))
+            origin = f"{phrases.sent_by} {unit}." if unit else ""
+            footer = _footer(origin, [(label, choices), notice])
+            _set_body(email, self.language, text, words, footer)
         # A calendar message can have only one UID (RFC 5546), so each date gets its own file.
         for calendar in content.calendars:
             organiser = contact or sender.addr_spec
@@ -159,11 +162,21 @@ _as_cached_html = lru_cache(maxsize=256)(_as_html)
 """`_as_html` with a cache, since most paragraphs of a mailing are the same for all recipients."""
 
 
-def _set_security_body(email: EmailMessage, language: Language, text: str) -> None:
+def _footer(origin: str, links: list[tuple[str, str]]) -> Formatted:
+    """Build a message's footer from a sentence about its sender, and (label, URL) pairs."""
+    plain = "\n".join(f"{label}:\n{url}" for label, url in links)
+    anchors = " ".join(f'<a href="{url}">{label}</a>.' for label, url in links)
+    html = HTML_FOOTER.format(origin=_as_cached_html(origin), links=anchors)
+    return Formatted(plain=f"{origin} {plain}".strip(), html=html)
+
+
+def _set_security_body(
+    email: EmailMessage, language: Language, text: str, footer: Formatted
+) -> None:
     """Set the body of a mail such as a sign-in code, without caching HTML that holds a secret."""
-    email.set_content(f"{text}\n", cte="quoted-printable")
+    email.set_content(f"{text}\n\n-- \n{footer.plain}\n", cte="quoted-printable")
     paragraphs = "\n".join(f"<p>{_as_html(each)}</p>" for each in text.split("\n\n"))
-    html = HTML.format(language=language, text=paragraphs, footer="")
+    html = HTML.format(language=language, text=paragraphs, footer=footer.html)
     email.add_alternative(html, subtype="html", cte="quoted-printable")
 
 
@@ -172,21 +185,13 @@ def _as_paragraphs(text: str) -> str:
 
 
 def _set_body(
-    email: EmailMessage,
-    language: Language,
-    text: str,
-    words: Formatted,
-    unit: str | None,
-    link: tuple[str, str],
+    email: EmailMessage, language: Language, text: str, words: Formatted, footer: Formatted
 ) -> None:
-    choose, choices = link
-    origin = f"{PHRASES[language].sent_by} {unit}." if unit else ""
-    footer = f"{origin} {choose}:\n{choices}".strip()
     plain = text.replace(OWN_WORDS, words.plain)
-    email.set_content(f"{plain}\n\n-- \n{footer}\n", cte="quoted-printable")
+    email.set_content(f"{plain}\n\n-- \n{footer.plain}\n", cte="quoted-printable")
     html = HTML.format(
         language=language,
         text=words.html.join(map(_as_paragraphs, text.split(OWN_WORDS))),
-        footer=HTML_FOOTER.format(origin=_as_cached_html(origin), choices=choices, choose=choose),
+        footer=footer.html,
     )
     email.add_alternative(html, subtype="html", cte="quoted-printable")

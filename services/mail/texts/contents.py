@@ -87,6 +87,10 @@ class ContentReader:
             return {each.person_id: _with_trial(welcome(each.unit), each) for each in recipients}
         if message.kind == "week" and message.unit:
             return self._monday_contents(message, message.unit, ids)
+        if message.kind == "subscription":
+            # A prospect who has joined in the meantime has no token, and nothing to confirm.
+            prospects = [each for each in recipients if each.subscription_token]
+            return {each.person_id: self._subscription_content(each) for each in prospects}
         if KINDS[message.kind].is_security:
             return {each.person_id: self._security_content(message, each) for each in recipients}
         if message.source is None or message.about_id is None:
@@ -112,6 +116,11 @@ class ContentReader:
         if message.kind == "large_read":
             values["day"] = self.phrases.format_day(date.fromisoformat(subject))
         return Content(values | {"when": self.phrases.format_instant(message.created_at)})
+
+    def _subscription_content(self, recipient: Recipient) -> Content:
+        page = f"{self.site}{ADDRESSES['meet']}/{recipient.unit}"
+        link = f"{page}#m={recipient.subscription_token}"
+        return Content({"unit": self._unit_name(recipient.unit), "link": link})
 
     def _welcome_content(self, unit: str) -> Content:
         activity = self.lookups.welcome_occasion("campaign", unit)

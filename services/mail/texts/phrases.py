@@ -38,6 +38,7 @@ class Phrases:
     sent_by: str
     choose_mail: str
     withdraw_consent: str
+    privacy_notice: str
 
     @property
     def roles(self) -> Mapping[str, str]:

@@ -184,6 +184,14 @@ class JoiningEntrypoints(EntrypointsBase):
         )
         return interest_form.InterestResponse()
 
+    @route("POST", "/interest/confirm", None, max_body=MAX_BODY)
+    def confirm_subscription(
+        self, session: Session, vault: Vault, body: interest_form.SubscriptionRequest
+    ) -> interest_form.InterestResponse:
+        """Confirm a request for invitations and mailings, using the link that was mailed for it."""
+        interest_form.confirm_subscription(session, vault, body)
+        return interest_form.InterestResponse()
+
     @route("POST", "/interest/invited", None, max_body=MAX_BODY)
     def sign_up_invited(
         self, session: Session, vault: Vault, body: interest_form.InvitedSignupRequest

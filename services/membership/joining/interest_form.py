@@ -18,14 +18,15 @@ from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import get_row
 from infra.domain.tree import Tree
-from infra.errors import Conflict, TooManyRequests
+from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
 from infra.security.link_tokens import digest
-from infra.validation.fields import NewId, Text, UnitCode, Word
+from infra.validation.fields import NewId, NoticeVersion, Text, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.joining.personal_links import Via, find_recruiter, lock_invited
+from services.membership.joining.prospects.events import SubscriptionRequested
 from services.membership.joining.prospects.mail_list import has_withdrawn
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
@@ -40,6 +41,7 @@ from services.membership.joining.prospects.use_cases import register_prospect
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.events import Source
 from services.membership.member_details.formats import Email, Phone, fold_name
+from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
 
 LinkToken = Annotated[str, Text(22, 100)]
@@ -71,8 +73,8 @@ class InterestRequest:
     to attend, and `series` includes its later dates. `conversation_id` is the conversation with a
     volunteer that led to the request. `via` is the token in a member's personal link.
 
-    A request without an activity also subscribes the person to invitations and mailings. With an
-    activity, it does so only if `wants_mail` is true.
+    A request without an activity also asks for invitations and mailings. With an activity, it does
+    so only if `wants_mail` is true. They begin when the person has confirmed by a mailed link.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -83,6 +85,7 @@ class InterestRequest:
     phone: Phone | None = None
     email: Email | None = None
     consent: bool
+    notice_version: NoticeVersion = None
     activity_id: UUID | None = None
     series: bool = False
     conversation_id: UUID | None = None
@@ -103,6 +106,14 @@ class InvitedSignupRequest:
     invitation_token: Annotated[str, Text(high=100)]
     activity_id: UUID
     series: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class SubscriptionRequest:
+    """A prospect's consent to mailings. `subscription_token` is in the link that was mailed."""
+
+    subscription_token: Annotated[str, Text(high=100)]
+    notice_version: NoticeVersion = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -176,6 +187,7 @@ def register_interest(
         return
     # Check before looking up the person, so that known and unknown people get the same errors.
     tree.check_active_on(request.unit, clock.today())
+    notice_version = resolve_version(session, request.notice_version)
     _count_request(session, vault, request.unit, client)
     prospect = _same_person(session, person_index) or prospect_to_reuse(session, vault, request)
     if prospect is None:
@@ -183,7 +195,13 @@ def register_interest(
         recruiter = find_recruiter(session, vault, request.via)
         new = _prospect(without_full_number(session, vault, request), recruiter)
         prospect, _ = register_prospect(
-            session, tree, new, vault, request.wish, recruiter=recruiter
+            session,
+            tree,
+            new,
+            vault,
+            request.wish,
+            recruiter=recruiter,
+            notice_version=notice_version,
         )
     earlier = requests_of(session, [prospect.id])
     stored = InterestToken(
@@ -191,6 +209,7 @@ def register_interest(
         prospect_id=prospect.id,
         person_index=person_index,
         sent_at=clock.now(),
+        notice_version=notice_version,
         wish=request.wish,
         conversation_id=request.conversation_id,
         activity_id=request.activity_id,
@@ -202,8 +221,25 @@ def register_interest(
     wants_mail = request.wants_mail or not request.activity_id
     if wants_mail and not has_withdrawn(session, vault, request.email):
         stored.wants_mail = _use_signup_attempt(session, vault, "list", request.email)
+    if stored.wants_mail and request.email:
+        outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
     session.add(stored)
     _summarise(prospect, [*earlier, stored])
+
+
+def confirm_subscription(session: Session, vault: Vault, request: SubscriptionRequest) -> None:
+    """Record that the owner of a prospect's e-mail address agrees to invitations and mailings.
+
+    The call is idempotent. Raises NotFound if the token is wrong, or the request was withdrawn.
+    """
+    notice_version = resolve_version(session, request.notice_version)
+    prospect = lock_invited(session, vault, request.subscription_token, "subscription")
+    asking = [each for each in requests_of(session, [prospect.id]) if each.wants_mail]
+    if not asking:
+        raise NotFound("The request for mailings was withdrawn. Send `POST /interest` again.")
+    for each in asking:
+        if each.confirmed_at is None:
+            each.confirmed_at, each.confirmed_notice_version = clock.now(), notice_version
 
 
 def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupRequest) -> None:
@@ -264,6 +300,8 @@ def _summarise(prospect: Prospect, requests: list[InterestToken]) -> None:
     if prospect.confirmed and prospect.consent_at is not None:
         consent_at = max(consent_at, prospect.consent_at)
     prospect.consent_at = consent_at
+    if consent_at == requests[-1].sent_at:
+        prospect.notice_version = requests[-1].notice_version
     prospect.heard_on = max(filter(None, (clock.day_of(consent_at), prospect.last_asked_on)))
 
 

@@ -1,11 +1,11 @@
-"""The tokens in a member's link for recruiting friends, and in mail that invites a prospect.
+"""The tokens in a member's link for recruiting friends, and in the links of mail to a prospect.
 
 A token is the person's id, encrypted, so nothing is stored and the token reveals nothing.
 """
 
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Annotated
+from typing import Annotated, Literal
 from uuid import UUID
 
 from cryptography.hazmat.primitives.keywrap import InvalidUnwrap, aes_key_unwrap, aes_key_wrap
@@ -23,6 +23,12 @@ from services.membership.member_details.vault import Vault
 
 Via = Annotated[str | None, Text(high=64)]
 """The token from a member's personal recruiting link. An unknown token is ignored."""
+
+LinkPurpose = Literal["invitation", "subscription"]
+"""What a prospect's token does: sign up for an activity, or confirm a request for mailings.
+
+Invitations get forwarded, so the token for one purpose does not work for the other.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -50,22 +56,24 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
     return str(member.id) if member and member.status == "member" else None
 
 
-def create_invitation_token(vault: Vault, prospect_id: UUID, email_index: bytes) -> str:
-    """Return the token with which a prospect signs up from a mail, tied to their e-mail address."""
-    return aes_key_wrap(
-        vault.index("secret", "invitation"), prospect_id.bytes + email_index[:8]
-    ).hex()
+def create_invitation_token(
+    vault: Vault, prospect_id: UUID, email_index: bytes, purpose: LinkPurpose = "invitation"
+) -> str:
+    """Return the token for a link in a mail to a prospect, tied to their e-mail address."""
+    return aes_key_wrap(vault.index("secret", purpose), prospect_id.bytes + email_index[:8]).hex()
 
 
-def lock_invited(session: Session, vault: Vault, token: str) -> Prospect:
+def lock_invited(
+    session: Session, vault: Vault, token: str, purpose: LinkPurpose = "invitation"
+) -> Prospect:
     """Lock and return the token's prospect. Raises NotFound unless they may still be contacted."""
     with suppress(InvalidUnwrap, ValueError):
-        content = aes_key_unwrap(vault.index("secret", "invitation"), bytes.fromhex(token))
+        content = aes_key_unwrap(vault.index("secret", purpose), bytes.fromhex(token))
         prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)
         has_address = prospect and (prospect.email_index or b"")[:8] == content[16:]
         if prospect and has_address and prospect.status in OPEN_STATUSES:
             return prospect
-    raise NotFound("`invitation_token` is wrong or too old. Sign up with `POST /interest`.")
+    raise NotFound(f"`{purpose}_token` is wrong or too old. Sign up with `POST /interest`.")
 
 
 def recruiter_of(session: Session, member: Member) -> UUID | None:
@@ -85,7 +93,15 @@ def _after_merges(session: Session, member_id: UUID) -> Member | None:
 
 
 def register_confirmed_prospect(
-    session: Session, tree: Tree, vault: Vault, *, unit: str, name: str, email: str, via: str | None
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    *,
+    unit: str,
+    name: str,
+    email: str,
+    via: str | None,
+    notice_version: int | None = None,
 ) -> Prospect:
     """Register a prospect who has confirmed their e-mail address and agreed to be contacted.
 
@@ -96,7 +112,10 @@ def register_confirmed_prospect(
     request = ProspectRequest(
         unit=unit, consent_at=clock.now(), source=source, name=name, email=email
     )
-    return register_prospect(session, tree, request, vault, recruiter=recruiter)[0]
+    prospect, _ = register_prospect(
+        session, tree, request, vault, recruiter=recruiter, notice_version=notice_version
+    )
+    return prospect
 
 
 def _secret(vault: Vault) -> bytes:

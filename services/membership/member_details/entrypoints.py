@@ -9,7 +9,7 @@ from infra.events.event import Event
 from infra.http import Created, route
 from infra.service import subscribe
 from services.membership.dependencies import EntrypointsBase
-from services.membership.member_details import queries, vocabulary
+from services.membership.member_details import privacy_notice, queries, vocabulary
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import OptionalPurpose
 from services.membership.member_details.queries import MembersQuery, list_in_union
@@ -61,6 +61,32 @@ class MemberRecordEntrypoints(EntrypointsBase):
         """Add an interest or competence to the vocabulary that the whole party shares."""
         self.authorise_unit(session, ROOT)
         return Created(*vocabulary.add_word(session, body))
+
+    @route("GET", "/privacy-notice", None)
+    def get_privacy_notice(
+        self, session: Session, query: privacy_notice.NoticeQuery
+    ) -> privacy_notice.NoticeResponse:
+        """Read the privacy notice, or an earlier version of it. No token is needed.
+
+        A form that links to the notice sends its `version` as `notice_version`, which is stored
+        with the consent. Without `notice_version`, the version that is then current is stored.
+        """
+        return privacy_notice.read_notice(session, query.version)
+
+    @route("GET", "/privacy-notice/source", "membership:appoint")
+    def get_privacy_notice_source(self, session: Session) -> privacy_notice.NoticeSource:
+        """Read the privacy notice with its placeholders, for editing. Needs a party-wide token."""
+        self.authorise_unit(session, ROOT)
+        return privacy_notice.read_source(session)
+
+    @route("PUT", "/privacy-notice/source", "membership:appoint", max_body=privacy_notice.MAX_BODY)
+    def publish_privacy_notice(
+        self, session: Session, body: privacy_notice.NoticeRequest
+    ) -> privacy_notice.NoticeResponse:
+        """Publish a new version of the privacy notice. Needs a party-wide token."""
+        self.authorise_unit(session, ROOT)
+        privacy_notice.publish_notice(session, body.texts)
+        return privacy_notice.read_notice(session)
 
     @subscribe("campaign.topic_added.v1")
     def add_topics(self, session: Session, events: list[Event[TopicData]]) -> None:

@@ -10,12 +10,14 @@ from typing import Annotated, Any
 from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
 
+from infra import clock
 from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.domain.country.phones import normalise_phone
 from infra.domain.country.postal_codes import normalise_postal_code
 from infra.domain.mailed_codes import clean_address
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts.sorting import PLAIN_LETTERS
+from infra.errors import invalid
 from infra.validation.fields import Text, Word, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,
@@ -88,6 +90,21 @@ def is_younger(person: PersonalData, age: int, today: date) -> bool | None:
     limit = (today.year - age, today.month, today.day)
     surely, perhaps = (day.timetuple()[:3] > limit for day in (first_day(born), last_day(born)))
     return surely if surely == perhaps else None
+
+
+def check_minimum_age(birth_date: PartialDate) -> None:
+    """Raise Invalid, with the code `too_young`, if the person is certainly below the minimum age.
+
+    Call this only for a date that people enter about themselves. Officers and imports may record a
+    younger member, because a guardian can consent outside Samtal.
+    """
+    age = PROGRAMME.minimum_age
+    person = PersonalData(birth_date=str(birth_date), personal_number=None)
+    if is_younger(person, age, clock.today()):
+        message = f"The minimum age is {age}. Check the date, or ask a guardian to contact us."
+        problem = invalid("birth_date", message)
+        problem.code = "too_young"
+        raise problem
 
 
 def normalise_email(text: str) -> str:

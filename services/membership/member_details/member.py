@@ -98,6 +98,7 @@ class Member(Joining, Base):
     `fee_recorded_on` is the day on which the member's latest payment was recorded.
 
     `confirmed_at` is None until the party has verified a member who joined through the public form.
+    `notice_version` is the version of the privacy notice that this form showed.
     """
 
     __tablename__ = "member"
@@ -128,6 +129,7 @@ class Member(Joining, Base):
     filed_on: Mapped[date | None]
     missing_since: Mapped[date | None]
     confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
+    notice_version: Mapped[int | None]
     interests: Mapped[list[str]] = mapped_column(JSON)
     competences: Mapped[list[str]] = mapped_column(JSON)
     has_code_name: Mapped[bool] = mapped_column(server_default=false())
@@ -341,6 +343,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "leaves_on": Column(merge=combine, erased=True),
     "leaving_reason": Column(merge=combine, erased=True),
     "prospect_id": Column(merge=combine, erased=True),
+    "notice_version": Column(merge=combine, erased=True),
     "personal": Column(exported=False, erased=True, empty=bytes),
     "digest": Column(exported=False, erased=True),
     # These columns are kept after erasure, because the membership statistics need them.

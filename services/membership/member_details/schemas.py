@@ -78,6 +78,13 @@ class UnionRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class OwnUnion(UnionRequest):
+    """A union that the person entered themselves, on a page that linked to the privacy notice."""
+
+    notice_version: int | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class MemberRequest:
     id: UUID | None = None
     """The member's id. If you leave it out, one is generated.
@@ -235,11 +242,14 @@ def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:
 
 
 def union_data(union: UnionRequest) -> UnionData:
-    return {
+    data: UnionData = {
         "organisation": union.organisation,
         "official": union.official,
         "consent_at": clock.rfc3339(union.consent_at),
     }
+    if isinstance(union, OwnUnion) and union.notice_version:
+        data["notice_version"] = union.notice_version
+    return data
 
 
 def check_personal_dates(request: MemberRequest | MemberPatch) -> None:

@@ -2,7 +2,7 @@
 
 import secrets
 from collections.abc import Mapping
-from typing import TypedDict, cast
+from typing import NotRequired, TypedDict, cast
 
 import orjson
 from cryptography.fernet import InvalidToken
@@ -63,6 +63,7 @@ class UnionData(TypedDict):
     organisation: str
     official: bool
     consent_at: str
+    notice_version: NotRequired[int]
 
 
 class PersonalData(TypedDict, total=False):

@@ -15,6 +15,7 @@ from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
+from services.membership.member_details.privacy_notice import publish_notice
 from services.membership.member_details.vault import Vault
 from services.membership.organisation import activity_counts, commitments, support, units
 from services.membership.organisation.activity_counts import (
@@ -50,6 +51,7 @@ class OrganisationEntrypoints(EntrypointsBase):
     def prepare(cls, database: Database) -> None:
         with database.transaction() as session:
             apply_programme(session, PROGRAMME)
+            publish_notice(session)
             # Add the events to the feed now, because the other services must read them to become
             # ready.
             outbox.sequence(session)

@@ -35,7 +35,7 @@ from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.contact_flags import remove_bounces
 from services.membership.member_details.identities import Erased, lock_identities
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import MemberPatch, MemberRequest, UnionRequest
+from services.membership.member_details.schemas import MemberPatch, MemberRequest, OwnUnion
 from services.membership.member_details.vault import Vault
 from services.membership.register.addresses import record_change_without_notice
 from services.membership.register.duplicates import store_matches
@@ -127,6 +127,7 @@ def _admit(
     [new] = prepare_new_memberships(session, vault, [request])
     member = new.member
     member.invited_by = recruiter
+    member.notice_version = application.notice_version
     # Anybody can put a stranger's name and phone into an application, so those identify nobody.
     member.name_phone_index = None
     if not by_officer:
@@ -157,7 +158,7 @@ def _origin(
 
 def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
     details = details_of(vault, application)
-    union = details["union"]
+    union, version = details["union"], application.notice_version
     return {
         "name": details["name"],
         "email": details["email"],
@@ -168,7 +169,8 @@ def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
         "street": details["street"],
         "postal_code": details["postal_code"],
         "city": details["city"],
-        "union": union and UnionRequest(organisation=union, consent_at=application.sent_at),
+        "union": union
+        and OwnUnion(organisation=union, consent_at=application.sent_at, notice_version=version),
     }
 
 
@@ -182,6 +184,7 @@ def _readmit(
     source, recruiter = _origin(session, vault, details, prospects)
     request = RejoinRequest(unit=application.unit, joined_on=clock.today(), source=source)
     rejoin_member(session, tree, member, request)
+    member.notice_version = application.notice_version
     if recruiter:
         member.recruited_by, member.invited_by = None, recruiter
     fields = _personal_fields(vault, application)

@@ -27,6 +27,7 @@ from services.membership.member_details.permissions import (
     OptionalPurpose,
     RequiredPurpose,
 )
+from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import (
     MemberRequest,
@@ -397,8 +398,10 @@ class RegisterEntrypoints(EntrypointsBase):
     @route("PUT", "/me/union-contact", "me")
     def set_my_union_contact(self, session: Session, body: UnionChoice) -> UnionChoice:
         """Agree to be contacted about union work, or withdraw that consent."""
-        member = get_own_member(session, lock=True)
-        union_contacts.set_union_consent(session, member, agreed=body.agreed)
+        member, version = get_own_member(session, lock=True), current_version(session)
+        union_contacts.set_union_consent(
+            session, member, agreed=body.agreed, notice_version=version
+        )
         return body
 
     @job(3600)

@@ -35,6 +35,7 @@ class UnionConsent(Base):
 
     member_id: Mapped[UUID] = mapped_column(ForeignKey("member.id"), primary_key=True)
     consent_at: Mapped[datetime] = mapped_column(Instant)
+    notice_version: Mapped[int | None]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -63,8 +64,13 @@ class UnionContactsResponse:
     total: int
 
 
-def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None:
-    """Store or withdraw the consent. The caller must hold the member's row lock."""
+def set_union_consent(
+    session: Session, member: Member, *, agreed: bool, notice_version: int | None = None
+) -> None:
+    """Store or withdraw the consent. The caller must hold the member's row lock.
+
+    `notice_version` is None if an officer records the consent, because Samtal showed no notice.
+    """
     if agreed and not PROGRAMME.features.trade_unions:
         raise invalid("agreed", "This organisation does no union work. Send false, or nothing.")
     if not agreed:
@@ -73,7 +79,7 @@ def set_union_consent(session: Session, member: Member, *, agreed: bool) -> None
         raise Conflict("not_current_member", "Only present members can agree to be contacted.")
     else:
         member.check_no_code_name()
-        row = {"member_id": member.id, "consent_at": clock.now()}
+        row = {"member_id": member.id, "consent_at": clock.now(), "notice_version": notice_version}
         insert_ignore(session, UnionConsent, [row], "member_id")
 
 
@@ -105,7 +111,9 @@ def list_union_contacts(
 
 def export_union_consent(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
     consent = session.get(UnionConsent, member_id)
-    return [] if consent is None else [{"consent_at": consent.consent_at}]
+    if consent is None:
+        return []
+    return [{"consent_at": consent.consent_at, "notice_version": consent.notice_version}]
 
 
 def erase_union_consent(session: Session, member_id: UUID) -> None:

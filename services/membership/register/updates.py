@@ -86,7 +86,7 @@ def _update(
             setattr(member, name, value)
     if changes.paid_until:
         confirm_member(session, member)
-    if (personal := stored | personal_part(changes)) != stored:
+    if (personal := _changed_details(stored, changes)) != stored:
         if personal["name"] != stored["name"]:
             keep_officer_name(session, vault, member)
         update_identity_indexes(session, vault, member.id, personal)
@@ -102,6 +102,15 @@ def _update(
             changed - {"email"} and context.current().caller != str(member.id)
         ):
             record_change_without_notice(session, [member.id], "details")
+
+
+def _changed_details(stored: PersonalData, changes: MemberPatch) -> PersonalData:
+    personal = stored | personal_part(changes)
+    union, stored_union = personal.get("union"), stored.get("union")
+    if union and stored_union and union.items() <= stored_union.items():
+        # Another system that sends back the same consent does not know its `notice_version`.
+        personal["union"] = stored_union
+    return personal
 
 
 def changes_personal_data(changes: MemberPatch) -> bool:

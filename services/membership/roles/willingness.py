@@ -38,6 +38,7 @@ class TaskConsent(Base):
     tasks: Mapped[bool]
     offices: Mapped[bool]
     consent_at: Mapped[datetime] = mapped_column(Instant)
+    notice_version: Mapped[int | None]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -85,15 +86,20 @@ class WillingMember:
     contact: ContactResponse = UNSET
 
 
-def set_consent(session: Session, member: Member, request: WillingnessRequest) -> TaskConsent:
-    """Store whether a member may be asked about tasks and elected offices. Lock `member` first."""
+def set_consent(
+    session: Session, member: Member, request: WillingnessRequest, notice_version: int | None = None
+) -> TaskConsent:
+    """Store whether a member may be asked about tasks and elected offices. Lock `member` first.
+
+    `notice_version` is None if an officer records the consent, because Samtal showed no notice.
+    """
     if member.status != "member":
         raise Conflict("not_current_member", "Only present members can agree to tasks and offices.")
     member.check_no_code_name()
     if request.consent_at > clock.now():
         message = "The instant is in the future. Use the present one or an earlier one."
         raise invalid("consent_at", message)
-    return _upsert(session, member.id, request)
+    return _upsert(session, member.id, request, notice_version)
 
 
 def consenting_members(
@@ -148,7 +154,10 @@ def list_willing(session: Session, tree: Tree, query: WillingQuery) -> Page[Row[
 
 def export_consents(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
     consent = session.get(TaskConsent, member_id)
-    return [] if consent is None else [vars(from_attributes(WillingnessRequest, consent))]
+    if consent is None:
+        return []
+    request = from_attributes(WillingnessRequest, consent)
+    return [{**vars(request), "notice_version": consent.notice_version}]
 
 
 def erase_consents(session: Session, member_id: UUID) -> None:
@@ -159,11 +168,15 @@ def reassign_consents(session: Session, from_id: UUID, into_id: UUID) -> None:
     """When two members are merged, keep the more recent of their consents to tasks and offices."""
     merged, target = session.get(TaskConsent, from_id), session.get(TaskConsent, into_id)
     if merged is not None and (target is None or target.consent_at < merged.consent_at):
-        _upsert(session, into_id, from_attributes(WillingnessRequest, merged))
+        _upsert(
+            session, into_id, from_attributes(WillingnessRequest, merged), merged.notice_version
+        )
     erase_consents(session, from_id)
 
 
-def _upsert(session: Session, member_id: UUID, request: WillingnessRequest) -> TaskConsent:
-    row = {"member_id": member_id, **vars(request)}
-    upsert_all(session, TaskConsent, [row], "tasks", "offices", "consent_at")
+def _upsert(
+    session: Session, member_id: UUID, request: WillingnessRequest, notice_version: int | None
+) -> TaskConsent:
+    row = {"member_id": member_id, **vars(request), "notice_version": notice_version}
+    upsert_all(session, TaskConsent, [row], "tasks", "offices", "consent_at", "notice_version")
     return TaskConsent(**row)

@@ -17,6 +17,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
 from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.vault import Vault
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.mentorships import Mentorship, involves
@@ -42,6 +43,7 @@ class ContactChoice(Base):
     shows_name: Mapped[bool]
     shows_phone: Mapped[bool]
     shows_email: Mapped[bool]
+    notice_version: Mapped[int | None]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,7 +75,8 @@ def get_visibility(session: Session, member_id: UUID) -> Visibility:
 
 def set_visibility(session: Session, member: Member, visibility: Visibility) -> None:
     """Store which details the member shows to their contacts. The member must be locked."""
-    session.merge(ContactChoice(member_id=member.id, **vars(visibility)))
+    version = current_version(session)
+    session.merge(ContactChoice(member_id=member.id, notice_version=version, **vars(visibility)))
 
 
 def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) -> list[OwnContact]:
@@ -131,7 +134,9 @@ def visible_details(session: Session, vault: Vault, member_id: UUID) -> dict[str
 
 def export_visibility(session: Session, _: Vault, member_id: UUID) -> list[Mapping[str, object]]:
     choice = session.get(ContactChoice, member_id)
-    return [] if choice is None else [vars(from_attributes(Visibility, choice))]
+    if choice is None:
+        return []
+    return [{**vars(from_attributes(Visibility, choice)), "notice_version": choice.notice_version}]
 
 
 def erase_visibility(session: Session, member_id: UUID) -> None:

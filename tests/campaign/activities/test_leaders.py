@@ -130,7 +130,9 @@ def test_sheet_lasts_a_week_each_way(session: Session, days: int, is_shown: bool
 
 @pytest.mark.parametrize("way", ["replaced", "declined", "cancelled", "merged", "erased"])
 def test_former_leader_has_no_sheet(session: Session, way: str) -> None:
-    activity = led_by_anna(session, is_public=True, **past_times())
+    activity = led_by_anna(session, **past_times())
+    consent = LeaderAnswerRequest(accepts=True, is_public=True, notice_version=3)
+    answer_request(session, ANNA, activity.id, consent)
     match way:
         case "replaced":
             apply_change(session, activity, leader_id=BO)
@@ -144,6 +146,7 @@ def test_former_leader_has_no_sheet(session: Session, way: str) -> None:
             erase_members(session, {ANNA})
 
     assert activity.leader_is_public == (way == "cancelled")
+    assert activity.leader_notice_version == (3 if way == "cancelled" else None)
     assert (activity.leader_id == BO) == (way in ("replaced", "merged"))
     for member_id in (ANNA, BO):
         assert sheet(session, activity, member_id) == []

@@ -23,7 +23,11 @@ from tests.contract.given.values import (
 from tests.support import people
 from tests.support.answer_links import invitation_token, panel_tokens
 from tests.support.process import eventually
-from tests.support.secret_mail import address_code_sent_to, joining_code_sent_to
+from tests.support.secret_mail import (
+    address_code_sent_to,
+    joining_code_sent_to,
+    subscription_token_sent_to,
+)
 from tests.support.uploads import BUSY, WAIT_SECONDS, Uploader
 
 if TYPE_CHECKING:
@@ -442,6 +446,12 @@ def _invited_signup(given: Given) -> Body:
     }
 
 
+def _subscription(given: Given) -> Body:
+    form = _interest(given) | {"wants_mail": True}
+    assert given.api.system.call("POST", "membership", "/interest", form).ok
+    return {"subscription_token": subscription_token_sent_to(given.api.system, form["email"])}
+
+
 def _interest(given: Given) -> Body:
     return {
         "id": str(uuid4()),
@@ -622,6 +632,7 @@ EXAMPLES = {
     },
     "membership GET /fee-system/changes": Example(extra_scope="membership:personal"),
     "membership POST /interest": Example(_interest, replay="harmless"),
+    "membership POST /interest/confirm": Example(_subscription, replay="harmless"),
     "membership POST /interest/invited": Example(_invited_signup, replay="differs"),
     "membership POST /interest/withdraw": Example(
         lambda given: {"token": given.membership.interest_token()}, replay="harmless"
@@ -632,6 +643,10 @@ EXAMPLES = {
     ),
     "membership PUT /units/{code}/contact-address": Example(
         lambda _: {"email": "styrelsen@example.se"}, replay="harmless"
+    ),
+    "membership PUT /privacy-notice/source": Example(
+        lambda _: {"texts": dict.fromkeys(("sv", "en"), "# GDPR\n{retention_periods}")},
+        replay="harmless",
     ),
     "membership PUT /joining/rule": Example(
         lambda _: {

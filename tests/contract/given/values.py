@@ -97,6 +97,7 @@ INSTEAD: dict[str, Any] = {
     "series": True,
     "via": "A" * 32,
     "wants_mail": True,
+    "notice_version": 1,
     "role": "chair",
     "first_year": LONG_AGO.year - 1,
     "lessons": LESSONS,

@@ -5,6 +5,7 @@ from uuid import uuid4
 import pytest
 from icalendar import Calendar
 
+from services.mail.messages.kinds import KINDS
 from services.mail.sending.composing import Composer
 from services.mail.texts.contents import Content, calendar_entry
 from services.mail.texts.phrases import PHRASES
@@ -50,6 +51,14 @@ def test_message_uses_language_of_each_recipient(office: Office, smtp: SmtpServe
     assert "Where: Folkets hus" in english.text
     assert "Sent by Partiet in Malmö. Choose which mail you get" in english.text
     assert '<html lang="en">' in english.email.get_body(("html",)).get_content()
+
+
+def test_every_kind_of_message_links_to_the_privacy_notice(office: Office) -> None:
+    url = "https://samtal.party.example/integritet"
+    for kind in KINDS:
+        message = compose(office, kind, Content(), Wording("Hej", "Partiets egen text"))
+        assert url in message.text, kind
+        assert f'href="{url}"' in message.email.get_body(("html",)).get_content(), kind
 
 
 def test_mailing_has_unfolded_one_click_headers(office: Office) -> None:

@@ -14,7 +14,7 @@ from infra.database.paging import Page, page
 from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
-from infra.validation.fields import Count, Text, Word
+from infra.validation.fields import Count, NoticeVersion, Text, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.activities.attendance import get_attendees, record_attendance
@@ -34,6 +34,7 @@ class LeaderAnswerRequest:
 
     accepts: bool
     is_public: bool = False
+    notice_version: NoticeVersion = None
     series: bool = False
 
 
@@ -128,6 +129,9 @@ def answer_request(
     for activity in [first, *(one for one in later if (one.leader_id, one.leader_answer) == state)]:
         activity.leader_answer = "accepted" if request.accepts else "declined"
         activity.leader_is_public = request.accepts and request.is_public
+        activity.leader_notice_version = (
+            request.notice_version if activity.leader_is_public else None
+        )
     return first
 
 

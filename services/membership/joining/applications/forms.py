@@ -30,6 +30,7 @@ from services.membership.joining.applications.schemas import ConfirmationRequest
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.attempts import mailbox_of
+from services.membership.member_details.formats import check_minimum_age
 from services.membership.member_details.identities import (
     NameWord,
     ProspectNameWord,
@@ -37,6 +38,7 @@ from services.membership.member_details.identities import (
     caller_unit,
 )
 from services.membership.member_details.member import HOME_KINDS, Member
+from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
 
 MAX_DAILY_MAILS = 6
@@ -90,6 +92,7 @@ def submit_form(
             message = "The token belongs to another form. Send a new token."
             raise Conflict("token_in_use", message, {"token": [message]})
         return stored.mailbox_index is not None
+    check_minimum_age(request.birth_date)
     check_open_unit(tree, request.unit, HOME_KINDS)
     client_index = vault.index("client", client)
     check_unconfirmed_limits(session, request.unit, client_index)
@@ -102,6 +105,7 @@ def submit_form(
         first_name_index=blind_index_of_first_name(vault, request.name),
         mailbox_index=free_mailbox_index(session, vault, request.email, client_index),
         client_index=client_index,
+        notice_version=resolve_version(session, request.notice_version),
         sent_at=clock.now(),
     )
     application.set_status("unconfirmed")

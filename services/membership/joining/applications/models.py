@@ -66,6 +66,7 @@ class Application(MailedCode):
     mailbox_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     client_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     sign_in_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    notice_version: Mapped[int | None]
     expires_at: Mapped[datetime] = mapped_column(Instant)
 
     @classmethod

@@ -114,5 +114,5 @@ def export_applications(
             details.pop("interest_token", None)
             details.pop("via", None)
             row = {"sent_at": form.sent_at, "unit": form.unit, "status": form.status}
-            rows.append(row | details)
+            rows.append(row | details | {"notice_version": form.notice_version})
     return rows

@@ -9,7 +9,7 @@ from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import TypedCode
 from infra.domain.programme.current import PROGRAMME
-from infra.validation.fields import Text, UnitCode
+from infra.validation.fields import NoticeVersion, Text, UnitCode
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.member_details.formats import Gender, PastedEmail, Phone, PostalCode
@@ -43,6 +43,7 @@ class JoiningRequest:
     union_consent: bool = False
     language: Language = DEFAULT_LANGUAGE
     consent: bool
+    notice_version: NoticeVersion = None
     source: Literal["digital", "conversation"] = "digital"
     interest_token: LinkToken | None = None
     via: Via = None

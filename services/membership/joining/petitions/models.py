@@ -68,6 +68,7 @@ class SignerData(TypedDict):
     may_contact: bool
     language: str
     link_token: str
+    notice_version: NotRequired[int | None]
     via: NotRequired[str | None]
 
 

@@ -6,7 +6,7 @@ from uuid import UUID
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import TypedCode
 from infra.ids import new_id
-from infra.validation.fields import Count, NewId, Text, UnitCode
+from infra.validation.fields import Count, NewId, NoticeVersion, Text, UnitCode
 from infra.validation.schema import UNSET
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
@@ -83,6 +83,7 @@ class SignatureRequest:
     name: Annotated[str, Text(high=100)]
     email: PastedEmail
     may_contact: bool = False
+    notice_version: NoticeVersion = None
     language: Language = DEFAULT_LANGUAGE
     via: Via = None
 
@@ -122,5 +123,6 @@ class OwnSignature:
     email: str
     language: Language
     may_contact: bool
+    notice_version: int | None
     signed_on: date
     read_on: list[date]

@@ -34,6 +34,7 @@ from services.membership.joining.petitions.schemas import SignatureCodeRequest, 
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import blind_index_of_first_name, lock_identities
+from services.membership.member_details.privacy_notice import resolve_version
 from services.membership.member_details.vault import Vault
 
 MAX_DAILY_FORMS_PER_CLIENT = 100
@@ -71,6 +72,7 @@ def submit_form(
     if request.revision != petition.revision:
         message = "The petition has been reworded. Read it again before you sign."
         raise Conflict("petition_reworded", message, {"revision": [message]})
+    details["notice_version"] = resolve_version(session, request.notice_version)
     sender = f"{petition.id} {client}"
     if not use_attempt(session, vault, "signer", sender, MAX_DAILY_FORMS_PER_CLIENT):
         error = TooManyRequests("Too many have signed from this network. Try again tomorrow.")
@@ -167,7 +169,14 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None
     if details["may_contact"]:
         name, email = details["name"], details["email"]
         register_confirmed_prospect(
-            session, tree, vault, unit=petition.unit, name=name, email=email, via=via
+            session,
+            tree,
+            vault,
+            unit=petition.unit,
+            name=name,
+            email=email,
+            via=via,
+            notice_version=details["notice_version"],
         )
 
 

@@ -55,3 +55,10 @@ class ProspectErased(MembershipFact, subject="prospect/{prospect_id}"):
     """
 
     prospect_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class SubscriptionRequested(MembershipFact, subject="prospect/{prospect_id}"):
+    """The public form asked for mailings to a prospect. It is no consent until they confirm it."""
+
+    prospect_id: UUID

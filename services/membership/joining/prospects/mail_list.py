@@ -1,7 +1,8 @@
 """The prospects who get invitations and mailings, and how they withdraw their consent.
 
 Anybody can enter an e-mail address in the public form, for many units and in variants such as
-`ab+1@example.org`. So a mailbox gets one copy of a message, and one withdrawal covers every unit.
+`ab+1@example.org`. So the mailbox's owner must confirm the request, a mailbox gets one copy of a
+message, and one withdrawal covers every unit.
 """
 
 from sqlalchemy import ColumnElement, exists, func, or_, select
@@ -20,20 +21,21 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import has_word
 
-_IS_CONFIRMED = ~Prospect.from_public_form | Prospect.confirmed
+_IS_CONFIRMED = ~Prospect.has_unverified_email | exists().where(
+    InterestToken.prospect_id == Prospect.id, InterestToken.confirmed_at.is_not(None)
+)
 
 
 def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> ColumnElement[bool]:
     """SQL condition: the prospect should get the mailing. Only one prospect per mailbox does."""
     units = {code for unit in request.units for code in tree.subtree(unit)}
-    has_agreed = exists().where(InterestToken.prospect_id == Prospect.id, InterestToken.wants_mail)
-    order = (_IS_CONFIRMED.desc(), Prospect.registered_on, Prospect.id)
+    order = (Prospect.has_unverified_email, Prospect.registered_on, Prospect.id)
     rank = func.row_number().over(partition_by=Prospect.mailbox_index, order_by=order)
     listed = select(Prospect.id, rank.label("rank")).where(
         Prospect.unit.in_(units),
         Prospect.status.in_(OPEN_STATUSES),
         Prospect.mailbox_index.is_not(None),
-        _IS_CONFIRMED | has_agreed,
+        _IS_CONFIRMED,
         is_to_contact(),
         has_word(session, Prospect.interests, "interest", request.interest),
         # Skip a prospect who was given a member's id, because the mail would go to that member.

@@ -66,6 +66,9 @@ class Prospect(Base):
     choice on the form (see WISHES). `confirmed` is true if an officer also registered the person,
     or they confirmed their e-mail. They are then kept even if their submissions are removed.
 
+    `has_unverified_email` is true while the only source of the e-mail address is the public form.
+    Such a prospect gets mailings only after confirming a request (see InterestToken).
+
     `invited_by` is the member whose personal link they followed. `mailbox_index` is the same for
     all spellings of one mailbox.
     """
@@ -81,6 +84,8 @@ class Prospect(Base):
     registered_on: Mapped[date]
     heard_on: Mapped[date]
     consent_at: Mapped[datetime | None] = mapped_column(Instant)
+    notice_version: Mapped[int | None]
+    """The privacy notice shown at `consent_at`, or None if an officer recorded that consent."""
     interests: Mapped[list[str]] = mapped_column(JSON)
     conversation_id: Mapped[UUID | None]
     activity_id: Mapped[UUID | None]
@@ -94,6 +99,7 @@ class Prospect(Base):
     invited_by: Mapped[str | None] = mapped_column(String(64))
     wish: Mapped[str | None] = mapped_column(String(10))
     confirmed: Mapped[bool] = mapped_column(default=False, server_default=false())
+    has_unverified_email: Mapped[bool] = mapped_column(default=False, server_default=false())
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     email_index: Mapped[bytes | None] = mapped_column(LargeBinary)
@@ -163,7 +169,11 @@ class InterestToken(Base):
     token. `person_index` is a blind index that matches later submissions by the same person.
 
     A prospect's submissions for the same activity share a `signup_id`. This row is deleted when the
-    prospect's personal data is erased. `wants_mail` subscribes the prospect to mailings.
+    prospect's personal data is erased.
+
+    `wants_mail` asks for mailings. Anybody can tick that box, so the request counts as consent only
+    from `confirmed_at`, when the owner of the e-mail address used the link that was mailed to it.
+    The form showed the privacy notice `notice_version`, and the link `confirmed_notice_version`.
     """
 
     __tablename__ = "interest_token"
@@ -178,3 +188,6 @@ class InterestToken(Base):
     series: Mapped[bool] = mapped_column(default=False)
     signup_id: Mapped[UUID | None]
     wants_mail: Mapped[bool] = mapped_column(default=False)
+    confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
+    notice_version: Mapped[int | None]
+    confirmed_notice_version: Mapped[int | None]

@@ -23,6 +23,7 @@ from services.membership.member_details.vault import Vault
 DELETABLE_STATUSES = ("registered", "asked", "declined")
 ERASED_VALUES: Mapping[str, object] = {
     "consent_at": None,
+    "notice_version": None,
     "interests": [],
     "conversation_id": None,
     "activity_id": None,
@@ -104,6 +105,7 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
                 "unit": prospect.unit,
                 "source": prospect.source,
                 "consent_at": None if consent_at is None else clock.rfc3339(consent_at),
+                "notice_version": prospect.notice_version,
                 "interests": prospect.interests,
                 "asks": [{"asked_on": each.asked_on, "answer": each.answer} for each in contacts],
             }

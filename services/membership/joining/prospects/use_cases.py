@@ -18,7 +18,11 @@ from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.validation.schema import from_attributes
-from services.membership.joining.prospects.events import ProspectLinked, ProspectRegistered
+from services.membership.joining.prospects.events import (
+    ProspectLinked,
+    ProspectRegistered,
+    SubscriptionRequested,
+)
 from services.membership.joining.prospects.models import (
     OPEN_STATUSES,
     PUBLIC_FIELDS,
@@ -51,6 +55,7 @@ def register_prospect(
     *,
     match: bool = True,
     recruiter: str | None = None,
+    notice_version: int | None = None,
 ) -> tuple[Prospect, bool]:
     """Register a prospect (somebody interested in joining). Returns (prospect, created).
 
@@ -61,6 +66,8 @@ def register_prospect(
     """
     requested = _new_prospect(request, vault)
     requested.wish, requested.invited_by = wish, recruiter
+    requested.has_unverified_email = wish is not None
+    requested.notice_version = notice_version
     if match and wish is None and session.get(Prospect, request.id) is None:
         same_person = find_same_person(session, vault, requested)
         if same_person is not None:
@@ -164,12 +171,16 @@ def renew_registration(vault: Vault, prospect: Prospect, requested: Prospect) ->
     new = {name: value for name, value in _personal(vault, requested).items() if value is not None}
     prospect.personal = vault.encrypt(_personal(vault, prospect) | cast("ProspectData", new))
     prospect.confirmed |= prospect.from_public_form
+    # A match by phone number says nothing about the e-mail address that the public form gave.
+    prospect.has_unverified_email &= requested.email_index is None
     prospect.email_index = requested.email_index or prospect.email_index
     prospect.phone_index = requested.phone_index or prospect.phone_index
     prospect.mailbox_index = requested.mailbox_index or prospect.mailbox_index
     prospect.invited_by = prospect.invited_by or requested.invited_by
     prospect.interests = list(dict.fromkeys([*prospect.interests, *requested.interests]))
     prospect.consent_at = max(filter(None, (prospect.consent_at, requested.consent_at)))
+    if prospect.consent_at == requested.consent_at:
+        prospect.notice_version = requested.notice_version
     prospect.heard_on = max(prospect.heard_on, requested.heard_on)
 
 
@@ -210,10 +221,22 @@ def change_prospect(
         return
     prospect.personal = vault.encrypt(personal)
     email, phone = personal.get("email"), personal.get("phone")
-    prospect.email_index = vault.index("email", email.casefold()) if email else None
+    email_index = vault.index("email", email.casefold()) if email else None
+    if email_index != prospect.email_index:
+        _ask_to_confirm_again(session, prospect)
+    prospect.email_index = email_index
     prospect.phone_index = vault.index("phone", phone) if phone else None
     prospect.mailbox_index = blind_index_of_mailbox(vault, email)
     replace_prospect_name(session, vault, prospect.id, personal.get("name") or "")
+
+
+def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
+    """Discard the confirmation of a replaced e-mail address, and have the new address asked."""
+    requests = update(InterestToken).filter_by(prospect_id=prospect.id, wants_mail=True)
+    reset = requests.values(confirmed_at=None, confirmed_notice_version=None)
+    wants_mail = session.scalars(reset.returning(InterestToken.digest)).all()
+    if wants_mail and prospect.has_unverified_email:
+        outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
 
 
 def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) -> ClaimedProspects:

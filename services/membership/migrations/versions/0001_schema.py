@@ -134,6 +134,7 @@ def upgrade() -> None:
         sa.Column("missing_since", sa.Date),
         sa.Column("departure_recorded_on", sa.Date),
         sa.Column("confirmed_at", INSTANT),
+        sa.Column("notice_version", sa.Integer),
         sa.Column("identified_by", sa.String(64)),
         sa.Column("registered_by", sa.Text),
         sa.Column("has_code_name", sa.Boolean, nullable=False, server_default=sa.false()),
@@ -420,6 +421,9 @@ def upgrade() -> None:
         sa.Column("series", sa.Boolean, nullable=False),
         sa.Column("signup_id", sa.Uuid),
         sa.Column("wants_mail", sa.Boolean, nullable=False),
+        sa.Column("confirmed_at", INSTANT),
+        sa.Column("notice_version", sa.Integer),
+        sa.Column("confirmed_notice_version", sa.Integer),
     )
     op.create_index("ix_interest_token_person_index", "interest_token", ["person_index"])
     op.create_index("ix_interest_token_sent_at", "interest_token", ["sent_at"])
@@ -436,6 +440,7 @@ def upgrade() -> None:
         sa.Column("mailbox_index", sa.LargeBinary),
         sa.Column("client_index", sa.LargeBinary),
         sa.Column("sign_in_index", sa.LargeBinary),
+        sa.Column("notice_version", sa.Integer),
         sa.Column("attempts", sa.Integer, nullable=False),
         sa.Column("sent_at", INSTANT, nullable=False),
         sa.Column("expires_at", INSTANT, nullable=False),
@@ -497,6 +502,13 @@ def upgrade() -> None:
         "email_index",
     ):
         op.create_index(f"ix_signature_{column}", "signature", [column])
+    op.create_table(
+        "privacy_notice",
+        sa.Column("version", sa.Integer, primary_key=True, autoincrement=False),
+        sa.Column("published_on", sa.Date, nullable=False),
+        sa.Column("texts", sa.JSON, nullable=False),
+        sa.Column("edited", sa.JSON, nullable=False),
+    )
     op.create_table(
         "joining_settings",
         sa.Column("id", sa.Integer, primary_key=True),
@@ -669,6 +681,8 @@ def upgrade() -> None:
         sa.Column("invited_by", sa.String(64)),
         sa.Column("wish", sa.String(10)),
         sa.Column("confirmed", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("has_unverified_email", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("notice_version", sa.Integer),
     )
     op.create_index("prospect_by_email_index", "prospect", ["email_index"])
     op.create_index("prospect_by_phone_index", "prospect", ["phone_index"])
@@ -826,6 +840,7 @@ def upgrade() -> None:
         sa.Column("shows_name", sa.Boolean, nullable=False),
         sa.Column("shows_phone", sa.Boolean, nullable=False),
         sa.Column("shows_email", sa.Boolean, nullable=False),
+        sa.Column("notice_version", sa.Integer),
     )
     op.create_table(
         "trial",
@@ -862,6 +877,7 @@ def upgrade() -> None:
     op.create_table(
         "union_consent",
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
+        sa.Column("notice_version", sa.Integer),
         sa.Column("consent_at", INSTANT, nullable=False),
     )
     op.create_table(
@@ -881,5 +897,6 @@ def upgrade() -> None:
         sa.Column("member_id", sa.Uuid, sa.ForeignKey("member.id"), primary_key=True),
         sa.Column("tasks", sa.Boolean, nullable=False),
         sa.Column("offices", sa.Boolean, nullable=False),
+        sa.Column("notice_version", sa.Integer),
         sa.Column("consent_at", INSTANT, nullable=False),
     )

@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import partial
 from hashlib import sha256
 from uuid import UUID
 
@@ -202,6 +203,7 @@ def _reach(
     if person.bounced and not despite_bounce:
         return "bounced_before"
     personal = vault.decrypt(person.personal or b"")
+    create_token = partial(create_invitation_token, vault, person.id, person.email_index)
     return Recipient(
         person_id=person_id,
         unit=person.unit,
@@ -210,11 +212,8 @@ def _reach(
         email=personal["email"] or "",
         address_id=address_id(person_id, person.email_index),
         language=known_language(personal.get("language")),
-        invitation_token=(
-            None
-            if person.is_member
-            else create_invitation_token(vault, person.id, person.email_index)
-        ),
+        invitation_token=None if person.is_member else create_token("invitation"),
+        subscription_token=None if person.is_member else create_token("subscription"),
     )
 
 

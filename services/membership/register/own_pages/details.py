@@ -14,14 +14,27 @@ from infra.domain.correspondence.languages import LANGUAGES
 from infra.domain.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.contact_flags import is_flagged
-from services.membership.member_details.formats import Gender, Phone, PostalCode, VocabularyWords
+from services.membership.member_details.formats import (
+    Gender,
+    Phone,
+    PostalCode,
+    VocabularyWords,
+    check_minimum_age,
+)
 from services.membership.member_details.member import Member
+from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.queries import get_own_member
-from services.membership.member_details.schemas import UnionRequest, check_any_field
+from services.membership.member_details.schemas import (
+    MemberPatch,
+    OwnUnion,
+    UnionRequest,
+    check_any_field,
+)
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import UnionResponse
+from services.membership.register.updates import update_member
 
 OWN_FIELDS: Final = (
     *("name", "email", "phone", "street", "postal_code", "city", "language"),
@@ -92,6 +105,21 @@ def acting_for_self(session: Session) -> Iterator[Member]:
     member = get_own_member(session, lock=True)
     with context.working_on(replace(context.current(), unit=member.unit, scopes=("me",))):
         yield member
+
+
+def change_self(session: Session, vault: Vault, member: Member, changes: MePatch) -> None:
+    """Apply a member's changes to their own details. The member must be locked.
+
+    Raises Invalid for a new date of birth that is below the minimum age.
+    """
+    patch = MemberPatch(**provided_fields(changes))
+    born = changes.birth_date
+    if born and str(born) != vault.decrypt(member.personal).get("birth_date"):
+        check_minimum_age(born)
+    if changes.union:
+        union = OwnUnion(**vars(changes.union), notice_version=current_version(session))
+        patch = replace(patch, union=union)
+    update_member(session, member, patch, vault)
 
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:

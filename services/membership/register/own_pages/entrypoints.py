@@ -22,12 +22,11 @@ from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, NotFound, Unavailable
 from infra.http import route
 from infra.rpc.internal import internal
-from infra.validation.schema import provided_fields
 from services.membership.dependencies import EntrypointsBase, Reply
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.permissions import NAMES_SCOPE
+from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.queries import get_own_member
-from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import MemberView
 from services.membership.member_details.vocabulary import (
@@ -39,7 +38,6 @@ from services.membership.member_details.vocabulary import (
 from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.register.own_pages import details, leaders, new_address, tasks
 from services.membership.register.own_pages.details import acting_for_self, describe_self
-from services.membership.register.updates import update_member
 from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.welcome import contacts
 
@@ -61,7 +59,7 @@ class OwnPageEntrypoints(EntrypointsBase):
         self.refusal_purpose = OWN_CHANGE
         lock_identities(session)
         with acting_for_self(session) as member:
-            update_member(session, member, MemberPatch(**provided_fields(body)), vault)
+            details.change_self(session, vault, member, body)
             return describe_self(session, vault, self.unit_tree(session), member)
 
     @route("POST", "/me/address", "me")
@@ -137,7 +135,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             stored = session.get(TaskConsent, member.id)
             if stored is None or (stored.tasks, stored.offices) != (body.tasks, body.offices):
                 request = WillingnessRequest(**vars(body), consent_at=clock.now())
-                set_consent(session, member, request)
+                set_consent(session, member, request, current_version(session))
         return body
 
     @route("GET", "/me/tasks", "me")

@@ -16,6 +16,7 @@ from infra.domain.programme.loader import OPTIONAL_FILES, find_folder, load_prog
         ("templates.toml", "[[3, 6], [8, 10]]", "[[6, 3]]", "templates[2].months"),
         ("templates.toml", ', en = "Maths help"', "", "templates[7].title"),
         ("templates.toml", "annual_plan = ", "# ", "annual_plan"),
+        ("privacy.toml", "{minimum_age} years", "{age} years", "privacy_notice.en"),
         ("guides.toml", "[guides.chair]", "[guides.chiar]", "guides.chiar"),
         ("courses.toml", 'kind = "member_', 'kind = "', "courses.member_education.kind"),
         ("programme.toml", "course.academy", "course.x", "commitments.campaign.academy.fact"),

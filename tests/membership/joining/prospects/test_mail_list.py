@@ -1,5 +1,6 @@
 """Which prospects get invitations and mailings, and what a withdrawal erases."""
 
+from contextlib import suppress
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -8,14 +9,18 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.recipients import AudienceRequest
+from infra.domain.correspondence.recipients import AudienceRequest, Recipient, RecipientsRequest
 from infra.domain.tree import ROOT
+from infra.errors import NotFound
 from services.membership.joining.interest_form import (
     MAX_DAILY_SIGNUPS_PER_MAILBOX,
+    SubscriptionRequest,
+    confirm_subscription,
     withdraw_interest,
 )
 from services.membership.joining.prospects.models import Prospect
-from services.membership.joining.prospects.schemas import ProspectPatch
+from services.membership.joining.prospects.queries import list_prospects_to_contact
+from services.membership.joining.prospects.schemas import ProspectPatch, ProspectsQuery
 from services.membership.joining.prospects.use_cases import change_prospect, register_prospect
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
@@ -25,9 +30,10 @@ from services.membership.register.correspondence.recipients import (
     WithdrawalData,
     address_id,
     apply_withdrawals,
+    get_recipients,
 )
 from tests.membership.factories.prospects import prospect_request
-from tests.membership.joining.applicants import ASA, Form, register, show_interest
+from tests.membership.joining.applicants import ASA, Form, published, register, show_interest
 
 
 def listed(session: Session, unit: str = ROOT, **changes: Any) -> list[UUID]:
@@ -41,6 +47,22 @@ def enter(session: Session, vault: Vault, **changes: Any) -> Prospect:
     request = prospect_request(**ASA | changes)
     register_prospect(session, lock_tree(session), request, vault)
     return session.get_one(Prospect, request.id)
+
+
+def recipients(session: Session, vault: Vault) -> list[Recipient]:
+    request = RecipientsRequest(person_ids=[*session.scalars(select(Prospect.id))], purpose="Test")
+    return get_recipients(session, vault, request, "mail").recipients
+
+
+def confirm(session: Session, vault: Vault, token: str | None) -> None:
+    confirm_subscription(session, vault, SubscriptionRequest(subscription_token=token or ""))
+
+
+def confirm_all(session: Session, vault: Vault) -> None:
+    """Use every prospect's link, which is refused unless their request for mailings was taken."""
+    for each in recipients(session, vault):
+        with suppress(NotFound):
+            confirm(session, vault, each.subscription_token)
 
 
 def withdrawal_of(prospect: Prospect) -> WithdrawalData:
@@ -60,12 +82,61 @@ def test_guest_is_listed_only_by_own_choice(
     session: Session, vault: Vault, wants_mail: bool
 ) -> None:
     show_interest(session, vault, activity_id=uuid4(), wants_mail=wants_mail)
+    assert published(session, "subscription_requested") == wants_mail
+    confirm_all(session, vault)
     assert len(listed(session)) == wants_mail
+
+
+def test_form_lists_for_calls_at_once_but_for_mail_after_confirmation(
+    session: Session, vault: Vault
+) -> None:
+    show_interest(session, vault)
+    [person] = recipients(session, vault)
+    to_call = list_prospects_to_contact(session, lock_tree(session), ProspectsQuery(unit="1281"))
+    assert ([each.id for each in to_call.items], listed(session)) == ([person.person_id], [])
+    with pytest.raises(NotFound):
+        confirm(session, vault, person.invitation_token)
+    confirm(session, vault, person.subscription_token)
+    assert listed(session) == [person.person_id]
+
+
+def test_strangers_tick_does_not_revive_a_withdrawn_consent(session: Session, vault: Vault) -> None:
+    show_interest(session, vault, activity_id=uuid4())
+    own = show_interest(session, vault)
+    confirm_all(session, vault)
+    withdraw_interest(session, own)
+    show_interest(session, vault)
+    assert listed(session) == []
+
+
+@pytest.mark.parametrize("email", [None, ASA["email"]])
+def test_officers_registration_verifies_only_an_address_that_it_gives(
+    session: Session, vault: Vault, email: str | None
+) -> None:
+    show_interest(session, vault)
+    request = prospect_request(**ASA | {"unit": "1281", "email": email})
+    prospect, is_new = register_prospect(session, lock_tree(session), request, vault)
+    assert not is_new
+    assert listed(session) == ([prospect.id] if email else [])
+
+
+def test_corrected_address_needs_its_own_confirmation(session: Session, vault: Vault) -> None:
+    show_interest(session, vault)
+    [before] = recipients(session, vault)
+    confirm(session, vault, before.subscription_token)
+    prospect = session.get_one(Prospect, before.person_id)
+    change_prospect(session, vault, prospect, ProspectPatch(email="annan@example.se"))
+    assert (listed(session), published(session, "subscription_requested")) == ([], 2)
+    with pytest.raises(NotFound):
+        confirm(session, vault, before.subscription_token)
+    confirm_all(session, vault)
+    assert listed(session) == [prospect.id]
 
 
 def test_withdrawn_request_takes_a_guest_off_the_list(session: Session, vault: Vault) -> None:
     show_interest(session, vault, activity_id=uuid4())
     token = show_interest(session, vault)
+    confirm_all(session, vault)
     assert len(listed(session)) == 1
     withdraw_interest(session, token)
     assert listed(session) == []
@@ -74,6 +145,7 @@ def test_withdrawn_request_takes_a_guest_off_the_list(session: Session, vault: V
 def test_mailbox_gets_one_copy_in_any_spelling(session: Session, vault: Vault) -> None:
     for unit, email in (("1280", "a.sa@gmail.com"), ("1281", "asa+1@gmail.com")):
         show_interest(session, vault, unit=unit, email=email)
+    confirm_all(session, vault)
     asa = enter(session, vault, name="Bo", email="asa@gmail.com")
     everybody = [*session.scalars(select(Prospect.id))]
     assert listed(session) == listed(session, member_ids=everybody) == [asa.id]
@@ -84,6 +156,8 @@ def test_form_lists_a_mailbox_five_times_a_day(session: Session, vault: Vault) -
     for number in range(MAX_DAILY_SIGNUPS_PER_MAILBOX):
         show_interest(session, vault, email=f"asa+{number}@example.se")
     show_interest(session, vault, unit="1280")
+    assert published(session, "subscription_requested") == MAX_DAILY_SIGNUPS_PER_MAILBOX
+    confirm_all(session, vault)
     assert listed(session, "1280") == []
 
 
@@ -118,11 +192,13 @@ def test_withdrawal_erases_the_address_in_every_unit(session: Session, vault: Va
 def test_withdrawal_spares_a_mailbox_that_differs_by_a_dot(session: Session, vault: Vault) -> None:
     show_interest(session, vault, email="a.sa@example.se", phone=None)
     apply_withdrawals(session, [withdrawal_of(enter(session, vault))])
+    confirm_all(session, vault)
     assert len(listed(session)) == 1
 
 
 def test_officer_cannot_withdraw_for_another_address(session: Session, vault: Vault) -> None:
     show_interest(session, vault)
+    confirm_all(session, vault)
     invented = enter(session, vault, email="spy@example.se")
     withdrawal = withdrawal_of(invented)
     change_prospect(session, vault, invented, ProspectPatch(email=ASA["email"]))
@@ -134,6 +210,8 @@ def test_form_cannot_list_a_withdrawn_mailbox_again(session: Session, vault: Vau
     apply_withdrawals(session, [withdrawal_of(enter(session, vault))])
     for email in (ASA["email"], "Asa+2@example.se"):
         show_interest(session, vault, email=email)
+    assert published(session, "subscription_requested") == 0
+    confirm_all(session, vault)
     assert listed(session) == []
     on_paper = enter(session, vault)
     assert listed(session) == [on_paper.id]

@@ -133,6 +133,7 @@ def test_exported_prospect_does_not_include_recruiter(database: Database, vault:
             "unit": "1280",
             "source": "conversation",
             "consent_at": "2024-03-01T12:00:00.000000Z",
+            "notice_version": None,
             "interests": ["skola"],
             "asks": [{"asked_on": "2024-04-01", "answer": "joined"}],
         }

@@ -587,6 +587,12 @@ const OUTSIDE_PLACES = [
     screen: () => import("./screens/public/answer/page.js"),
   },
   {
+    path: addresses.privacy,
+    title: "privacy.title",
+    scope: null,
+    screen: () => import("./screens/public/privacy/page.js"),
+  },
+  {
     path: addresses.unsubscribe,
     title: "choices.title",
     scope: null,

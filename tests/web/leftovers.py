@@ -18,9 +18,9 @@ SWEDISH = ["swed\\w+", "svenska", "sweref", "municipalit\\w+", "congress", "vote
 SWEDISH += ["och", "att", "inte", "kommun", "medlem\\w*", "mot-oss", "svara", "avregistrera", "ute"]
 LEFTOVER = re.compile(
     rf"(?i:\b({'|'.join([*NAMES, *LEFT_OUT, *SWEDISH])})\b|[åäö])|\bSE\b|\+46|\b0\d\d-\d"
-    r"|\{[\w.]+\}|\b(undefined|null|NaN)\b"
+    r"|\{(?!retention_periods|minimum_age)[\w.]+\}|\b(undefined|null|NaN)\b"
     # A text's key, or a name with .se. Files and example.org are neither.
-    r"|\b[a-z_]{2,}\.(?!org\b|csv\b|xlsx\b|ics\b|example\b)[a-z_]{2,}\b"
+    r"|\b[a-z_]{2,}\.(?!org\b|ie\b|csv\b|xlsx\b|ics\b|example\b)[a-z_]{2,}\b"
 )
 
 READ_PAGE = """() => {

@@ -271,3 +271,19 @@ def test_one_id_follows_a_new_membership_from_form_to_welcome(
         *("/joining/confirm", "membership.member_joined.v1", "welcome"),
     ]
     assert [step for step in steps() if step in expected] == expected
+
+
+def test_child_gets_an_explanation_and_the_contact_address(page: Page, embedded: System) -> None:
+    contact = {"email": "munkfors@example.org"}
+    ok(embedded.call("PUT", "membership", f"/units/{MUNKFORS}/contact-address", contact))
+    page.goto(f"/bli-medlem/{MUNKFORS}")
+    notice = page.get_by_role("link", name="Så använder vi dina personuppgifter")
+    expect(notice).to_have_attribute("href", re.compile(r"/integritet\?version=\d+"))
+    page.get_by_label("För- och efternamn").fill("Lillan Liten")
+    page.get_by_label("E-post").fill(f"{uuid4().hex}@example.se")
+    page.get_by_label("Födelsedatum").fill(f"{today().year - 6}-01-01")
+    page.get_by_label("Jag vill bli medlem").check()
+    page.get_by_role("button", name="Skicka kod").click()
+    expect(page.get_by_role("main")).to_contain_text("när du har fyllt 13 år")
+    expect(page.get_by_role("link", name=contact["email"])).to_be_visible()
+    check(page)

@@ -92,7 +92,7 @@ def take_picture(page: Page, name: str) -> None:
 def expect_steps_done(page: Page, system: System, count: int) -> None:
     system.settle()
     follow(page, "Översikt")
-    expect(page.locator(".first-day")).to_contain_text(f"{count} av 7 steg klara")
+    expect(page.locator(".first-day")).to_contain_text(f"{count} av 8 steg klara")
 
 
 def set_up_party(page: Page, system: System, home: Path) -> None:
@@ -164,6 +164,23 @@ def set_contact_address(page: Page, before: str = "Kontaktadress saknas") -> Non
     page.get_by_label("E-postadress").fill("hej@example.org")
     click(page, "Spara")
     expect(page.get_by_text("Svar går till hej@example.org")).to_be_visible()
+
+
+def review_privacy_notice(page: Page) -> None:
+    follow(page, "Granska texten")
+    page.locator("[name='texts.sv']").fill("# Om oss\nVi sparar allt.")
+    click(page, "Publicera")
+    expect(page.get_by_role("alert")).to_contain_text("Behåll {retention_periods} i texten")
+    page.locator("[name='texts.sv']").fill("# Om oss\n{retention_periods}")
+    click(page, "Publicera")
+    expect(page.locator(".notice")).to_contain_text("Version 2 är publicerad.")
+
+    page.goto("/integritet")
+    expect(page.get_by_role("heading", name="Om oss")).to_be_visible()
+    expect(page.get_by_role("link", name="hej@example.org")).to_be_visible()
+    follow(page, "Läs den föregående versionen")
+    expect(page.get_by_role("main")).to_contain_text("Det här är en tidigare version.")
+    page.goto("/")
 
 
 def name_recipients(page: Page) -> None:
@@ -255,8 +272,10 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect_steps_done(party, empty, 3)
     set_contact_address(party)
     expect_steps_done(party, empty, 4)
-    name_recipients(party)
+    review_privacy_notice(party)
     expect_steps_done(party, empty, 5)
+    name_recipients(party)
+    expect_steps_done(party, empty, 6)
     follow(party, "Utse ordförande")
     expect(party.get_by_text("samtal mailbox")).to_be_visible()
     choose_more(row_of(party, OWN, "Petra Partsson"), "Avsluta")
@@ -267,7 +286,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
     row_of(party, BELOW, "Dan Distriktsson").scroll_into_view_if_needed()
     take_picture(party, "chairs")
-    expect_steps_done(party, empty, 6)
+    expect_steps_done(party, empty, 7)
     set_targets(party)
     expect_new_party(party)
 

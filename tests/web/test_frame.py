@@ -19,7 +19,7 @@ from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_unt
 from tests.web.menus import open_place, open_tab
 
 PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
-PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe")]
+PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe", "privacy")]
 PATHS += [ADDRESSES[page] + "/{unit}" for page in ("meet", "join")]
 PATHS += [ADDRESSES["petition"] + "/{id}"]
 BRANCH = "2584"

@@ -78,6 +78,10 @@ def test_friend_comes_joins_later_and_is_credited(
     with new_page(browser, embedded) as friend:
         friend.goto(link)
         come_as_guest(friend, "Frej Vännman", address, wants_mail=True)
+        friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#m="))
+        click(friend, "Ja, mejla mig")
+        expect(friend.locator("h1")).to_contain_text("Din e-postadress är bekräftad")
+        check(friend)
     with new_page(browser, embedded) as officer, new_page(browser, embedded) as friend:
         sign_in(officer, embedded, unit=BRANCH)
         invite_prospects(officer, plan_activity(embedded, BRANCH, "Bussen"), "1 intresserad får")

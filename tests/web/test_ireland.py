@@ -117,7 +117,7 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     def next_step(done: int, link: str) -> None:
         ireland.system.settle()
         leader.page.goto("/")
-        expect(leader.page.locator(".first-day")).to_contain_text(f"{done} of 7 steps done")
+        expect(leader.page.locator(".first-day")).to_contain_text(f"{done} of 8 steps done")
         leader.click(link, "link")
 
     # units.csv has given the name.
@@ -142,7 +142,10 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     leader.fill({"E-mail address": "office@example.org"})
     leader.save("Save", "The contact address is saved.")
 
-    next_step(4, "Name recipients")
+    next_step(4, "Review the text")
+    leader.save("Publish", "Version 2 is published.")
+
+    next_step(5, "Name recipients")
     leader.click("Appoint: The whole movement")
     for number, name in enumerate(("Aoife Byrne", "Orla Ryan"), 1):
         leader.click(f"Choose: Recipient {number}")
@@ -150,10 +153,10 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
         leader.page.get_by_role("dialog").get_by_role("button", name=name).click()
     leader.save("Save", "The recipients are saved.")
 
-    next_step(5, "Appoint the convenor")
+    next_step(6, "Appoint the convenor")
     leader.appoint("Convenor, West", "Declan Walsh")
 
-    next_step(6, "Set targets")
+    next_step(7, "Set targets")
     leader.click(f"Set targets for {today().year}")
     leader.page.get_by_role("dialog").locator("[name=public_meetings]").fill("80")
     leader.save("Save", "The targets are saved.")

@@ -13,6 +13,7 @@ import { pickUnit } from "../parts/pickers.js";
 import { ROUTES } from "../routes.js";
 import { t } from "../texts/common/index.js";
 import { formatNumber } from "../texts/formats.js";
+import { addresses } from "../texts/programme.js";
 import { accountMenu, languageButton, signOutButton } from "./account.js";
 /** @import { OpenPlace } from "./places.js" */
 import { openPlaces, placeTabs } from "./places.js";
@@ -20,6 +21,8 @@ import { openPlaces, placeTabs } from "./places.js";
 const SHORTCUTS = 4;
 
 const { demoBar } = IS_DEMO ? await import("../demo/bar.js") : { demoBar: () => nothing };
+
+const footer = () => html`<footer class="legal"><a href=${addresses.privacy}>${t("privacy.title")}</a></footer>`;
 
 /** @type {(view: () => Content) => () => Content} */
 export const publicFrame = (view) => () =>
@@ -31,6 +34,7 @@ export const publicFrame = (view) => () =>
       ${languageButton()}
     </header>
     <main tabindex="-1">${view()}</main>
+    ${footer()}
     ${notice()}
   </div>
   ${dialogs(notice)}`;
@@ -125,6 +129,7 @@ export function officerFrame(session, unit, route, view) {
       <div class="column">
         ${demoBar(session)}
         <main id="content" tabindex="-1">${ownTabs(route)}${view()}</main>
+        ${route.scope === "me" ? footer() : nothing}
         <div class="bottom">${notice()}${shortcuts(entries, account)}</div>
       </div>
     </div>
@@ -147,6 +152,7 @@ export const memberFrame = (session, route, view) => () =>
     <div class="column">
       ${demoBar(session)}
       <main id="content" tabindex="-1">${view()}</main>
+      ${footer()}
       <div class="bottom">
         ${notice()}<nav class="shortcuts" aria-label=${t("frame.shortcuts")}>${ownEntries(route).map(link)}</nav>
       </div>

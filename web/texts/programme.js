@@ -11,7 +11,7 @@
  * @property {[Language, ...Language[]]} languages The first is the default.
  * @property {Record<string, string>} language_names Each language's name for itself.
  * @property {Record<string, string>} locales By language.
- * @property {Record<"meet" | "join" | "petition" | "answer" | "unsubscribe" | "volunteer", string>} addresses Paths in the first language.
+ * @property {Record<"meet" | "join" | "petition" | "answer" | "unsubscribe" | "privacy" | "volunteer", string>} addresses Paths in the first language.
  * @property {{code: string, time_zone: string, personal_number: string | null, bounds: number[] | null, projection: string | null}} country
  * @property {{conference: boolean, trade_unions: boolean}} features
  * @property {Record<string, Record<string, Translated>>} levels The forms of each level's name.
@@ -20,6 +20,7 @@
  * @property {Record<string, Translated>} topics
  * @property {Record<string, Role>} roles
  * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
+ * @property {number} minimum_age The age from which people can join by themselves.
  * @property {string[]} guides Their keys.
  * @property {boolean} has_map
  * @property {{source: string, code: string[], name: string[], eligible: string, voted: string, valid: string, party: string} | null} elections

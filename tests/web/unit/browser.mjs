@@ -10,6 +10,7 @@ const programme = {
     petition: "/upprop",
     answer: "/svara",
     unsubscribe: "/avregistrera",
+    privacy: "/integritet",
     volunteer: "/ute",
   },
   country: { code: "SE", time_zone: "Europe/Stockholm" },

@@ -15,7 +15,7 @@ import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { formattedText } from "../../subjects/mail/formatted_text.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate } from "../../texts/formats.js";
-import { programme } from "../../texts/programme.js";
+import { addresses, programme } from "../../texts/programme.js";
 import { storedText } from "../../texts/stored/index.js";
 import { nameOf, withUnitName } from "./results.js";
 
@@ -56,6 +56,7 @@ function sheet(mailing, all, letter) {
     ${all.text?.cloneNode(true) ?? nothing}
     ${all.details ? html`<p class="details">${all.details}</p><p>${storedText("letter.welcome")}<br>${sender}</p>` : nothing}
     ${files ? html`<p>${storedText("letter.enclosed")}: ${files}</p>` : nothing}
+    <p><small>${storedText("letter.privacy")}: ${location.host}${addresses.privacy}</small></p>
   </article>`;
 }
 

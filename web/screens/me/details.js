@@ -2,17 +2,21 @@
 
 /** @import { Session } from "../../types.js" */
 import { get, patch } from "../../api/client.js";
+import { hasCode } from "../../api/requests.js";
 import { readQuery } from "../../parts/address.js";
+import { Invalid } from "../../parts/errors.js";
 import { difference, openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
 import { button, card, facts } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
+import { noticeLink } from "../../parts/privacy_notice.js";
+import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { backgroundFacts, backgroundFields, backgroundIn } from "../../subjects/members/background.js";
 import { knownLanguage, languageField } from "../../subjects/members/languages.js";
 import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
-import { isInUse } from "../../texts/programme.js";
+import { isInUse, programme } from "../../texts/programme.js";
 import { askForCode, changeAddress } from "./address.js";
 import { bounceNotice } from "./bounce.js";
 
@@ -67,15 +71,23 @@ function change(me, vocabulary) {
   });
 }
 
+/** @type {(error: unknown, unit: string) => Promise<never>} */
+async function explainMinimumAge(error, unit) {
+  if (!hasCode(error, "too_young")) throw error;
+  const email = (await readContactAddress(unit).catch(() => null))?.email;
+  const way = email ? t("me.too_young_write", { email }) : t("me.too_young_ask");
+  throw new Invalid({ birth_date: `${t("me.too_young", { age: programme.minimum_age })} ${way}` });
+}
+
 /** @param {Me} me */
 const changeBackground = (me) =>
   openForm({
     title: backgroundTitle(),
     fields: (fields) =>
-      html`<p>${t("background.about")}</p>${backgroundFields(fields, me, t("background.own_consent"))}`,
+      html`<p>${t("background.about")}</p>${backgroundFields(fields, me, t("background.own_consent"))}${noticeLink()}`,
     save: (values) => {
       const { changes, earlier } = difference(me, backgroundIn(values, me));
-      return save(changes, earlier);
+      return save(changes, earlier).catch((error) => explainMinimumAge(error, me.unit));
     },
   });
 

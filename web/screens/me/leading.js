@@ -9,6 +9,7 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card, facts, rows } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
+import { currentNoticeVersion } from "../../parts/privacy_notice.js";
 import { descriptionOf } from "../../subjects/activities/description.js";
 import { hoursOf } from "../../subjects/activities/times.js";
 import { topicOptions } from "../../subjects/topics.js";
@@ -31,8 +32,10 @@ export const guideLink = () =>
     : nothing;
 
 /** @type {(activity: Activity, body: Campaign["LeaderAnswerRequest"]) => Promise<unknown>} */
-export const postAnswer = ({ id }, body) =>
-  post("/campaign/me/led-activities/{activity_id}/answer", { path: { activity_id: id }, body });
+export const postAnswer = async ({ id }, answer) => {
+  const body = { ...answer, notice_version: answer.is_public ? await currentNoticeVersion() : null };
+  return post("/campaign/me/led-activities/{activity_id}/answer", { path: { activity_id: id }, body });
+};
 
 /** @type {Explain} */
 export const explain = ({ code }) => (code === "not_found" ? t("leading.changed") : undefined);

@@ -8,21 +8,24 @@ import { html, nothing } from "../../parts/html.js";
 import { button, card } from "../../parts/layout.js";
 import { loadOnce, loadPages, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
+import { currentNoticeVersion, shownNotice } from "../../parts/privacy_notice.js";
 import { audienceOf, inputFields, inputList } from "../../subjects/consultations/views.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
 
 function propose() {
   const id = newId();
+  const privacy = shownNotice();
   const topics = loadOnce(() => getAll("/campaign/me/conversation-topics", {}));
   const form = new Form({
     submit: t("proposals.send"),
     fields: (fields) => html`${inputFields(fields, topics.value ?? [])}
       ${fields.checkbox("may_show", t("proposals.may_show"), { hint: t("proposals.may_show_hint") })}
-      <p class="soft">${t("proposals.who_sees")} ${t("inputs.is_final")}</p>`,
+      <p class="soft">${t("proposals.who_sees")} ${t("inputs.is_final")}</p>${privacy.link()}`,
     save: async (values) => {
+      const consent = { may_show: values.isTicked("may_show"), notice_version: privacy.version() };
       await post("/campaign/me/policy-inputs", {
-        body: { id, topic: values.text("topic"), text: values.text("text"), may_show: values.isTicked("may_show") },
+        body: { id, topic: values.text("topic"), text: values.text("text"), ...consent },
       });
       return { done: t("proposals.sent") };
     },
@@ -33,8 +36,10 @@ function propose() {
 /** @param {Campaign["PolicyInputResponse"]} proposal */
 function ownExtras(proposal) {
   const { id, text, may_show, shown_to, supporters, received_at } = proposal;
-  const save = (/** @type {boolean} */ may_show) =>
-    put("/campaign/me/policy-inputs/{input_id}/consent", { path: { input_id: id }, body: { may_show } });
+  const save = async (/** @type {boolean} */ may_show) => {
+    const body = { may_show, notice_version: may_show ? await currentNoticeVersion() : null };
+    return put("/campaign/me/policy-inputs/{input_id}/consent", { path: { input_id: id }, body });
+  };
   const action = t(may_show ? "proposals.withdraw" : "proposals.consent");
   const isFinal = Boolean(shown_to || supporters);
   async function toggle() {

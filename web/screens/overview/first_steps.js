@@ -4,6 +4,7 @@ import { get, getAll } from "../../api/client.js";
 import { PARTY } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
 import { organisation } from "../../parts/organisation.js";
+import { readNotice } from "../../parts/privacy_notice.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -11,7 +12,7 @@ import { roleInSentence } from "../../texts/roles.js";
 
 /**
  * @typedef {object} Step
- * @property {"name" | "register" | "fee" | "contact" | "recipients" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "activity" | "course" | "mentor" | "task"} key
+ * @property {"name" | "register" | "fee" | "contact" | "privacy" | "recipients" | "chairs" | "branch_chairs" | "invitations" | "targets" | "members" | "officers" | "activity" | "course" | "mentor" | "task"} key
  * @property {boolean} isDone
  * @property {string} address Where the step is done.
  * @property {Record<string, string>} [words] For its description.
@@ -68,13 +69,14 @@ async function hasTargets() {
 
 /** @type {(chair: string | null | undefined) => Promise<Step[]>} */
 export async function readPartySteps(chair) {
-  const [register, joining, recipients, chairs, targets, contact] = await Promise.all([
+  const [register, joining, recipients, chairs, targets, contact, notice] = await Promise.all([
     hasRegister(chair),
     get("/membership/joining/rule", {}),
     getAll("/membership/harassment-contacts", {}),
     hasAny(get("/membership/roles", { query: { unit: PARTY, children: true, leaders: true, limit: 1 } })),
     hasTargets(),
     readContactStep(PARTY),
+    readNotice(),
   ]);
   const hasRecipients = recipients.some(({ unit, members }) => unit === PARTY && members.length > 0);
   return [
@@ -82,6 +84,7 @@ export async function readPartySteps(chair) {
     { key: "register", isDone: register, address: "/members/import" },
     { key: "fee", isDone: Boolean(joining.fee_text), address: "/settings?tab=joining" },
     contact,
+    { key: "privacy", isDone: notice.is_reviewed, address: "/settings?tab=privacy" },
     { key: "recipients", isDone: hasRecipients, address: "/settings?tab=recipients" },
     { key: "chairs", isDone: chairs, address: addressOf("/roles", { first: "chairs" }) },
     { key: "targets", isDone: targets, address: "/goals/targets" },

@@ -18,6 +18,7 @@ import { addresses, programme } from "../../texts/programme.js";
 import { connectionCards } from "./connections.js";
 import { introductionCard } from "./introduction.js";
 import { joiningCard } from "./joining.js";
+import { privacyCard } from "./privacy.js";
 import { recipientsCard } from "./recipients.js";
 import { statusCard } from "./status.js";
 import { templatesCard } from "./templates.js";
@@ -144,6 +145,7 @@ function brandCards() {
 const TABS = {
   brand: brandCards,
   joining: joiningCard,
+  privacy: privacyCard,
   mail: templatesCard,
   introduction: introductionCard,
   words: wordCards,

@@ -3,7 +3,7 @@
 import { labelFor, titleFor, wordFor } from "../../texts/export/index.js";
 import { formatDate, languageName, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
-import { programme } from "../../texts/programme.js";
+import { addresses, programme } from "../../texts/programme.js";
 
 /** @typedef {Record<string, unknown>} Row */
 /** @typedef {{language: import("../../texts/programme.js").Language, units: Record<string, string>}} Reader */
@@ -49,6 +49,7 @@ function describe(reader, field, value) {
   const text = String(value);
   const region = programme.locales[language];
   if (ID.test(text)) return "";
+  if (field.endsWith("notice_version")) return `${text} (${location.origin}${addresses.privacy}?version=${text})`;
   if (field === "language") return languageName(text, region);
   if (field === "who" && text.startsWith("service:")) return "Samtal";
   if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);

@@ -936,6 +936,9 @@ export default {
   "first_day.fee": "State the membership fee",
   "first_day.fee.about": "People see it before they join, and are then led to your payment page.",
   "first_day.fee.action": "State the fee",
+  "first_day.privacy": "Review the privacy notice",
+  "first_day.privacy.about": "Every form and mail links to it. Until you publish your own text, people see a draft.",
+  "first_day.privacy.action": "Review the text",
   "first_day.contact": "Set a contact address",
   "first_day.contact.about": "The replies to your mail then reach you.",
   "first_day.contact.action": "Set the address",
@@ -2625,6 +2628,12 @@ export default {
   "background.not_stated": "Not stated",
   "background.union": "Trade union",
   "background.official": "Holds an office in the union",
+  "me.too_young": "That would make you younger than {age}, so you cannot enter it yourself.",
+  "me.too_young_ask":
+    "If the date is right, ask a parent or guardian to contact one of your contacts on your home page.",
+  "me.too_young_write": "If the date is right, ask a parent or guardian to write to {email}.",
+  "person.age": "Age",
+  "person.too_young": "Younger than {age}. Check that a parent or guardian has agreed to the membership.",
   "background.own_consent": "{Party.the} may store my union and my office in it",
   "background.consent": "The member has agreed that we store this",
   "background.consent_hint": "Only for the union. Empty that field to withdraw the consent.",
@@ -3366,6 +3375,20 @@ export default {
   "status.monitor": "Address for an uptime monitor:",
   "settings.tab.brand": "Name and look",
   "settings.tab.joining": "New members",
+  "settings.tab.privacy": "Privacy notice",
+  "settings.privacy_draft":
+    "People see this draft now, although you have not reviewed it. It is a starting point, not legal advice.",
+  "settings.privacy_format":
+    "Start a heading with # and a list item with -. Samtal replaces {periods} with the retention periods that it uses, and {age} with the minimum age, and publishes a new version when they change.",
+  "settings.privacy_invalid": "Keep {periods} in the text. Use curly brackets only for that and for {age}.",
+  "settings.privacy_open": "Open the published text",
+  "settings.privacy_publish": "Publish",
+  "settings.privacy_published": "Version {version} is published.",
+  "settings.privacy_reset": "Return to the draft",
+  "settings.privacy_review":
+    "Add your legal name and postal address, how to reach your data protection officer if you have one, and your suppliers. Check the legal bases, and whether any supplier handles data outside the EU and the EEA.",
+  "settings.privacy_version":
+    "Version {version} was published on {day}. Earlier versions are kept, because each consent refers to one.",
   "settings.tab.mail": "Mail",
   "settings.tab.words": "Topics and interests",
   "settings.tab.recipients": "Harassment",

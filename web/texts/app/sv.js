@@ -931,6 +931,10 @@ export default {
   "first_day.fee": "Ange medlemsavgiften",
   "first_day.fee.about": "Den som går med ser avgiften, och leds sedan till er betalsida.",
   "first_day.fee.action": "Ange avgift",
+  "first_day.privacy": "Granska integritetspolicyn",
+  "first_day.privacy.about":
+    "Alla formulär och mejl länkar till den. Tills ni publicerar en egen text visas ett utkast.",
+  "first_day.privacy.action": "Granska texten",
   "first_day.contact": "Ange en kontaktadress",
   "first_day.contact.about": "Då når svaren på era mejl fram till er.",
   "first_day.contact.action": "Ange kontaktadress",
@@ -2608,6 +2612,12 @@ export default {
   "background.not_stated": "Inte angett",
   "background.union": "Fackförbund",
   "background.official": "Har fackligt uppdrag",
+  "me.too_young": "Då skulle du vara yngre än {age} år, så du kan inte ange datumet själv.",
+  "me.too_young_ask":
+    "Om datumet stämmer kan du be en vårdnadshavare att höra av sig till någon av kontakterna på din startsida.",
+  "me.too_young_write": "Om datumet stämmer kan du be en vårdnadshavare att skriva till {email}.",
+  "person.age": "Ålder",
+  "person.too_young": "Yngre än {age} år. Kontrollera att en vårdnadshavare har godkänt medlemskapet.",
   "background.own_consent": "{Party.the} får spara mitt fackförbund och mitt uppdrag där",
   "background.consent": "Medlemmen har samtyckt till att vi sparar detta",
   "background.consent_hint": "Gäller bara fackförbundet. Töm det fältet för att ta tillbaka samtycket.",
@@ -3343,6 +3353,20 @@ export default {
   "status.monitor": "Adress för extern övervakning:",
   "settings.tab.brand": "Namn och utseende",
   "settings.tab.joining": "Nya medlemmar",
+  "settings.tab.privacy": "Integritetspolicy",
+  "settings.privacy_draft":
+    "Utkastet visas redan, fast ni inte har granskat det. Det är en utgångspunkt, inte juridisk rådgivning.",
+  "settings.privacy_format":
+    "Börja en rubrik med # och en punkt med -. Samtal byter ut {periods} mot de lagringstider som används och {age} mot åldersgränsen, och publicerar en ny version när de ändras.",
+  "settings.privacy_invalid": "Behåll {periods} i texten. Använd klamrar bara där och i {age}.",
+  "settings.privacy_open": "Öppna den publicerade texten",
+  "settings.privacy_publish": "Publicera",
+  "settings.privacy_published": "Version {version} är publicerad.",
+  "settings.privacy_reset": "Gå tillbaka till utkastet",
+  "settings.privacy_review":
+    "Lägg till ert juridiska namn och er postadress, hur man når ert dataskyddsombud om ni har ett, och era leverantörer. Kontrollera de rättsliga grunderna, och om någon leverantör behandlar uppgifter utanför EU och EES.",
+  "settings.privacy_version":
+    "Version {version} publicerades {day}. Tidigare versioner sparas, eftersom varje samtycke hänvisar till en version.",
   "settings.tab.mail": "Mejl",
   "settings.tab.words": "Ämnen och intressen",
   "settings.tab.recipients": "Trakasserier",

@@ -162,6 +162,8 @@ export default {
   "inputs.text_hint": "Leave out names and contact details.",
   "inputs.topic": "Topic",
 
+  "privacy.link": "How we use your personal data",
+  "privacy.title": "Privacy notice",
   "join.title": "Join",
   "mailed_code.about": "Every code from the last 30 minutes works.",
   "mailed_code.have": "I already have a code",
@@ -391,6 +393,8 @@ export default {
   "refusal.too_many_passkeys": "You cannot have more passkeys. Remove one first.",
   "refusal.too_many_requests": "There have been too many attempts. Wait a while and try again.",
   "refusal.too_many_template_versions": "The template has too many versions. Create a new template.",
+  "refusal.too_young":
+    "That date of birth is below the minimum age. Check the date, or ask a parent or guardian to contact us.",
   "refusal.training_not_owed":
     "The member is not owed this training, or belongs to a unit that you do not have access to.",
   "refusal.unauthorized": "You are no longer signed in. Reload the page and sign in.",

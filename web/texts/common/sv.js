@@ -163,6 +163,8 @@ export default {
   "inputs.text_hint": "Skriv inga namn eller kontaktuppgifter.",
   "inputs.topic": "Ämne",
 
+  "privacy.link": "Så använder vi dina personuppgifter",
+  "privacy.title": "Integritetspolicy",
   "join.title": "Bli medlem",
   "mailed_code.about": "Alla koder från de senaste 30 minuterna gäller.",
   "mailed_code.have": "Jag har redan en kod",
@@ -396,6 +398,8 @@ export default {
   "refusal.too_many_passkeys": "Du kan inte ha fler nycklar. Ta bort en först.",
   "refusal.too_many_requests": "Det har gjorts för många försök. Vänta en stund och försök igen.",
   "refusal.too_many_template_versions": "Mallen har för många versioner. Skapa en ny mall.",
+  "refusal.too_young":
+    "Födelsedatumet är under åldersgränsen. Kontrollera datumet, eller be en vårdnadshavare att kontakta oss.",
   "refusal.training_not_owed":
     "Medlemmen ska inte erbjudas den här utbildningen, eller hör till en enhet som du inte har tillgång till.",
   "refusal.unauthorized": "Du är inte längre inloggad. Ladda om sidan och logga in.",

@@ -75,6 +75,11 @@ export default {
   "join.street": "Street address",
   "join.to_own_page": "Go to My page",
   "join.union": "Trade union",
+  "join.check_birth_date": "You must be {age} to join by yourself. Is the date right?",
+  "join.too_young":
+    "We are glad that you want to join! You can do it here once you are {age}. We have not stored your details.",
+  "join.too_young_write": "To take part before then, ask a parent or guardian to write to",
+  "join.too_young_meet": "To take part before then, ask a parent or guardian to contact us here.",
   "join.union_consent": "{Party.the} may store which union I belong to.",
   "join.union_hint": "Only if you named a union. You can join without.",
   "join.waiting": "Thank you for applying!",
@@ -104,8 +109,8 @@ export default {
   "meet.come_to_series": "All {count} dates",
   "meet.confirmation": "You will get a confirmation by mail. It also lets you withdraw.",
   "meet.consent": "{organisation} may store my details to contact me.",
-  "meet.consent_hint": "The details are deleted a year after we were last in touch, or when you want.",
-  "meet.consent_mail": "That includes invitations and news by e-mail.",
+  "meet.consent_hint": "You can have the details deleted whenever you want.",
+  "meet.consent_mail": "We e-mail invitations and news once you have confirmed your address.",
   "meet.contact_hint": "Telephone or e-mail is enough.",
   "meet.cut_link": "The link is incomplete",
   "meet.cut_link_about":
@@ -113,6 +118,15 @@ export default {
   "meet.email": "E-mail",
   "meet.full": "We cannot take more requests today, so nothing was saved. Try again tomorrow.",
   "meet.is_own_link": "Did we mail the invitation to you?",
+  "meet.confirm_mail": "To get our invitations and news, confirm your e-mail address with the link that we mail you.",
+  "meet.subscribe": "Yes, e-mail me",
+  "meet.subscribe_title": "Do you want our invitations and news?",
+  "meet.subscribe_about":
+    "We send them to the e-mail address that got this link. Each message has a link that stops them.",
+  "meet.subscribe_again":
+    "The link is incomplete, or the request has been withdrawn. You can send a new one on our page.",
+  "meet.subscribed": "Thank you! Your e-mail address is confirmed",
+  "meet.subscribed_about": "You will now get our invitations and news.",
   "meet.keep_link": "Want to be able to delete your details later? Keep this link.",
   "meet.activity": "Activity",
   "meet.activity_over": "That activity is over, or was cancelled.",
@@ -170,6 +184,13 @@ export default {
   "petition.title": "Petition",
   "petition.own_contact":
     "You also agreed to be contacted about other things. You can take that back with the link at the end of any such message.",
+  "privacy.ask_branch": "Contact us where you live",
+  "privacy.contact": "Contact",
+  "privacy.controller": "Data controller",
+  "privacy.current": "Read the current version",
+  "privacy.outdated": "This is an earlier version.",
+  "privacy.previous": "Read the previous version",
+  "privacy.version": "Version",
   "petition.privacy":
     "Your name is not shown on this page. It is handed to {recipient}. Your address is used for a code, and to tell you what came of it. Everything is deleted 90 days after the petition closes.",
   "petition.read_on": "The list was opened",

@@ -75,6 +75,11 @@ export default {
   "join.street": "Gatuadress",
   "join.to_own_page": "Till Min sida",
   "join.union": "Fackförbund",
+  "join.check_birth_date": "Du måste ha fyllt {age} år för att gå med själv. Stämmer datumet?",
+  "join.too_young":
+    "Vad roligt att du vill vara med! Du kan gå med här när du har fyllt {age} år. Vi har inte sparat dina uppgifter.",
+  "join.too_young_write": "Om du vill vara med redan nu kan du be en vårdnadshavare att skriva till",
+  "join.too_young_meet": "Om du vill vara med redan nu kan du be en vårdnadshavare att kontakta oss här.",
   "join.union_consent": "{Party.the} får spara vilket fackförbund jag är med i.",
   "join.union_hint": "Bara om du har skrivit ett förbund. Du kan bli medlem ändå.",
   "join.waiting": "Tack för din ansökan!",
@@ -104,8 +109,8 @@ export default {
   "meet.come_to_series": "Alla {count} gånger",
   "meet.confirmation": "Du får en bekräftelse med mejl. Där kan du också avanmäla dig.",
   "meet.consent": "{organisation} får spara mina uppgifter för att höra av sig.",
-  "meet.consent_hint": "Uppgifterna tas bort ett år efter att vi senast hördes, eller när du vill.",
-  "meet.consent_mail": "Det gäller också inbjudningar och nyheter med mejl.",
+  "meet.consent_hint": "Du kan få uppgifterna borttagna när du vill.",
+  "meet.consent_mail": "Vi mejlar inbjudningar och nyheter när du har bekräftat din adress.",
   "meet.contact_hint": "Telefon eller e-post räcker.",
   "meet.cut_link": "Länken är ofullständig",
   "meet.cut_link_about":
@@ -113,6 +118,15 @@ export default {
   "meet.email": "E-post",
   "meet.full": "Vi kan inte ta emot fler i dag, så inget är sparat. Försök igen i morgon.",
   "meet.is_own_link": "Mejlade vi inbjudan till dig?",
+  "meet.confirm_mail": "Bekräfta din e-postadress med länken som vi mejlar, så får du våra inbjudningar och nyheter.",
+  "meet.subscribe": "Ja, mejla mig",
+  "meet.subscribe_title": "Vill du ha våra inbjudningar och nyheter?",
+  "meet.subscribe_about":
+    "Vi skickar dem till den e-postadress som fick den här länken. I varje mejl finns en länk som stoppar dem.",
+  "meet.subscribe_again":
+    "Länken är ofullständig, eller så har din förfrågan tagits bort. Du kan skicka en ny på vår sida.",
+  "meet.subscribed": "Tack! Din e-postadress är bekräftad",
+  "meet.subscribed_about": "Nu får du våra inbjudningar och nyheter.",
   "meet.keep_link": "Vill du kunna ta bort dina uppgifter senare? Spara den här länken.",
   "meet.activity": "Möte",
   "meet.activity_over": "Mötet har varit, eller är inställt.",
@@ -170,6 +184,13 @@ export default {
   "petition.title": "Upprop",
   "petition.own_contact":
     "Du har också sagt ja till att vi kontaktar dig om annat. Det tar du tillbaka med länken längst ner i ett sådant mejl.",
+  "privacy.ask_branch": "Kontakta oss där du bor",
+  "privacy.contact": "Kontakt",
+  "privacy.controller": "Ansvarig",
+  "privacy.current": "Läs den som gäller nu",
+  "privacy.outdated": "Det här är en tidigare version.",
+  "privacy.previous": "Läs den föregående versionen",
+  "privacy.version": "Version",
   "petition.privacy":
     "Ditt namn visas inte på sidan. Det lämnas till {recipient}. Din e-post används för en kod och ett besked om hur det gick. Allt raderas 90 dagar efter att uppropet har stängt.",
   "petition.read_on": "Listan öppnades",

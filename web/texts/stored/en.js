@@ -41,6 +41,7 @@ export default {
   "letter.enclosed": "Enclosed",
   "letter.invitation": "Hello! We would like to invite you.",
   "letter.notice": "Notice of meeting",
+  "letter.privacy": "How we use your personal data",
   "letter.summons": "Hello! This is your notice of the meeting.",
   "letter.welcome": "You are very welcome.",
   "annual_plan.title": "Annual plan",

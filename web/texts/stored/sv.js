@@ -41,6 +41,7 @@ export default {
   "letter.enclosed": "Bifogat",
   "letter.invitation": "Hej! Vi vill bjuda in dig.",
   "letter.notice": "Kallelse",
+  "letter.privacy": "Så använder vi dina personuppgifter",
   "letter.summons": "Hej! Du kallas till det här mötet.",
   "letter.welcome": "Välkommen!",
   "annual_plan.title": "Årshjul",

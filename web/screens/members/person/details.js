@@ -16,7 +16,7 @@ import { formatPersonalNumber } from "../../../subjects/members/personal_numbers
 import { wordsAfter } from "../../../subjects/members/vocabulary.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, languageName, today } from "../../../texts/formats.js";
-import { isInUse } from "../../../texts/programme.js";
+import { isInUse, programme } from "../../../texts/programme.js";
 import { contactFields, contactIn, saveChanges, shownContact } from "./changes.js";
 import { contactFacts, mayChange, nameOf, PURPOSES, textButton } from "./layout.js";
 
@@ -41,6 +41,13 @@ function personalNumber(number) {
   return html`${isNumberShown ? `${formatPersonalNumber(number)} ` : nothing}${textButton(label, toggle, t("person.personal_number"))}`;
 }
 
+/** Officers and imports may register a child, so the page reminds them of the guardian. @param {Personal["birth_date"]} born */
+function minimumAgeWarning(born) {
+  const age = programme.minimum_age;
+  const latestBirth = `${Number(today().slice(0, 4)) - age}${today().slice(4)}`;
+  return born && born > latestBirth ? t("person.too_young", { age }) : null;
+}
+
 /** @type {(personal: Personal) => [string, Content][]} */
 function personalFacts({ street, postal_code: code, city, language, ...personal }) {
   const address = [street, [code, city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
@@ -49,6 +56,7 @@ function personalFacts({ street, postal_code: code, city, language, ...personal 
     [t("person.language"), HAS_LANGUAGES ? languageName(knownLanguage(language)) : null],
     [t("person.personal_number"), personal.personal_number && personalNumber(personal.personal_number)],
     ...backgroundFacts(personal),
+    [t("person.age"), minimumAgeWarning(personal.birth_date)],
     [t("person.member_number"), personal.member_number],
   ];
 }

@@ -2,13 +2,15 @@
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Resource } from "../../../parts/loading.js" */
-import { post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
+/** @import { Content } from "../../../types.js" */
+import { get, post } from "../../../api/client.js";
+import { hasCode, newId } from "../../../api/requests.js";
 import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
-import { button, card } from "../../../parts/layout.js";
+import { button, card, mailLink } from "../../../parts/layout.js";
 import { PASTED_ADDRESS } from "../../../parts/mailed_code.js";
+import { shownNotice } from "../../../parts/privacy_notice.js";
 import { via } from "../../../parts/via.js";
 import { today } from "../../../texts/formats.js";
 import { language } from "../../../texts/language.js";
@@ -18,11 +20,26 @@ import { askForContact, explainLimit, idInLink, receipts, visitor } from "../mee
 
 const GENDERS = /** @type {const} */ (["woman", "man", "other"]);
 
+/** Says who can help instead. The explanation is shown also if the contact address cannot be read. @param {string} code */
+async function explainMinimumAge(code) {
+  const contact = await get("/membership/units/{code}/contact-address", { path: { code }, token: null }).catch(
+    () => null,
+  );
+  const way = contact?.email
+    ? html`${t("join.too_young_write")} ${mailLink(contact.email)}`
+    : html`<a href=${`${addresses.meet}/${code}`}>${t("join.too_young_meet")}</a>`;
+  return html`<p class="ds-alert anywhere" data-color="info" role="status">
+    ${t("join.too_young", { age: programme.minimum_age })} ${way}</p>`;
+}
+
 export class Details {
   /** What was sent, for somebody who comes back to correct it. @type {Membership["JoiningRequest"] | undefined} */
   sent;
   /** A form that got no response is sent with the same token again. @type {{token: string, content: string} | null} */
   #unanswered = null;
+  #privacy = shownNotice();
+  /** The explanation for somebody who is too young to join. @type {Content} */
+  #tooYoung = nothing;
 
   /**
    * @param {Resource<Access["Branch"][]>} branches
@@ -57,6 +74,7 @@ export class Details {
       this.unit = unit;
     };
     return html`
+      ${this.#tooYoung}
       ${fields.input("name", t("join.name"), { value: known.name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
       ${fields.input("email", t("meet.email"), { value: known.email, ...PASTED_ADDRESS, invalid: t("form.email") })}
       ${fields.input("phone", t("meet.phone"), { value: known.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
@@ -66,7 +84,8 @@ export class Details {
       <p class="soft">${t("join.protected")}
         <a href=${this.unit ? `${addresses.meet}/${this.unit}` : addresses.meet}>${t("join.find_address")}</a></p>
       ${fee ? html`<p class="ds-alert" data-color="info"><b>${t("join.fee")}</b> ${fee}</p>` : nothing}
-      ${fields.checkbox("consent", t("join.consent"), { value: sent?.consent, hint: t("join.consent_hint") })}`;
+      ${fields.checkbox("consent", t("join.consent"), { value: sent?.consent, hint: t("join.consent_hint") })}
+      ${this.#privacy.link()}`;
   }
 
   /** @param {Fields} fields */
@@ -92,6 +111,7 @@ export class Details {
 
   /** @param {Values} values */
   async #send(values) {
+    this.#tooYoung = nothing;
     if (values.text("union") && !values.isTicked("union_consent"))
       throw new Invalid({ union_consent: t("join.no_union_consent") });
     if (!values.isTicked("consent")) throw new Invalid({ consent: t("join.no_consent") });
@@ -109,6 +129,7 @@ export class Details {
       union: values.optional("union"),
       union_consent: values.isTicked("union_consent"),
       consent: true,
+      notice_version: this.#privacy.version(),
       language,
       source: idInLink("c") ? "conversation" : "digital",
       interest_token: receipts()[0]?.token ?? null,
@@ -118,7 +139,13 @@ export class Details {
     if (this.#unanswered?.content !== content) this.#unanswered = { token: newId(), content };
     const body = { ...request, token: this.#unanswered.token };
     const requestId = newId();
-    const { is_over_limit } = await post("/membership/joining", { body, token: null, requestId }).catch(explainLimit);
+    const { is_over_limit } = await post("/membership/joining", { body, token: null, requestId }).catch(
+      async (error) => {
+        if (!hasCode(error, "too_young")) return explainLimit(error);
+        this.#tooYoung = await explainMinimumAge(body.unit);
+        throw new Invalid({ birth_date: t("join.check_birth_date", { age: programme.minimum_age }) });
+      },
+    );
     this.#unanswered = null;
     this.sent = body;
     this.onSent(body, is_over_limit, requestId);

@@ -12,13 +12,14 @@ import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { act } from "../../../parts/notice.js";
 import { nameIn } from "../../../parts/organisation.js";
+import { shownNotice } from "../../../parts/privacy_notice.js";
 import { via } from "../../../parts/via.js";
 import { programme } from "../../../texts/programme.js";
 import { t } from "../../../texts/public/index.js";
 import { activityFacts, description } from "./activities.js";
 
 /** @typedef {Membership["InterestRequest"]["wish"]} Wish */
-/** @typedef {{token: string, unit: string, wish: Wish, activity: Activity | undefined, isInvited?: boolean}} Receipt */
+/** @typedef {{token: string, unit: string, wish: Wish, activity: Activity | undefined, isInvited?: boolean, wantsMail?: boolean}} Receipt */
 
 const RECEIPTS = "receipts";
 
@@ -144,6 +145,7 @@ const personFields = (fields, place, isGuest) => html`
  */
 export async function askForContact({ code: unit, name: place }, wish, activity) {
   let isSent = false;
+  const privacy = shownNotice();
   const save = async (/** @type {Values} */ values) => {
     const person = { name: values.text("name"), phone: values.optional("phone"), email: values.optional("email") };
     if (!person.phone && !person.email) throw new Invalid({ phone: t("meet.no_contact") });
@@ -155,9 +157,10 @@ export async function askForContact({ code: unit, name: place }, wish, activity)
       conversation_id: idInLink("c"),
       wants_mail: values.isTicked("wants_mail"),
       via: via(),
+      notice_version: privacy.version(),
     };
     const token = await register({ unit, wish, ...person, consent: true, ...origin }).catch(explainLimit);
-    addReceipt({ token, unit, wish, activity });
+    addReceipt({ token, unit, wish, activity, wantsMail: Boolean(person.email) && (origin.wants_mail || !activity) });
     sessionStorage.setItem(VISITOR, JSON.stringify(person));
     isSent = true;
   };
@@ -167,7 +170,8 @@ export async function askForContact({ code: unit, name: place }, wish, activity)
     fields: (fields) => html`
       ${activity ? activityFacts(activity) : html`<p>${t(`meet.about.${wish}`)}</p>`}
       ${activity ? description(activity) : nothing}
-      ${personFields(fields, place, Boolean(activity))}`,
+      ${personFields(fields, place, Boolean(activity))}
+      ${privacy.link()}`,
     save,
   });
   return isSent;

@@ -19,6 +19,7 @@ import { activityFacts, activityList, invitation, readActivities, seriesButton, 
 import { branchCodeIn, readBranches } from "./branches.js";
 import { answerInvitation, askForContact, idInLink, invitationToken, receipts } from "./interest.js";
 import { removal } from "./removal.js";
+import { subscription } from "./subscription.js";
 import { withdrawal } from "./withdrawal.js";
 
 await loadStyles(new URL("meet.css", import.meta.url));
@@ -79,7 +80,7 @@ function greeting(branch, sent, linked, activities) {
 }
 
 /** @param {Receipt} receipt */
-function receiptCard({ token, unit, wish, activity, isInvited }) {
+function receiptCard({ token, unit, wish, activity, isInvited, wantsMail }) {
   if (activity && isInvited)
     return card(
       { title: t("meet.signed_up") },
@@ -89,6 +90,7 @@ function receiptCard({ token, unit, wish, activity, isInvited }) {
   return card(
     { title: t(`meet.sent.${wish}`) },
     html`${activity ? activityFacts(activity) : nothing}
+      ${wantsMail ? html`<p>${t("meet.confirm_mail")}</p>` : nothing}
       <p class="soft">${t("meet.keep_link")}</p>
       ${copyableLink(address)}
       <p><a href=${address}>${t("meet.remove")}</a></p>`,
@@ -142,6 +144,8 @@ export default function meet({ path }) {
   if (linkValue("w") !== null) return removal();
   const guestToken = linkValue("s");
   if (guestToken !== null) return withdrawal(guestToken);
+  const subscriptionToken = linkValue("m");
+  if (subscriptionToken !== null) return subscription(subscriptionToken);
   const code = path.unit && branchCodeIn(path.unit);
   const branches = load(async () => {
     const all = await readBranches(code);

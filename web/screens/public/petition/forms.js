@@ -11,6 +11,7 @@ import { button, card } from "../../../parts/layout.js";
 import { reloadAll } from "../../../parts/loading.js";
 import { mailNotice, PASTED_ADDRESS } from "../../../parts/mailed_code.js";
 import { organisation } from "../../../parts/organisation.js";
+import { shownNotice } from "../../../parts/privacy_notice.js";
 import { via } from "../../../parts/via.js";
 import { language } from "../../../texts/language.js";
 import { t } from "../../../texts/public/index.js";
@@ -31,6 +32,7 @@ async function explainRefusal(error) {
  */
 export function signingForm(readPetition, onSent) {
   let typed = { name: "", email: "", may_contact: false };
+  const privacy = shownNotice();
   const form = new Form({
     submit: t("petition.sign"),
     fields: (fields) => html`
@@ -40,14 +42,16 @@ export function signingForm(readPetition, onSent) {
     save: async (values) => {
       const { id: petition_id, revision } = readPetition();
       typed = { name: values.text("name"), email: values.text("email"), may_contact: values.isTicked("may_contact") };
-      const body = { ...typed, token: newId(), petition_id, revision, language, via: via() };
+      const shown = { petition_id, revision, notice_version: privacy.version() };
+      const body = { ...typed, ...shown, token: newId(), language, via: via() };
       await post("/membership/signatures", { body, token: null }).catch(explainRefusal);
       onSent({ token: body.token, email: body.email });
     },
   });
   return () => html`${form.view()}
     <p class="soft">${t("petition.privacy", { recipient: readPetition().recipient })}</p>
-    <p class="soft">${t("petition.contact_about")}</p>`;
+    <p class="soft">${t("petition.contact_about")}</p>
+    ${privacy.link()}`;
 }
 
 /**

@@ -7,6 +7,7 @@ import { html, nothing } from "../../../parts/html.js";
 import { button, card, facts } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
+import { noticeLink } from "../../../parts/privacy_notice.js";
 import { formatDay, languageName } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
 
@@ -42,6 +43,7 @@ export function ownSignature(token) {
     ]);
     return html`${card({ title: petition.title }, stored)}
       ${own.may_contact ? html`<p>${t("petition.own_contact")}</p>` : nothing}
+      ${noticeLink(own.notice_version)}
       ${button(t("petition.withdraw"), withdraw, { isDestructive: true })}`;
   }
   return (/** @type {Petition} */ petition) => html`

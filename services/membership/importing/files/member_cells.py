@@ -223,7 +223,8 @@ class Cells:
             self.read_plain(field, text)
 
     def read_day(self, field: str, text: str) -> None:
-        day = self._days.read(text, self.findings, years_ahead=int(field == "joined_on"))
+        years_ahead = int(field in ("joined_on", "left_on"))
+        day = self._days.read(text, self.findings, years_ahead)
         if field == "joined_on" and day == Day(EPOCH):
             raise ValueError("a placeholder")
         if field == "left_on":

@@ -19,6 +19,7 @@ from services.membership.register.scheduled_departures import (
     end_due_memberships,
     schedule_departure,
 )
+from tests.membership.client import Client
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
@@ -148,3 +149,16 @@ def test_impossible_schedule_is_refused(
         schedule(database, seed_member(database, vault), days, reason)
 
     assert list(refusal.value.errors) == [field]
+
+
+def test_profile_shows_the_schedule_until_it_is_cancelled(membership: Client) -> None:
+    path = f"/members/{membership.post_member()['id']}"
+
+    def shown() -> tuple[str, str | None, str | None]:
+        profile = membership.with_purpose(f"{path}/profile").json()
+        return profile["status"], profile["leaves_on"], profile["reason"]
+
+    membership.post(f"{path}/leave/schedule", {"left_on": str(DAY), "reason": "own_request"})
+    assert shown() == ("member", str(DAY), "own_request")
+    membership.post(f"{path}/leave/cancel", {})
+    assert shown() == ("member", None, None)

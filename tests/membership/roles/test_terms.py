@@ -12,6 +12,7 @@ from infra.database import Database
 from infra.domain.correspondence.weeks import Group, WeekRequest
 from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Invalid
+from infra.security.caller import Person
 from services.membership.member_details.vault import Vault
 from services.membership.register.correspondence.weeks import count_people, list_officers
 from services.membership.roles.boards import BoardRequest, BoardSeat, record_board
@@ -20,6 +21,7 @@ from services.membership.roles.holders import has_roles
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominations import select_elected
 from services.membership.roles.terms import expire_terms
+from tests.membership.client import Client
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import create_role, elected_office_request, role_request
 from tests.membership.factories.members import (
@@ -202,3 +204,20 @@ def test_only_leaders_get_the_weekly_mail_above_the_branches(
         officers = list_officers(session, load_tree(session), "SE").items
     listed = {(each.unit, each.role) for each in officers}
     assert listed == {("1280", "chair"), ("1280", "treasurer"), ("skane", "chair")}
+
+
+def test_new_board_needs_a_fresh_passkey_and_the_unit(membership: Client) -> None:
+    chair = {"member_id": membership.post_member()["id"], "role": "chair"}
+    body = {"unit": "1280", "elected_on": str(day(0)), "seats": [chair]}
+
+    def send(unit: str, hours_ago: int) -> tuple[int, Any]:
+        person = Person(uuid4(), uuid4(), (), None, clock.now() - timedelta(hours=hours_ago))
+        subject = str(person.member_id)
+        token = membership.token("membership:appoint", unit, subject=subject, person=person)
+        return membership.post("/boards", body, token)
+
+    assert send("1280", 1)[1]["type"] == "confirmation_needed"
+    assert send("1281", 0)[0] == 403
+    status, board = send("1280", 0)
+    assert (status, [each["role"] for each in board["items"]]) == (200, ["chair"])
+    assert send("1280", 0) == (status, board)

@@ -69,6 +69,8 @@ def read_roll(
         select(on_day, Member.unit, Member.status, Member.confirmed_at, Member.personal)
         .join(Member, Member.id == on_day.c.id)
         .where(on_day.c.home.in_(tree.subtree(query.unit)), Member.status != "merged")
+        # A pseudonymised member's erased record never left, and their code name counts instead.
+        .where((Member.status != "erased") | Member.left_on.is_not(None))
     )
     rows = session.execute(statement.limit(MAX_EXPORTED_MEMBERS + 1)).all()
     if len(rows) > MAX_EXPORTED_MEMBERS:

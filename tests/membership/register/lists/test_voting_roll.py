@@ -13,6 +13,7 @@ from infra.errors import Invalid
 from infra.security.caller import Person
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
+from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.lists.voting_roll import RollQuery, VotingRoll, read_roll
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.register.scheduled_departures import schedule_departure
@@ -68,6 +69,17 @@ def test_roll_marks_whose_fee_covers_its_day(database: Database, vault: Vault) -
     marks = [(each.name, each.has_paid) for each in roll(database, vault, 10).voters]
 
     assert marks == [("Bo", True), ("Cia", None), ("Åsa", False)]
+
+
+def test_pseudonymised_member_counts_only_under_the_code_name(
+    database: Database, vault: Vault
+) -> None:
+    member_id = seed_member(database, vault)
+    transfer(database, member_id, "1281", day(-5))
+    with database.transaction() as session:
+        pseudonymise(session, load_tree(session), vault, locked(session, Member, member_id))
+
+    assert roll(database, vault, -6) == VotingRoll(day=day(-6), voters=[], unnamed=0)
 
 
 def test_distant_day_is_refused(database: Database, vault: Vault) -> None:

@@ -1,5 +1,6 @@
 """Encrypts personal data for storage."""
 
+import hmac
 from collections.abc import Iterable
 from typing import ClassVar, Protocol, TypedDict, TypeVar, cast
 
@@ -26,7 +27,8 @@ class Cipher:
     """Encrypts with the first Fernet key and decrypts with any. List the newest key first."""
 
     def __init__(self, keys: Iterable[str]) -> None:
-        fernets = [Fernet(key) for key in keys]
+        self._keys = list(keys)
+        fernets = [Fernet(key) for key in self._keys]
         self._fernet = MultiFernet(fernets)
         self._first = fernets[0]
 
@@ -52,6 +54,10 @@ class Cipher:
         Raises InvalidToken if no key can decrypt it.
         """
         return encrypted if self.is_current(encrypted) else self._fernet.rotate(encrypted)
+
+    def derive(self, label: str) -> str:
+        """Derive a secret from the newest key and `label`, as 64 hexadecimal digits."""
+        return hmac.digest(self._keys[0].encode(), label.encode(), "sha256").hex()
 
     def is_current(self, encrypted: bytes) -> bool:
         """Whether the data was encrypted with the newest key."""

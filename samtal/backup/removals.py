@@ -33,8 +33,17 @@ from services.membership.member_details.identities import ErasedIndex
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import keep_officer_name
 from services.membership.member_details.permissions import reaches_all
-from services.membership.member_details.vault import Vault, Vaults
+from services.membership.member_details.vault import (
+    LATEST_KEYS,
+    BlindIndex,
+    IndexKeys,
+    Vault,
+    Vaults,
+    blind_index_of_keys,
+    read_index_keys,
+)
 from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.privacy.index_rotation import advance_indexes
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import DepartureRequest, end_membership
@@ -49,6 +58,7 @@ class Removals(TypedDict):
     of erased people's details, which keep them from being imported again. `valid_keys` lists the
     passkeys and canvass links that were still valid, and `signatures` the petition signatures that
     still existed, because deleted rows cannot be listed. `created_at` identifies the installation.
+    `index_keys` is the encrypted IndexKeys of the hashes.
     """
 
     created_at: str
@@ -56,6 +66,7 @@ class Removals(TypedDict):
     restored_at: str | None
     members: dict[str, tuple[str, str | None]]
     indexes: list[tuple[str, str, str, str, str | None, bool]]
+    index_keys: str | None
     prospects: list[str]
     signatures: list[str]
     valid_keys: list[str]
@@ -92,6 +103,7 @@ def _read(settings: Config) -> Removals:
     prospects = select(Prospect.id).where(Prospect.status.in_((DELETED, WITHDRAWN)) | became_erased)
     with open_database(settings, "membership") as database, database.read_only() as session:
         head = session.scalars(select(FeedHead)).one()
+        index_keys = session.scalar(LATEST_KEYS)
         return Removals(
             created_at=head.created_at.isoformat(),
             backed_up_at=head.backed_up_at.isoformat() if head.backed_up_at else None,
@@ -112,6 +124,7 @@ def _read(settings: Config) -> Removals:
                 )
                 for each in session.scalars(select(ErasedIndex))
             ],
+            index_keys=index_keys.decode() if index_keys else None,
             prospects=[str(each) for each in session.scalars(prospects)],
             signatures=[str(each) for each in session.scalars(select(Signature.id))],
             valid_keys=[str(each) for each in keys],
@@ -129,17 +142,20 @@ def repeat(settings: Config, taken_at: datetime) -> str:
         if removals is None or datetime.fromisoformat(removals["created_at"]) != created_at:
             return f"{since} are missing: repeat them."
         known_until = datetime.fromisoformat(removals["backed_up_at"] or removals["created_at"])
-        vault = Vaults(Cipher(settings.secrets.data_keys)).open(database)
+        cipher = Cipher(settings.secrets.data_keys)
+        with database.transaction() as session:
+            hasher = _align_index_keys(session, cipher, removals["index_keys"])
+        vault = Vaults(cipher).open(database)
         with database.transaction() as session:
             erased = _erase_members(session, vault, removals) + _erase_prospects(session, removals)
             erased += withdraw_all_but(session, set(map(UUID, removals["signatures"])), known_until)
-            _keep_out(session, removals)
+            _keep_out(session, removals, hasher)
     with open_database(settings, "access") as database, database.transaction() as session:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
         _update_connections(session, removals, known_until)
     report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
     unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
-    if unbroken_since <= taken_at <= known_until:
+    if hasher and unbroken_since <= taken_at <= known_until:
         return report
     return f"{report}\n{since} may be missing: the replaced data was older, or itself restored."
 
@@ -154,6 +170,26 @@ def _load(settings: Config) -> Removals | None:
         raise click.ClickException(
             f"The data key does not decrypt {path}: use the keys of the last attempt, or delete it."
         ) from error
+
+
+def _align_index_keys(session: Session, cipher: Cipher, encrypted: str | None) -> BlindIndex | None:
+    """Repeat later rotations of the index key, so that a restore does not bring back a stolen key.
+
+    `encrypted` has the keys of the replaced data. Returns the hasher that converts its indexes for
+    the restored data, or None if those keys cannot be read or come from a different rotation.
+    """
+    if encrypted is None:
+        return BlindIndex()
+    try:
+        saved = cipher.decrypt_as(IndexKeys, encrypted.encode())
+    except InvalidToken:
+        return None
+    restored = read_index_keys(session, cipher)
+    keys = restored["keys"] if restored else []
+    if any(one != other for one, other in zip(keys, saved["keys"], strict=False)):
+        return None
+    advance_indexes(session, cipher, saved)
+    return blind_index_of_keys(keys[len(saved["keys"]) :])
 
 
 def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
@@ -178,12 +214,12 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
     return count
 
 
-def _keep_out(session: Session, removals: Removals) -> None:
+def _keep_out(session: Session, removals: Removals, hasher: BlindIndex | None) -> None:
     """Stop imports and pending applications from bringing back people erased since the backup."""
     indexes = [
         ErasedIndex(
             id=UUID(index_id),
-            blind_index=bytes.fromhex(blind_index),
+            blind_index=hasher.hash(bytes.fromhex(blind_index)),
             new_from=date.fromisoformat(new_from),
             unit=unit,
             identified_by=identified_by,
@@ -192,6 +228,7 @@ def _keep_out(session: Session, removals: Removals) -> None:
         for index_id, blind_index, new_from, unit, identified_by, was_pseudonymised in removals[
             "indexes"
         ]
+        if hasher
     ]
     insert_ignore(session, ErasedIndex, indexes)
     for application in session.scalars(select(Application)).all():

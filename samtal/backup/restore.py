@@ -92,6 +92,8 @@ def command(path: Path, replace: bool, subscribers_only: bool) -> None:
             "run samtal restore --subscribers-only with an earlier backup."
         )
     click.echo("Repeat any later end of a role, change of address, revocation or rotation.")
+    if len(settings.secrets.data_keys) > 1:
+        click.echo("If the backup is older than your newest data key, run samtal rotate-keys now.")
     _catch_up(config.load())  # The token key may have changed.
     click.echo(f"The restore is complete. Start Samtal with: {start_command()}")
 

@@ -21,7 +21,7 @@ def check(settings: Config, *, replace: bool) -> bool:
     Raises ClickException if the installation is running, or has data and `replace` is false.
     """
     names = existing_databases(settings)
-    _check_stopped(settings, names)
+    check_stopped(settings, names, "stop all services before a restore")
     used = [name for name in names if _has_data(settings, name)]
     if used and not replace:
         raise click.ClickException(
@@ -44,8 +44,8 @@ def existing_databases(settings: Config) -> list[str]:
     return [*SERVICES]
 
 
-def _check_stopped(settings: Config, databases: list[str]) -> None:
-    remedy = "stop all services before a restore"
+def check_stopped(settings: Config, databases: list[str], remedy: str) -> None:
+    """Raise ClickException, ending in `remedy`, if a service runs or one of `databases` is open."""
     client = Client(settings, [])
     for service in SERVICES:
         if client.is_up(service):

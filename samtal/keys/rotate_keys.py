@@ -8,10 +8,12 @@ from infra.database import Database
 from infra.errors import Unavailable
 from infra.secrets import derive_webhook_keys
 from infra.security.encryption import Cipher
+from samtal.backup.target import check_stopped
 from samtal.installation.migrate import open_database
 from samtal.terminal import progress
 from services.access.webhooks.models import Webhook
 from services.campaign.consultations.ballots import BallotBox, rotate_sums
+from services.membership.privacy.index_rotation import advance_indexes, next_index_keys
 from services.membership.privacy.key_rotation import count_encrypted_rows, rotate_rows
 
 
@@ -20,10 +22,11 @@ def command() -> None:
     """Encrypt personal data, ballots and webhook secrets with the first key of SAMTAL_DATA_KEY.
 
     \b
-    1. Set SAMTAL_DATA_KEY=new,old (Compose: in secrets/samtal.env) and restart everything.
-    2. Run this command with the same keys. The services keep running.
+    1. Stop the services, and set SAMTAL_DATA_KEY=new,old (Compose: in secrets/samtal.env).
+    2. Run this command, and start the services with the same keys.
     3. Remove the old key, when no backup needs it.
 
+    The command also replaces the key for blind indexes, with which Samtal looks people up.
     If the command is interrupted, run it again.
     """
     settings = config.load(decrypts=True)
@@ -33,12 +36,31 @@ def command() -> None:
         late_count = _rotate_members(database, cipher, "Checking")
     if late_count:
         raise click.ClickException(
-            "Membership still encrypts with an older key. Restart it with the new key first in "
-            "SAMTAL_DATA_KEY, then run this command again."
+            "Membership still encrypts with an older key. Stop the services, then run this command "
+            "again."
         )
     count += _rotate_ballots(settings, cipher)
     count += _rotate_webhooks(settings)
+    is_replaced = _rotate_indexes(settings, cipher)
     click.echo(f"{count} values encrypted again. All use the first key: remove the others.")
+    if is_replaced:
+        click.echo(
+            "The key for blind indexes is replaced. Mailed codes and invitations, and the links "
+            "of an open survey round, no longer work."
+        )
+
+
+def _rotate_indexes(settings: Config, cipher: Cipher) -> bool:
+    """Replace the key for blind indexes, and return False if it was already replaced."""
+    with open_database(settings, "membership") as database, database.read_only() as session:
+        keys = next_index_keys(session, cipher)
+    if keys is None:
+        return False
+    remedy = "stop all services and run this command again, to replace the key for blind indexes"
+    check_stopped(settings, ["membership"], remedy)
+    with open_database(settings, "membership") as database, database.transaction() as session:
+        advance_indexes(session, cipher, keys)
+    return True
 
 
 def _rotate_members(database: Database, cipher: Cipher, title: str) -> int:

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
@@ -51,8 +50,8 @@ def index_row(
 
 
 def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
-    joined = b"".join(sorted(blind_indexes))
-    return sha256(joined).digest() if joined else None
+    """Join the indexes without hashing them, so that key rotation can replace each one."""
+    return b"".join(sorted(blind_indexes)) or None
 
 
 def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:

@@ -1,36 +1,50 @@
 """Encrypts and decrypts personal data, and computes its blind indexes."""
 
 import secrets
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import NotRequired, TypedDict, cast
 
 import orjson
 from cryptography.fernet import InvalidToken
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.hmac import HMAC
-from sqlalchemy import LargeBinary, select
+from sqlalchemy import LargeBinary, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, Database, insert_ignore
 from infra.errors import Unavailable
-from infra.security.encryption import Cipher, KeyData, Kind, Record
+from infra.security.encryption import Cipher, Kind, Record
+
+INDEX_BYTES = 32
 
 
 class BlindIndex:
-    """Computes keyed hashes, so encrypted personal data can be looked up by exact value."""
+    """Computes keyed hashes, so encrypted personal data can be looked up by exact value.
 
-    def __init__(self, key: bytes) -> None:
+    A value is hashed with each of `keys` in turn, oldest first. Key rotation adds a key, and hashes
+    every stored index with it. That works without the original values, and afterwards the earlier
+    keys alone are not enough to compute an index.
+    """
+
+    def __init__(self, *keys: bytes) -> None:
+        self.keys = keys
         # Copying a keyed HMAC takes a third of the time of setting one up.
-        self._keyed = HMAC(key, SHA256())
+        self._keyed = [HMAC(key, SHA256()) for key in keys]
 
     def index(self, kind: str, value: str) -> bytes:
-        """Return the 32-byte HMAC of `value`.
+        """Return the 32-byte hash of `value`.
 
         `kind` is a prefix, so equal values of different kinds get different hashes.
         """
-        mac = self._keyed.copy()
-        mac.update(f"{kind}:{value}".encode())
-        return mac.finalize()
+        return self.hash(f"{kind}:{value}".encode())
+
+    def hash(self, data: bytes) -> bytes:
+        """Hash `data` with each key in turn."""
+        for keyed in self._keyed:
+            mac = keyed.copy()
+            mac.update(data)
+            data = mac.finalize()
+        return data
 
 
 class WrongDataKey(Unavailable):
@@ -44,17 +58,30 @@ class WrongDataKey(Unavailable):
         )
 
 
-class BlindKey(Base):
-    """The key for blind indexes, encrypted with one of the data encryption keys.
+class IndexKeys(TypedDict):
+    """The keys for blind indexes, in hexadecimal, oldest first.
 
-    There is one row for each data encryption key in use. The rows therefore show which keys are
-    needed to read the database.
+    `data_key` is the fingerprint of the data encryption key under which the last one was added.
+    """
+
+    keys: list[str]
+    data_key: str
+
+
+class BlindKey(Base):
+    """The IndexKeys, encrypted with one of the data encryption keys.
+
+    There is at least one row for each data encryption key in use. The rows therefore show which
+    keys are needed to read the database. The row with the highest id has all the index keys.
     """
 
     __tablename__ = "blind_key"
 
     id: Mapped[int] = mapped_column(primary_key=True)
     sealed: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+LATEST_KEYS = select(BlindKey.sealed).order_by(BlindKey.id.desc()).limit(1)
 
 
 class UnionData(TypedDict):
@@ -128,8 +155,22 @@ class Vault:
         return _decrypt(self._cipher, kind, encrypted) if encrypted else cast("Kind", {})
 
     def index(self, kind: str, value: str) -> bytes:
-        """Return the value's blind index, which allows lookups without decrypting."""
+        """Return the value's blind index, which allows lookups without decrypting.
+
+        A column that stores the result must be listed in `privacy/index_rotation.py`.
+        """
         return self._blind_index.index(kind, value)
+
+    def earlier(self) -> list["Vault"]:
+        """Return the vault as it was before each key rotation, to recognise older ids and links.
+
+        Its index keys may have been stolen, so a match must reveal nothing to a stranger.
+        """
+        keys = self._blind_index.keys
+        return [
+            Vault(self._cipher, BlindIndex(*keys[:count]), self._sender, self.single_sign_on_field)
+            for count in range(1, len(keys))
+        ]
 
     def digest(self, kind: str, request: Mapping[str, object]) -> bytes:
         """Return a keyed hash of the request and its sender, for detecting replays.
@@ -157,22 +198,49 @@ class Vaults:
         Call this outside a transaction, because the first call may start a transaction itself.
         """
         if self._blind_index is None:
-            self._blind_index = BlindIndex(self._read_key(database))
+            self._blind_index = blind_index_of_keys(self._load_keys(database)["keys"])
         return Vault(self._cipher, self._blind_index, sender, self._single_sign_on_field)
 
-    def _read_key(self, database: Database) -> bytes:
+    def open_in(self, session: Session) -> Vault:
+        """Return a vault for stored data inside a transaction. Unlike `open`, it writes nothing."""
+        stored = read_index_keys(session, self._cipher)
+        keys = stored["keys"] if stored else [secrets.token_hex(32)]
+        return Vault(self._cipher, blind_index_of_keys(keys), "", self._single_sign_on_field)
+
+    def _load_keys(self, database: Database) -> IndexKeys:
+        cipher = self._cipher
         while True:
             with database.read_only() as session:
-                rows = session.execute(select(BlindKey.id, BlindKey.sealed)).all()
-            copies = [_decrypt(self._cipher, KeyData, row.sealed) for row in rows]
-            if any(self._cipher.is_current(row.sealed) for row in rows):
-                return bytes.fromhex(copies[0]["key"])
-            key = copies[0] if copies else KeyData(key=secrets.token_hex(32))
-            sealed = self._cipher.encrypt(key)
+                rows = session.execute(select(BlindKey.id, BlindKey.sealed).order_by("id")).all()
+            copies = [_decrypt(cipher, IndexKeys, row.sealed) for row in rows]
+            if any(cipher.is_current(row.sealed) for row in rows):
+                return copies[-1]
+            first = IndexKeys(keys=[secrets.token_hex(32)], data_key=fingerprint(cipher))
+            sealed = cipher.encrypt(copies[-1] if copies else first)
             row_id = max((row.id for row in rows), default=0) + 1
             # Another process may insert this id first, so the next iteration re-reads the keys.
             with database.transaction() as session:
                 insert_ignore(session, BlindKey, [{"id": row_id, "sealed": sealed}])
+
+
+def blind_index_of_keys(keys: Sequence[str]) -> BlindIndex:
+    return BlindIndex(*map(bytes.fromhex, keys))
+
+
+def fingerprint(cipher: Cipher) -> str:
+    """Return a value that identifies the current data encryption key without revealing it."""
+    return cipher.derive("fingerprint")
+
+
+def read_index_keys(session: Session, cipher: Cipher) -> IndexKeys | None:
+    """Return the keys for blind indexes, or None if nothing has been indexed yet."""
+    sealed = session.scalar(LATEST_KEYS)
+    return _decrypt(cipher, IndexKeys, sealed) if sealed else None
+
+
+def store_index_keys(session: Session, cipher: Cipher, keys: IndexKeys) -> None:
+    last_id = session.scalar(select(func.max(BlindKey.id))) or 0
+    session.add(BlindKey(id=last_id + 1, sealed=cipher.encrypt(keys)))
 
 
 def check_key(session: Session, cipher: Cipher) -> None:
@@ -181,7 +249,7 @@ def check_key(session: Session, cipher: Cipher) -> None:
     The check always passes if nothing has been encrypted yet.
     """
     for encrypted in session.scalars(select(BlindKey.sealed)).all():
-        _decrypt(cipher, KeyData, encrypted)
+        _decrypt(cipher, IndexKeys, encrypted)
 
 
 def _decrypt(cipher: Cipher, kind: type[Kind], encrypted: bytes) -> Kind:

@@ -4,10 +4,10 @@ The three steps are `prepare_new_memberships`, `NewMembershipRules` and `store_n
 Admissions, imports and their previews combine the same steps in their own modules.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import date, timedelta
 from functools import cached_property
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 from uuid import UUID
 
 from sqlalchemy import select
@@ -16,7 +16,7 @@ from sqlalchemy.orm import Session
 from infra import clock, context
 from infra.database import insert_ignore
 from infra.database.idempotent_create import ID_IN_USE, Outcome
-from infra.database.queries import rows_by_id
+from infra.database.queries import is_among, rows_by_id
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.tree import Tree, check_open_unit
 from infra.errors import Conflict, Problem, invalid
@@ -60,6 +60,9 @@ from services.membership.welcome.trials.random_assignments import enrol_in_trial
 
 RECENT_DAYS = 30
 """How many days back a new member's join date may be, if the caller lacks `membership:write`."""
+
+
+Item = TypeVar("Item")
 
 
 class NewMembership(NamedTuple):
@@ -121,6 +124,9 @@ def prepare_new_memberships(
         NewMembership(request, _new_member(vault, request, indexes)) for request, indexes in pairs
     ]
     without_id = [member for request, member in memberships if request.id is None]
+    derived = [request for request in requests if request.id is None]
+    for n, earlier_id in find_earlier_ids(session, vault, derived, id_of_new_member).items():
+        without_id[n].id = earlier_id
     stored = rows_by_id(session, Member, [member.id for member in without_id])
     for member in without_id:
         if member.id in stored and stored[member.id].digest != member.digest:
@@ -246,6 +252,21 @@ def check_days_and_unit(tree: Tree, request: MemberRequest) -> None:
 
 def id_of_new_member(vault: Vault, request: MemberRequest) -> UUID:
     return request.id or _choose_id(vault, request, _digest(vault, request))
+
+
+def find_earlier_ids(
+    session: Session, vault: Vault, items: Sequence[Item], derive: Callable[[Vault, Item], UUID]
+) -> dict[int, UUID]:
+    """Return the member ids that `derive` gave to `items` before a key rotation, by position.
+
+    Only ids that are in use are returned, so that no new member gets an id from an earlier key.
+    """
+    found = {}
+    for earlier in vault.earlier():
+        ids = [derive(earlier, each) for each in items]
+        stored = set(session.scalars(select(Member.id).where(is_among(session, Member.id, ids))))
+        found |= {n: each for n, each in enumerate(ids) if each in stored}
+    return found
 
 
 def _choose_id(vault: Vault, request: MemberRequest, digest: bytes) -> UUID:

@@ -14,10 +14,7 @@ from sqlalchemy import LargeBinary, Table, delete, update
 from infra.database import Base, Database
 from infra.database.queries import get_row
 from infra.security.encryption import Cipher
-from services.membership.importing.erasure import ROW_INDEXES
 from services.membership.member_details.identities import (
-    IDENTIFYING_INDEXES,
-    LIKELY_INDEXES,
     Erased,
 )
 from services.membership.member_details.member import Member
@@ -32,6 +29,7 @@ from services.membership.member_details.vault import (
 )
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
+from services.membership.privacy.index_rotation import INDEXED_COLUMNS, INDEXED_KEYS
 from services.membership.privacy.key_rotation import (
     ENCRYPTED_COLUMNS,
     RotatedBatch,
@@ -45,36 +43,15 @@ from tests.membership.factories.members import join_request
 OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
 KEYS = Cipher([NEW, OLD])
 
-NOT_ENCRYPTED = {
-    *(f"application.{name}" for name in ("token_digest", "mailbox_index", "client_index")),
-    "bounced_address.email_index",
-    "contact_address.email_index",
+UNKEYED = {
+    "application.token_digest",
     "interest_token.digest",
-    "interest_token.person_index",
-    "application.email_index",
-    "application.first_name_index",
-    "application.sign_in_index",
-    *(f"import_row.{name}" for name in ROW_INDEXES),
-    "erased_index.blind_index",
-    "support_agreement.digest",
-    "form_attempt.blind_index",
-    "harassment_report.digest",
     "local_task.digest",
-    "member.digest",
-    "member_name_word.blind_index",
-    *(f"member.{name}" for name in IDENTIFYING_INDEXES + LIKELY_INDEXES),
-    *(f"nomination.{name}" for name in ("digest", "first_name_index", "last_name_index")),
     "panel_used_token.digest",
-    "prospect.digest",
-    "prospect.email_index",
-    "prospect.mailbox_index",
-    "prospect.phone_index",
-    "prospect_name_word.blind_index",
-    "petition.sender",
-    *(f"signature.{name}_digest" for name in ("token", "link")),
-    *(f"signature.{name}_index" for name in ("mailbox", "email", "first_name")),
+    "signature.link_digest",
+    "signature.token_digest",
 }
-"""Binary columns that hold blind indexes or digests rather than ciphertext."""
+"""Binary columns that hold plain hashes, which depend on no key."""
 
 
 def create_member_with_key(database: Database, key: str, name: str = "Åsa Öberg") -> UUID:
@@ -169,7 +146,7 @@ def test_interrupted_rotation_can_be_restarted(
     assert all(Cipher([NEW]).decrypt(sealed(database, each)) for each in ids)
 
 
-def test_rotation_does_not_change_blind_indexes(database: Database) -> None:
+def test_reencrypting_does_not_change_blind_indexes(database: Database) -> None:
     before = Vaults(Cipher([OLD])).open(database).index("email", "asa@example.se")
 
     list(rotate_rows(database, KEYS))
@@ -219,7 +196,7 @@ def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
         join(session, lock_tree(session), replace(request, id=None), vault)
 
 
-def test_every_encrypted_column_is_listed_for_rotation() -> None:
+def test_every_encrypted_or_indexed_column_is_listed_for_rotation() -> None:
     import_module("services.membership.service")
     tables = [
         cast("Table", mapper.local_table)
@@ -233,4 +210,7 @@ def test_every_encrypted_column_is_listed_for_rotation() -> None:
         if isinstance(column.type, LargeBinary) and column.name != "sender"
     }
     listed = {f"{column.class_.__tablename__}.{column.key}" for column in ENCRYPTED_COLUMNS}
-    assert of_bytes - NOT_ENCRYPTED == listed
+    for model, names in INDEXED_COLUMNS.items():
+        listed |= {f"{model.__tablename__}.{name}" for name in names}
+    listed |= {f"{model.__tablename__}.{name}" for model, (name, _) in INDEXED_KEYS.items()}
+    assert of_bytes - UNKEYED == listed - {"unsent_change.former"}

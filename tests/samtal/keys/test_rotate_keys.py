@@ -110,27 +110,31 @@ def test_interrupted_key_rotation_can_be_resumed(tmp_path: Path) -> None:
 
     running = fork_server.start(["membership"], tmp_path, BOTH)
     try:
-        # The service keeps running during the rotation and decrypts with either key.
+        # The service can run after an interruption, and decrypts with either key.
         assert {name_of(running, bodies[n]["id"]) for n in (0, 1)} == {"Person 0", "Person 1"}
         late = joining(MANY)
         assert join(running, [late])["created"] == 1
-        result = in_process.samtal(["rotate-keys"], tmp_path, BOTH)
+        refused = in_process.samtal(["rotate-keys"], tmp_path, BOTH, ok=False)
+        assert "stop all services and run this command again" in refused.stderr
         assert running.stop() == 0
     finally:
         running.close()
+    result = in_process.samtal(["rotate-keys"], tmp_path, BOTH)
     assert "All use the first key" in result.stdout
+    assert "The key for blind indexes is replaced" in result.stdout
     assert sealed_anew(tmp_path) == MANY + 1
 
     running = fork_server.start(["membership"], tmp_path, ALONE)
     try:
         assert name_of(running, bodies[-1]["id"]) == f"Person {MANY - 1}"
         assert name_of(running, late["id"]) == f"Person {MANY}"
-        # The blind index key is unchanged, so the replayed requests are still recognised.
+        # The stored digests were rehashed, so the replayed requests are still recognised.
         assert join(running, bodies)["exists"] == MANY
     finally:
         running.close()
     again = in_process.samtal(["rotate-keys"], tmp_path, ALONE)
     assert again.stdout.startswith("0 values encrypted again.")
+    assert "blind indexes" not in again.stdout
 
 
 def with_webhook(home: Path, key: str, *, ok: bool) -> tuple[str, bytes]:

@@ -22,6 +22,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.register.new_memberships import (
     NewMembershipRules,
     check_days_and_unit,
+    find_earlier_ids,
     id_of_new_member,
     prepare_new_memberships,
     store_new_memberships,
@@ -68,6 +69,9 @@ class NewMembers:
                 with suppress(Invalid):
                     check_days_and_unit(self.tree, request)
                     ids[n] = id_of_new_member(self.vault, request)
+        strangers = [requests[n] for n in ids]
+        earlier = find_earlier_ids(self.session, self.vault, strangers, id_of_new_member)
+        ids = {n: earlier.get(at, each) for at, (n, each) in enumerate(ids.items())}
         stored = set(
             self.session.scalars(
                 select(Member.id).where(is_among(self.session, Member.id, ids.values()))

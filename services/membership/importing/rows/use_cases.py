@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -47,6 +47,7 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import PLAIN_FIELDS, delete_changes
+from services.membership.register.new_memberships import find_earlier_ids
 from services.membership.register.scheduled_departures import check_schedule, schedule_departure
 from services.membership.register.updates import GUARDED_FIELDS
 
@@ -145,7 +146,11 @@ class RegisterImport:
         return members
 
     def _with_token(self, row: RegisterRow) -> RegisterRow:
-        return row if row.has_key else replace(row, id=derive_id(self.tree, self.vault, row))
+        if row.has_key:
+            return row
+        derive = partial(derive_id, self.tree)
+        earlier = find_earlier_ids(self.session, self.vault, [row], derive)
+        return replace(row, id=earlier.get(0) or derive(self.vault, row))
 
     def _join(
         self, rows: dict[int, RegisterRow], lookup: Lookup | None = None

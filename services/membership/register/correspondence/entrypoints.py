@@ -185,7 +185,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
 
     @subscribe("mail.consent_withdrawn.v1")
     def follow_withdrawals(self, session: Session, events: list[Event[WithdrawalData]]) -> None:
-        apply_withdrawals(session, (event.data for event in events))
+        apply_withdrawals(session, self.vaults.open_in(session), (event.data for event in events))
 
     @subscribe("mail.call_choice_changed.v1")
     def follow_call_choices(self, session: Session, events: list[Event[CallChoiceData]]) -> None:

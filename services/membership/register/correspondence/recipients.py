@@ -309,16 +309,22 @@ def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]
             remove_bounces(session, email_index=owner.email_index)
 
 
-def apply_withdrawals(session: Session, withdrawals: Iterable[WithdrawalData]) -> None:
+def apply_withdrawals(
+    session: Session, vault: Vault, withdrawals: Iterable[WithdrawalData]
+) -> None:
     """Erase the prospects who withdrew their consent, unless their e-mail address has changed.
 
     Without that exception, an officer could give a prospect the officer's own address, get a mail
     with the withdrawal link, and use the link to erase the prospect later.
     """
     for each in sorted(withdrawals, key=lambda each: each.prospect_id):
-        owner = _lock_owner(session, each.prospect_id, each.address_id)
-        if isinstance(owner, Prospect):
-            withdraw_consent(session, owner)
+        owner = _lock_person(session, each.prospect_id)
+        if isinstance(owner, Prospect) and owner.email_index:
+            # The mail may have been sent before a key rotation.
+            email = (vault.decrypt(owner.personal or b"").get("email") or "").casefold()
+            indexes = [owner.email_index, *(old.index("email", email) for old in vault.earlier())]
+            if each.address_id in [address_id(owner.id, index) for index in indexes]:
+                withdraw_consent(session, owner)
 
 
 def _lock_owner(session: Session, person_id: UUID, address: UUID) -> Member | Prospect | None:

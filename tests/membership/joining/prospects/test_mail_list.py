@@ -184,14 +184,14 @@ def test_withdrawal_erases_the_address_in_every_unit(session: Session, vault: Va
     show_interest(session, vault)
     show_interest(session, vault, email="asa+1@example.se")
     other_spelling = enter(session, vault, name="Bo", email="asa+2@example.se", phone=None)
-    apply_withdrawals(session, [withdrawal_of(asa)] * 2)
+    apply_withdrawals(session, vault, [withdrawal_of(asa)] * 2)
     stored = select(Prospect.id).where(Prospect.personal.is_not(None))
     assert session.scalars(stored).all() == [other_spelling.id]
 
 
 def test_withdrawal_spares_a_mailbox_that_differs_by_a_dot(session: Session, vault: Vault) -> None:
     show_interest(session, vault, email="a.sa@example.se", phone=None)
-    apply_withdrawals(session, [withdrawal_of(enter(session, vault))])
+    apply_withdrawals(session, vault, [withdrawal_of(enter(session, vault))])
     confirm_all(session, vault)
     assert len(listed(session)) == 1
 
@@ -202,12 +202,12 @@ def test_officer_cannot_withdraw_for_another_address(session: Session, vault: Va
     invented = enter(session, vault, email="spy@example.se")
     withdrawal = withdrawal_of(invented)
     change_prospect(session, vault, invented, ProspectPatch(email=ASA["email"]))
-    apply_withdrawals(session, [withdrawal])
+    apply_withdrawals(session, vault, [withdrawal])
     assert len(listed(session, "1281")) == 1
 
 
 def test_form_cannot_list_a_withdrawn_mailbox_again(session: Session, vault: Vault) -> None:
-    apply_withdrawals(session, [withdrawal_of(enter(session, vault))])
+    apply_withdrawals(session, vault, [withdrawal_of(enter(session, vault))])
     for email in (ASA["email"], "Asa+2@example.se"):
         show_interest(session, vault, email=email)
     assert published(session, "subscription_requested") == 0

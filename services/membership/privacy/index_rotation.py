@@ -1,0 +1,156 @@
+"""Replaces the key for blind indexes, so that a stolen data key no longer finds anybody."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from sqlalchemy import ColumnElement, delete, inspect, select, text, true
+from sqlalchemy.orm import Session
+
+from infra.chunks import in_chunks
+from infra.database import Base, insert_all, update_all
+from infra.security.encryption import Cipher
+from services.membership.importing.erasure import ROW_INDEXES
+from services.membership.importing.findings import id_of
+from services.membership.importing.models import ImportRow, findings_of
+from services.membership.joining.applications.models import Application
+from services.membership.joining.petitions.models import Signature
+from services.membership.joining.prospects.models import InterestToken, Prospect
+from services.membership.member_details.attempts import FormAttempt
+from services.membership.member_details.contact_flags import BouncedAddress
+from services.membership.member_details.identities import (
+    IDENTIFYING_INDEXES,
+    LIKELY_INDEXES,
+    ErasedIndex,
+    NameWord,
+    ProspectNameWord,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import (
+    INDEX_BYTES,
+    BlindIndex,
+    IndexKeys,
+    Vault,
+    blind_index_of_keys,
+    fingerprint,
+    read_index_keys,
+    store_index_keys,
+)
+from services.membership.organisation.contact_addresses import ContactAddress
+from services.membership.organisation.support import SupportAgreement
+from services.membership.register.fee_system.changes import (
+    PLAIN_FIELDS,
+    RETIRED_NUMBERS,
+    UnsentChange,
+)
+from services.membership.roles.nominees import Nomination
+from services.membership.roles.report_recipients import HarassmentReport
+
+INDEXED_COLUMNS: dict[type[Base], tuple[str, ...]] = {
+    Member: ("digest", *IDENTIFYING_INDEXES, *LIKELY_INDEXES),
+    ErasedIndex: ("blind_index",),
+    Prospect: ("digest", "email_index", "phone_index", "mailbox_index"),
+    InterestToken: ("person_index",),
+    Application: (
+        "email_index",
+        "first_name_index",
+        "mailbox_index",
+        "client_index",
+        "sign_in_index",
+    ),
+    Signature: ("mailbox_index", "signer_index", "email_index", "first_name_index"),
+    FormAttempt: ("blind_index",),
+    ContactAddress: ("email_index",),
+    SupportAgreement: ("digest",),
+    HarassmentReport: ("digest",),
+    Nomination: ("digest", "first_name_index", "last_name_index"),
+    ImportRow: ROW_INDEXES,
+}
+"""The columns that store a result of `Vault.index` or `Vault.digest`, outside the primary key."""
+
+INDEXED_KEYS: dict[type[Base], tuple[str, ColumnElement[bool]]] = {
+    NameWord: ("blind_index", true()),
+    ProspectNameWord: ("blind_index", true()),
+    BouncedAddress: ("email_index", true()),
+    UnsentChange: ("former", UnsentChange.field.not_in((*PLAIN_FIELDS, RETIRED_NUMBERS))),
+}
+"""The primary key columns that store such a result, each with a condition on the rows."""
+
+BATCH_SIZE = 2000
+
+
+def next_index_keys(session: Session, cipher: Cipher) -> IndexKeys | None:
+    """Return the index keys with a new one added, or None if the data key is still the same.
+
+    The new key is derived from the current data key. Rotating a restored backup therefore gives the
+    same key as rotating the original did, and the links that were made in between work again.
+    """
+    stored = read_index_keys(session, cipher)
+    if stored is None or stored["data_key"] == fingerprint(cipher):
+        return None
+    key = cipher.derive(f"blind index after {stored['keys'][-1]}")
+    return IndexKeys(keys=[*stored["keys"], key], data_key=fingerprint(cipher))
+
+
+def advance_indexes(session: Session, cipher: Cipher, keys: IndexKeys) -> None:
+    """Store `keys`, which must begin with the stored keys, and hash every index with the rest.
+
+    Everything happens in the caller's transaction, so an interruption changes nothing. The
+    membership service must be stopped, because it keeps the keys in memory.
+    """
+    if session.get_bind().dialect.name == "postgresql":
+        # A service that starts now must wait for the new keys.
+        session.execute(text("LOCK TABLE blind_key"))
+    stored = read_index_keys(session, cipher)
+    added = keys["keys"][len(stored["keys"]) if stored else 0 :]
+    if not added:
+        return
+    hasher = blind_index_of_keys(added)
+    for model, names in INDEXED_COLUMNS.items():
+        _rehash_columns(session, hasher, model, names)
+    for model, (name, where) in INDEXED_KEYS.items():
+        _rehash_key(session, hasher, model, name, where)
+    _renew_finding_ids(session, Vault(cipher, blind_index_of_keys(keys["keys"])))
+    store_index_keys(session, cipher, keys)
+
+
+def _rehash(hasher: BlindIndex, stored: bytes | str | None) -> bytes | str | None:
+    """Hash a stored index, which may be in hexadecimal, or be several indexes sorted and joined."""
+    if not stored:
+        return stored
+    if isinstance(stored, str):
+        return hasher.hash(bytes.fromhex(stored)).hex()
+    starts = range(0, len(stored), INDEX_BYTES)
+    return b"".join(sorted(hasher.hash(stored[at : at + INDEX_BYTES]) for at in starts))
+
+
+def _rehash_columns(
+    session: Session, hasher: BlindIndex, model: type[Base], names: Sequence[str]
+) -> None:
+    (key,) = inspect(model).primary_key
+    first_rows = select(key, *(getattr(model, name) for name in names)).order_by(key)
+    query = first_rows
+    while rows := session.execute(query.limit(BATCH_SIZE)).mappings().all():
+        changes = [{**row, **{name: _rehash(hasher, row[name]) for name in names}} for row in rows]
+        update_all(session, model, changes, *names)
+        query = first_rows.where(key > rows[-1][key.name])
+
+
+def _rehash_key(
+    session: Session, hasher: BlindIndex, model: type[Base], name: str, where: ColumnElement[bool]
+) -> None:
+    """Delete the rows and insert them again, because a bulk update cannot change a primary key."""
+    columns: list[Any] = list(inspect(model).columns)
+    rows = session.execute(select(*columns).where(where)).mappings().all()
+    session.execute(delete(model).where(where))
+    for part in in_chunks(rows, BATCH_SIZE):
+        insert_all(session, model, [{**row, name: _rehash(hasher, row[name])} for row in part])
+
+
+def _renew_finding_ids(session: Session, vault: Vault) -> None:
+    """Compute the ids of the imported rows' warnings again, since they are shortened hashes."""
+    ids = session.scalars(select(ImportRow.id).where(ImportRow.finding_ids != "")).all()
+    for part in in_chunks(ids, BATCH_SIZE):
+        for row in session.scalars(select(ImportRow).where(ImportRow.id.in_(part))):
+            keys = {finding.key for finding in findings_of(row.read_content(vault))}
+            row.finding_ids = " ".join(id_of(vault, key) for key in keys)
+        session.flush()

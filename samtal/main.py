@@ -37,6 +37,7 @@ COMMANDS = {
     "secrets": "Make the key file, and the secrets of each container.",
     "data-key": "Put the data key into a file outside the data folder.",
     "rotate-keys": "Encrypt stored personal data with the newest key.",
+    "affected-people": "List whose data an officer or a connection has read.",
     "training": "Open training obligations for existing members.",
     "broker-definitions": "Print RabbitMQ users, permissions and exchanges.",
     "subscriber": "Give other systems a user on the broker.",
@@ -45,6 +46,7 @@ COMMANDS = {
     "doctor": "Find problems, and say how to solve them.",
 }
 MODULES = {
+    "affected-people": "party.affected_people",
     "backup": "backup.take",
     "begin-epoch": "feeds.begin_epoch",
     "broker-definitions": "broker.broker_definitions",

@@ -175,6 +175,10 @@ class Names:
         kept = select(OfficerName.id, OfficerName.name).where(OfficerName.id.in_(self._members))
         self._kept: dict[UUID | None, bytes] = dict(session.execute(kept).all())
 
+    def remaining_id(self, member_id: UUID) -> UUID:
+        """Return the id of the member that this one was merged into, or else the same id."""
+        return self._members[member_id].id if member_id in self._members else member_id
+
     def unit_of(self, member_id: UUID) -> str:
         return self._members[member_id].unit
 

@@ -77,7 +77,8 @@ def find_readers(session: Session, vault: Vault, typed: str) -> dict[str, Reader
         member_id, unit = names.remaining_id(UUID(who)), tree.get(code or "")
         reader = readers[str(member_id)]
         reader.subjects.add(who)
-        reader.roles.update(f"{role} in {unit.name if unit else code}" for role in roles.split())
+        place = unit.name if unit else code
+        reader.roles.update(f"{role} in {place}" for role in (roles or "").split())
         has_name = words and words <= typed_words(names.of_actor(UUID(who)) or "")
         if has_name or member_id in with_email or typed in (who, str(member_id)):
             matching.add(str(member_id))
@@ -122,7 +123,7 @@ def describe_people(
     for ids in in_chunks(sorted(readings), CHUNK_SIZE):
         for person_id, kind, encrypted in _find_people(session, ids):
             if encrypted and person_id not in rows:
-                details, read = vault.decrypt(encrypted), readings[person_id]
+                details, read = dict(vault.decrypt(encrypted)), readings[person_id]
                 rows[person_id] = [
                     kind,
                     *(details.get(name) for name in DETAILS),

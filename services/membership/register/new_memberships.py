@@ -261,7 +261,7 @@ def find_earlier_ids(
 
     Only ids that are in use are returned, so that no new member gets an id from an earlier key.
     """
-    found = {}
+    found: dict[int, UUID] = {}
     for earlier in vault.earlier():
         ids = [derive(earlier, each) for each in items]
         stored = set(session.scalars(select(Member.id).where(is_among(session, Member.id, ids))))

@@ -55,6 +55,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  access.connection_tokens_revoked.v1:
+    address: connection_tokens_revoked
+    title: access.connection_tokens_revoked.v1
+    description: Exchange `access.events`, routing key `connection_tokens_revoked`.
+    messages:
+      event:
+        $ref: '#/components/messages/access.connection_tokens_revoked.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: access.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   access.invitation_issued.v1:
     address: invitation_issued
     title: access.invitation_issued.v1
@@ -718,6 +735,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.lapses_counted.v1:
+    address: lapses_counted
+    title: membership.lapses_counted.v1
+    description: Exchange `membership.events`, routing key `lapses_counted`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.lapses_counted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.list_exported.v1:
     address: list_exported
     title: membership.list_exported.v1
@@ -929,6 +963,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/membership.merge_voided.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.opt_out_recorded.v1:
+    address: opt_out_recorded
+    title: membership.opt_out_recorded.v1
+    description: Exchange `membership.events`, routing key `opt_out_recorded`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.opt_out_recorded.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1228,6 +1279,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  membership.role_term_changed.v1:
+    address: role_term_changed
+    title: membership.role_term_changed.v1
+    description: Exchange `membership.events`, routing key `role_term_changed`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.role_term_changed.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   membership.role_voided.v1:
     address: role_voided
     title: membership.role_voided.v1
@@ -1286,6 +1354,23 @@ channels:
     messages:
       event:
         $ref: '#/components/messages/membership.signatures_counted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: membership.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  membership.subscription_requested.v1:
+    address: subscription_requested
+    title: membership.subscription_requested.v1
+    description: Exchange `membership.events`, routing key `subscription_requested`.
+    messages:
+      event:
+        $ref: '#/components/messages/membership.subscription_requested.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1639,6 +1724,19 @@ operations:
       $ref: '#/channels/access.connection_changed.v1'
     messages:
     - $ref: '#/channels/access.connection_changed.v1/messages/event'
+    tags:
+    - name: access
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  access.publishes.access.connection_tokens_revoked.v1:
+    action: send
+    channel:
+      $ref: '#/channels/access.connection_tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.connection_tokens_revoked.v1/messages/event'
     tags:
     - name: access
     bindings:
@@ -2153,6 +2251,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.lapses_counted.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.lapses_counted.v1'
+    messages:
+    - $ref: '#/channels/membership.lapses_counted.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.list_exported.v1:
     action: send
     channel:
@@ -2315,6 +2426,19 @@ operations:
       $ref: '#/channels/membership.merge_voided.v1'
     messages:
     - $ref: '#/channels/membership.merge_voided.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.opt_out_recorded.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.opt_out_recorded.v1'
+    messages:
+    - $ref: '#/channels/membership.opt_out_recorded.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2543,6 +2667,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  membership.publishes.membership.role_term_changed.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.role_term_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.role_term_changed.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   membership.publishes.membership.role_voided.v1:
     action: send
     channel:
@@ -2588,6 +2725,19 @@ operations:
       $ref: '#/channels/membership.signatures_counted.v1'
     messages:
     - $ref: '#/channels/membership.signatures_counted.v1/messages/event'
+    tags:
+    - name: membership
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  membership.publishes.membership.subscription_requested.v1:
+    action: send
+    channel:
+      $ref: '#/channels/membership.subscription_requested.v1'
+    messages:
+    - $ref: '#/channels/membership.subscription_requested.v1/messages/event'
     tags:
     - name: membership
     bindings:
@@ -2851,6 +3001,15 @@ operations:
     tags:
     - name: membership
     description: Reads `member_id`, `address_id`.
+  mail.report_connections.access.connection_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.connection_changed.v1'
+    messages:
+    - $ref: '#/channels/access.connection_changed.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `name`, `change`, `chair_ids`.
   membership.follow_connections.access.connection_changed.v1:
     action: receive
     channel:
@@ -2860,6 +3019,42 @@ operations:
     tags:
     - name: membership
     description: Reads `change_id`, `name`, `change`, `actor_id`.
+  campaign.revoke_connection_tokens.access.connection_tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.connection_tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.connection_tokens_revoked.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `name`, `revoked_at`.
+  mail.revoke_connection_tokens.access.connection_tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.connection_tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.connection_tokens_revoked.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `name`, `revoked_at`.
+  membership.revoke_connection_tokens.access.connection_tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.connection_tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.connection_tokens_revoked.v1/messages/event'
+    tags:
+    - name: membership
+    description: Reads `name`, `revoked_at`.
+  training.revoke_connection_tokens.access.connection_tokens_revoked.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/access.connection_tokens_revoked.v1'
+    messages:
+    - $ref: '#/channels/access.connection_tokens_revoked.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `name`, `revoked_at`.
   membership.follow_invitations.access.invitation_issued.v1:
     action: receive
     channel:
@@ -3184,6 +3379,15 @@ operations:
     tags:
     - name: access
     description: Reads `member_id`, `cause`.
+  campaign.follow_addresses.membership.address_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.address_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.address_changed.v1/messages/event'
+    tags:
+    - name: campaign
+    description: Reads `member_id`, `is_imposed`.
   mail.warn_former_addresses.membership.address_changed.v1:
     action: receive
     channel:
@@ -3238,6 +3442,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `key`, `reopened_on`.
+  metrics.count_others.membership.lapses_counted.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.lapses_counted.v1'
+    messages:
+    - $ref: '#/channels/membership.lapses_counted.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `year`, `unrenewed`, `lapsed`.
   mail.report_exports.membership.list_exported.v1:
     action: receive
     channel:
@@ -3521,6 +3734,15 @@ operations:
     tags:
     - name: training
     description: Reads `member_id`, `into_id`, `revision`.
+  mail.merge_and_erase_members.membership.opt_out_recorded.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.opt_out_recorded.v1'
+    messages:
+    - $ref: '#/channels/membership.opt_out_recorded.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `member_id`, `channel`, `recorded_at`.
   metrics.count_panel.membership.panel_answered.v1:
     action: receive
     channel:
@@ -3529,7 +3751,7 @@ operations:
     - $ref: '#/channels/membership.panel_answered.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `wave_id`, `participated`, `rewarding`, `voice_matters`, `influence_local`,
+    description: Reads `unit`, `wave_id`, `closed_on`, `participated`, `rewarding`, `voice_matters`, `influence_local`,
       `influence_regional`, `influence_national`.
   mail.invite_panel.membership.panel_sample_drawn.v1:
     action: receive
@@ -3701,7 +3923,7 @@ operations:
     - $ref: '#/channels/membership.role_ended.v1/messages/event'
     tags:
     - name: access
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `ended_on`.
   campaign.follow_boards.membership.role_ended.v1:
     action: receive
     channel:
@@ -3710,7 +3932,7 @@ operations:
     - $ref: '#/channels/membership.role_ended.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`, `sphere`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `ended_on`, `sphere`.
   metrics.count_roles.membership.role_ended.v1:
     action: receive
     channel:
@@ -3719,7 +3941,7 @@ operations:
     - $ref: '#/channels/membership.role_ended.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `ended_on`.
   training.follow_offices.membership.role_ended.v1:
     action: receive
     channel:
@@ -3728,7 +3950,7 @@ operations:
     - $ref: '#/channels/membership.role_ended.v1/messages/event'
     tags:
     - name: training
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `ended_on`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `ended_on`.
   access.sync_roles.membership.role_started.v1:
     action: receive
     channel:
@@ -3737,7 +3959,8 @@ operations:
     - $ref: '#/channels/membership.role_started.v1/messages/event'
     tags:
     - name: access
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `uninvited`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `started_on`, `veteran`,
+      `uninvited`.
   campaign.follow_boards.membership.role_started.v1:
     action: receive
     channel:
@@ -3746,7 +3969,8 @@ operations:
     - $ref: '#/channels/membership.role_started.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `sphere`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `started_on`, `veteran`,
+      `sphere`.
   metrics.count_roles.membership.role_started.v1:
     action: receive
     channel:
@@ -3755,8 +3979,8 @@ operations:
     - $ref: '#/channels/membership.role_started.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `first`,
-      `days_since_joined`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `started_on`, `veteran`,
+      `first`, `days_since_joined`.
   training.follow_offices.membership.role_started.v1:
     action: receive
     channel:
@@ -3765,7 +3989,25 @@ operations:
     - $ref: '#/channels/membership.role_started.v1/messages/event'
     tags:
     - name: training
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `started_on`, `veteran`.
+  metrics.count_roles.membership.role_term_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_term_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.role_term_changed.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `term_changes`.
+  training.follow_offices.membership.role_term_changed.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.role_term_changed.v1'
+    messages:
+    - $ref: '#/channels/membership.role_term_changed.v1/messages/event'
+    tags:
+    - name: training
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `term_changes`.
   access.sync_roles.membership.role_voided.v1:
     action: receive
     channel:
@@ -3774,7 +4016,7 @@ operations:
     - $ref: '#/channels/membership.role_voided.v1/messages/event'
     tags:
     - name: access
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`.
   campaign.follow_boards.membership.role_voided.v1:
     action: receive
     channel:
@@ -3783,7 +4025,7 @@ operations:
     - $ref: '#/channels/membership.role_voided.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `sphere`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `sphere`.
   metrics.count_roles.membership.role_voided.v1:
     action: receive
     channel:
@@ -3792,8 +4034,8 @@ operations:
     - $ref: '#/channels/membership.role_voided.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `started_on`, `veteran`, `first`,
-      `days_since_joined`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`, `started_on`, `veteran`,
+      `first`, `days_since_joined`.
   training.follow_offices.membership.role_voided.v1:
     action: receive
     channel:
@@ -3802,7 +4044,7 @@ operations:
     - $ref: '#/channels/membership.role_voided.v1/messages/event'
     tags:
     - name: training
-    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`.
+    description: Reads `role_id`, `member_id`, `unit`, `role`, `revision`, `elected`.
   metrics.count_segments.membership.segment_counted.v1:
     action: receive
     channel:
@@ -3830,6 +4072,15 @@ operations:
     tags:
     - name: metrics
     description: Reads `unit`, `counted_on`, `change`.
+  mail.confirm_subscriptions.membership.subscription_requested.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.subscription_requested.v1'
+    messages:
+    - $ref: '#/channels/membership.subscription_requested.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `prospect_id`.
   access.copy_units.membership.unit_changed.v1:
     action: receive
     channel:
@@ -3892,6 +4143,15 @@ operations:
     - $ref: '#/channels/membership.unit_merged.v1/messages/event'
     tags:
     - name: mail
+    description: Reads `code`, `into`, `merged_on`.
+  metrics.note_unit_merges.membership.unit_merged.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/membership.unit_merged.v1'
+    messages:
+    - $ref: '#/channels/membership.unit_merged.v1/messages/event'
+    tags:
+    - name: metrics
     description: Reads `code`, `into`, `merged_on`.
   training.hand_over_courses.membership.unit_merged.v1:
     action: receive
@@ -3964,7 +4224,7 @@ operations:
     - $ref: '#/channels/metrics.goal_status_changed.v1/messages/event'
     tags:
     - name: membership
-    description: Reads `unit`, `goal`, `year`, `status`.
+    description: Reads `unit`, `goal`, `year`, `status`, `carried_from`.
   membership.count_breakdowns.metrics.target_broken_down.v1:
     action: receive
     channel:
@@ -4183,7 +4443,7 @@ components:
     access.connection_changed.v1:
       name: access.connection_changed.v1
       title: connection_changed
-      summary: A system's access was granted, changed or revoked. `actor_id` is null for the operator.
+      summary: A system's access was granted, changed, suspended or revoked.
       contentType: application/json
       payload:
         allOf:
@@ -4216,6 +4476,45 @@ components:
             name: fee_system
             change: created
             actor_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            chair_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    access.connection_tokens_revoked.v1:
+      name: access.connection_tokens_revoked.v1
+      title: connection_tokens_revoked
+      summary: The tokens that a system got before `revoked_at` were revoked.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /access
+            type:
+              const: access.connection_tokens_revoked.v1
+            dataschema:
+              const: urn:samtal:access.connection_tokens_revoked.v1
+            data:
+              $ref: '#/components/schemas/access.connection_tokens_revoked.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /access
+          type: access.connection_tokens_revoked.v1
+          subject: connection/fee_system
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:access.connection_tokens_revoked.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            name: fee_system
+            revoked_at: '2026-05-01T16:20:31.482913Z'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     access.invitation_issued.v1:
@@ -5555,6 +5854,7 @@ components:
             change_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             had_address: false
+            is_imposed: false
             cause: edit
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
@@ -5736,6 +6036,44 @@ components:
             unit: '1280'
             key: planning.open_activity
             reopened_on: '2026-05-01'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.lapses_counted.v1:
+      name: membership.lapses_counted.v1
+      title: lapses_counted
+      summary: The number of a unit's own members who have not paid beyond `year` went up or down.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.lapses_counted.v1
+            dataschema:
+              const: urn:samtal:membership.lapses_counted.v1
+            data:
+              $ref: '#/components/schemas/membership.lapses_counted.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.lapses_counted.v1
+          subject: unit/1280
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.lapses_counted.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            unit: '1280'
+            year: 1
+            unrenewed: -1000000
+            lapsed: -1000000
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.list_exported.v1:
@@ -6258,6 +6596,43 @@ components:
             revision: 1
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.opt_out_recorded.v1:
+      name: membership.opt_out_recorded.v1
+      title: opt_out_recorded
+      summary: An officer or an imported file reported that a member wants no mail, or no calls.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.opt_out_recorded.v1
+            dataschema:
+              const: urn:samtal:membership.opt_out_recorded.v1
+            data:
+              $ref: '#/components/schemas/membership.opt_out_recorded.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.opt_out_recorded.v1
+          subject: member/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.opt_out_recorded.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            channel: mail
+            recorded_at: '2026-05-01T16:20:31.482913Z'
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.panel_answered.v1:
       name: membership.panel_answered.v1
       title: panel_answered
@@ -6288,6 +6663,7 @@ components:
           dataschema: urn:samtal:membership.panel_answered.v1
           data:
             wave_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            closed_on: '2026-05-01'
             unit: '1280'
             participated: false
             rewarding: 1
@@ -6853,6 +7229,7 @@ components:
             unit: '1280'
             role: elected_office
             sphere: party
+            elected: false
             ended_on: '2026-05-01'
             first: false
             days_since_joined: 0
@@ -6896,12 +7273,56 @@ components:
             unit: '1280'
             role: elected_office
             sphere: party
+            elected: false
             started_on: '2026-05-01'
             first: false
             days_since_joined: 0
             revision: 1
             uninvited: false
             veteran: false
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.role_term_changed.v1:
+      name: membership.role_term_changed.v1
+      title: role_term_changed
+      summary: The term of a member's role expired, or the member was re-elected after it had expired.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.role_term_changed.v1
+            dataschema:
+              const: urn:samtal:membership.role_term_changed.v1
+            data:
+              $ref: '#/components/schemas/membership.role_term_changed.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.role_term_changed.v1
+          subject: role/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.role_term_changed.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            role_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            role: elected_office
+            elected: false
+            term_changes:
+            - '2026-05-01'
+            - '1900-01-01'
+            revision: 1
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.role_voided.v1:
@@ -6941,6 +7362,7 @@ components:
             unit: '1280'
             role: elected_office
             sphere: party
+            elected: false
             started_on: '2026-05-01'
             first: false
             days_since_joined: 0
@@ -7057,6 +7479,41 @@ components:
             unit: '1280'
             counted_on: '2026-05-01'
             change: -1000000
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    membership.subscription_requested.v1:
+      name: membership.subscription_requested.v1
+      title: subscription_requested
+      summary: The public form asked for mailings to a prospect. It is no consent until they confirm it.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /membership
+            type:
+              const: membership.subscription_requested.v1
+            dataschema:
+              const: urn:samtal:membership.subscription_requested.v1
+            data:
+              $ref: '#/components/schemas/membership.subscription_requested.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /membership
+          type: membership.subscription_requested.v1
+          subject: prospect/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:membership.subscription_requested.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            prospect_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     membership.unit_changed.v1:
@@ -7257,6 +7714,7 @@ components:
             version: 1
             value: -9007199254740992.0
             target: 0.0
+            carried_from: 2000
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     metrics.target_broken_down.v1:
@@ -7918,7 +8376,9 @@ components:
       - address_id
     access.connection_changed.v1:
       title: access.connection_changed.v1
-      description: A system's access was granted, changed or revoked. `actor_id` is null for the operator.
+      description: A system's access was granted, changed, suspended or revoked. `actor_id` is null for
+        the operator, and for a suspension. `chair_ids` are the chairs to notify, because the connection
+        or its webhook has a new owner or is suspended.
       x-subject: connection/{name}
       type: object
       properties:
@@ -7937,15 +8397,40 @@ components:
           - created
           - changed
           - secret_replaced
+          - suspended
           - revoked
           description: This list may grow within the version. Accept values that you do not know.
         actor_id:
           type: string
           format: uuid
+        chair_ids:
+          type: array
+          items:
+            type: string
+            format: uuid
       required:
       - change_id
       - name
       - change
+      - chair_ids
+    access.connection_tokens_revoked.v1:
+      title: access.connection_tokens_revoked.v1
+      description: The tokens that a system got before `revoked_at` were revoked.
+      x-subject: connection/{name}
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 64
+          examples:
+          - fee_system
+        revoked_at:
+          type: string
+          format: date-time
+      required:
+      - name
+      - revoked_at
     access.invitation_issued.v1:
       title: access.invitation_issued.v1
       description: A member was invited to register a passkey for their roles in `unit` and below. If
@@ -9173,7 +9658,9 @@ components:
       description: A member's e-mail address was added, replaced or removed after the registration. A
         merge, or undoing one, publishes this event for both records. `had_address` is true if there is
         a former address to notify. If `cause` is `number_added` or `number_changed`, only the number
-        that identifies the member in single sign-on has changed.
+        that identifies the member in single sign-on has changed. `is_imposed` is true if the member did
+        not make the change, which may therefore let somebody else sign in as them. It is false for a
+        record that keeps its address through a merge.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -9184,6 +9671,8 @@ components:
           type: string
           format: uuid
         had_address:
+          type: boolean
+        is_imposed:
           type: boolean
         cause:
           type: string
@@ -9199,6 +9688,7 @@ components:
       - change_id
       - member_id
       - had_address
+      - is_imposed
       - cause
     membership.address_requested.v1:
       title: membership.address_requested.v1
@@ -9300,6 +9790,43 @@ components:
       - unit
       - key
       - reopened_on
+    membership.lapses_counted.v1:
+      title: membership.lapses_counted.v1
+      description: The number of a unit's own members who have not paid beyond `year` went up or down.
+        `unrenewed` is the change in the number of members whose departure will be dated in `year` unless
+        they pay. `lapsed` is the change in how many of those have passed the lapse period. The sum of
+        all events gives the current numbers, which follow the register within minutes.
+      x-subject: unit/{unit}
+      type: object
+      properties:
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        year:
+          type: integer
+          minimum: 1
+          maximum: 9999
+        unrenewed:
+          type: integer
+          minimum: -1000000
+          maximum: 1000000
+        lapsed:
+          type: integer
+          minimum: -1000000
+          maximum: 1000000
+      required:
+      - unit
+      - year
+      - unrenewed
+      - lapsed
     membership.list_exported.v1:
       title: membership.list_exported.v1
       description: Somebody exported a list of members in `unit`. `chair_ids` are the chairs to notify.
@@ -9880,19 +10407,46 @@ components:
       - member_id
       - into_id
       - revision
+    membership.opt_out_recorded.v1:
+      title: membership.opt_out_recorded.v1
+      description: An officer or an imported file reported that a member wants no mail, or no calls. A
+        choice that the member makes after `recorded_at` takes precedence.
+      x-subject: member/{member_id}
+      type: object
+      properties:
+        member_id:
+          type: string
+          format: uuid
+        channel:
+          type: string
+          enum:
+          - mail
+          - calls
+          description: This list may grow within the version. Accept values that you do not know.
+        recorded_at:
+          type: string
+          format: date-time
+      required:
+      - member_id
+      - channel
+      - recorded_at
     membership.panel_answered.v1:
       title: membership.panel_answered.v1
       description: A member answered the member survey. The event reveals neither the member nor the day.
-        Answers are published when the survey round closes, in groups of at least 10 per question. `unit`
-        is normally the member's district. It is the whole party if the district had so few invitations
-        or answers that a member could be identified. Grades range from 1 (not at all) to 5 (very much).
-        `rewarding` is only asked of members who took part in a local activity in the last 30 days.
+        Answers are published when the survey round closes, in groups of at least 10 per question. `closed_on`
+        is the round's last day, which is the same for all of its answers. `unit` is normally the member's
+        district. It is the whole party if the district had so few invitations or answers that a member
+        could be identified. Grades range from 1 (not at all) to 5 (very much). `rewarding` is only asked
+        of members who took part in a local activity in the last 30 days.
       x-subject: panel_wave/{wave_id}
       type: object
       properties:
         wave_id:
           type: string
           format: uuid
+        closed_on:
+          type: string
+          format: date
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -9928,6 +10482,7 @@ components:
           maximum: 5
       required:
       - wave_id
+      - closed_on
       - unit
       - participated
       - voice_matters
@@ -10285,6 +10840,8 @@ components:
           - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
+        elected:
+          type: boolean
         ended_on:
           type: string
           format: date
@@ -10312,7 +10869,8 @@ components:
         latest join date, and is omitted if they were imported or the date is unknown. `uninvited` is
         true if the member gets no invitation to sign in, because the role was imported or their e-mail
         address is shared. `veteran` is true for an imported role that may be over six months old, so
-        nobody knows whether the member was trained for it.
+        nobody knows whether the member was trained for it. `elected` is true for one of the party's own
+        roles that is filled by election. The role `elected_office` always is, and lacks the field.
       x-subject: role/{role_id}
       type: object
       properties:
@@ -10347,6 +10905,8 @@ components:
           - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
+        elected:
+          type: boolean
         started_on:
           type: string
           format: date
@@ -10371,6 +10931,57 @@ components:
       - role
       - started_on
       - first
+    membership.role_term_changed.v1:
+      title: membership.role_term_changed.v1
+      description: 'The term of a member''s role expired, or the member was re-elected after it had expired.
+        The member keeps the role and its access, but does not count as elected without a valid term.
+        `term_changes` lists all such days in order: the first day without a term, the first day of the
+        next term, and so on. The list only grows, so the longest is the latest. It also applies to later
+        revisions of the role.'
+      x-subject: role/{role_id}
+      type: object
+      properties:
+        role_id:
+          type: string
+          format: uuid
+        member_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        role:
+          type: string
+          minLength: 1
+          maxLength: 40
+          examples:
+          - elected_office
+          - mentor
+        elected:
+          type: boolean
+        term_changes:
+          type: array
+          items:
+            type: string
+            format: date
+        revision:
+          type: integer
+          minimum: 1
+          maximum: 9007199254740991
+      required:
+      - role_id
+      - member_id
+      - unit
+      - role
+      - term_changes
     membership.role_voided.v1:
       title: membership.role_voided.v1
       description: The earlier events about a member's role were wrong. Subscribers should undo its `role_started`
@@ -10410,6 +11021,8 @@ components:
           - off_board
           - public
           description: This list may grow within the version. Accept values that you do not know.
+        elected:
+          type: boolean
         started_on:
           type: string
           format: date
@@ -10522,6 +11135,18 @@ components:
       - unit
       - counted_on
       - change
+    membership.subscription_requested.v1:
+      title: membership.subscription_requested.v1
+      description: The public form asked for mailings to a prospect. It is no consent until they confirm
+        it.
+      x-subject: prospect/{prospect_id}
+      type: object
+      properties:
+        prospect_id:
+          type: string
+          format: uuid
+      required:
+      - prospect_id
     membership.unit_changed.v1:
       title: membership.unit_changed.v1
       description: A unit was renamed, moved, closed or reopened, effective from `valid_from`.
@@ -10718,7 +11343,8 @@ components:
       title: metrics.goal_status_changed.v1
       description: The status of a goal changed for the party, a district or a branch. Each change is
         published once, within about a minute. A status can also change just because time passes. Use
-        `version` to order events for the same goal, unit and year.
+        `version` to order events for the same goal, unit and year. `carried_from` is the earlier year
+        for which the target was set, if it has carried over.
       x-subject: goal/{goal}/{unit}/{year}
       type: object
       properties:
@@ -10754,6 +11380,10 @@ components:
           - no_target
           - no_baseline
           - not_started
+          - too_early
+          - not_measured
+          - no_clear_change
+          - too_close
           description: This list may grow within the version. Accept values that you do not know.
         previous:
           type: string
@@ -10765,6 +11395,10 @@ components:
           - no_target
           - no_baseline
           - not_started
+          - too_early
+          - not_measured
+          - no_clear_change
+          - too_close
           description: This list may grow within the version. Accept values that you do not know.
         version:
           type: integer
@@ -10776,6 +11410,10 @@ components:
         target:
           type: number
           minimum: 0.0
+        carried_from:
+          type: integer
+          minimum: 2000
+          maximum: 2100
       required:
       - goal
       - unit

@@ -71,8 +71,7 @@ function goalTable(label, view, rights, isDivided) {
     { label: t("targets.baseline"), cell: (goal) => amount(goal, goal.baseline, sourceOf(goal)), isNumber: true },
     { label: t("targets.target"), cell: targetCell, isNumber: true },
   ];
-  if (rights.hasLocal)
-    columns.push({ label: t("goals.local_target"), cell: localCell, isNumber: true });
+  if (rights.hasLocal) columns.push({ label: t("goals.local_target"), cell: localCell, isNumber: true });
   if (isDivided) columns.push({ label: t("targets.breakdown"), cell: dividedCell });
   if (rights.canEdit) columns.push({ cell: actions });
   return new Table({ label, key: (goal) => goal.key, empty: nothing, columns });

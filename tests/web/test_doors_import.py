@@ -2,6 +2,7 @@
 
 import io
 import json
+from pathlib import Path
 from typing import Any
 
 from playwright.sync_api import Browser, Page, expect
@@ -74,9 +75,10 @@ def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: Sy
     page.get_by_label("Vilket val?").fill("Valet")
     islands, other = [8340101, "Öarna", 1000, 800, 750, 300], ["08340102", "RT 90", 9, 8, 7, 6]
     for content, reason in (
-        (b"Kod;Namn", "slutar på .xlsx"),
-        (workbook(COLUMNS[:-1], islands), "har inte kolumnerna"),
-        (workbook(COLUMNS, islands, [*other[:-1], "många"]), "går inte ihop"),
+        (b"%PDF\0", "slutar på .xlsx"),
+        (workbook(COLUMNS[:-1], islands), "väntade sig en kolumn för: Röster på S"),
+        (workbook(COLUMNS, islands, [*other[:-1], "många"]), "hittade ”många”"),
+        (workbook(COLUMNS, islands, [*other[:-1], 8]), "går inte ihop"),
         (workbook(COLUMNS, islands), "ett annat val än gränserna. 1 distrikt"),
     ):
         send_file(page, content)
@@ -85,6 +87,31 @@ def test_bad_files_of_borders_and_results_are_explained(page: Page, embedded: Sy
     cells = row_of(page, "Valdistrikt", "Öarna").get_by_role("cell")
     expect(cells).to_contain_text(["80 %", "40 %", "80"])
     check(page)
+
+
+def test_results_need_no_mapping_or_one_that_is_remembered(page: Page, embedded: System) -> None:
+    files = Path(__file__).with_name("real_districts")
+    own = workbook([*COLUMNS[:-1], "Vi"], ["13150101", "Provby", 1000, 810, 800, 400])
+    cells = row_of(page, "Valdistrikt", "Provby").get_by_role("cell")
+    sign_in(page, embedded, "programme_officer", "1315")
+    page.goto("/doors/districts")
+    click(page, "Läs in gränser")
+    send_file(page, (files / "borders-2026.geojson").read_bytes())
+    for content, share, needs_mapping in (
+        ((files / "results-2022.xlsx").read_bytes(), "38 %", False),
+        (own, "50 %", True),
+        ((files / "results-2026.xlsx").read_bytes(), "38 %", False),
+        (own, "50 %", False),
+    ):
+        expect(page.get_by_role("dialog")).to_have_count(0)
+        click(page, "Läs in valresultat")
+        page.get_by_label("Vilket val?").fill("Valet")
+        choose_file(page, "Fil från Valmyndigheten", content)
+        if needs_mapping:
+            page.get_by_label("Vi", exact=True).select_option("party")
+            check(page)
+        page.get_by_role("dialog").get_by_role("button", name="Läs in", exact=True).click()
+        expect(cells).to_contain_text(["81 %", share])
 
 
 def test_district_without_addresses_shows_outline_and_no_total(
@@ -147,7 +174,7 @@ def test_addresses_divide_an_area_wholly_or_not_at_all(page: Page, embedded: Sys
         ("Ågatan 1\nÅgatan 2; 3; 1 2", "Rad 2 går inte att läsa"),
         ("Ågatan 1\n\någatan 1", "rad 3 står redan"),
         ("Ring 070-174 06 05; 1; 1\nÅgatan 2; 3; 2", "Rad 1: Skriv det utan telefonnummer"),
-        ("Storgatan 6, 12 lgh\nVillavägen 4-10", "2 rader ser ut som flera dörrar"),
+        ("Storgatan 6-8\nVillavägen 4-10", "2 rader ser ut som flera dörrar"),
     ):
         dialog.get_by_label("Adresser, en per rad").fill(text)
         click(dialog, "Skapa områden")

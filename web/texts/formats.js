@@ -101,5 +101,9 @@ export const compareTexts = new Intl.Collator(programme.languages[0], { numeric:
 export const languageName = (code, reader = locale) =>
   capitalise(new Intl.DisplayNames(reader, { type: "language" }).of(code) ?? code);
 
+/** `Tyskland` for `DE`. @param {string} code */
+export const countryName = (code, reader = locale) =>
+  new Intl.DisplayNames(reader, { type: "region" }).of(code) ?? code;
+
 /** @param {string} text */
 export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);

@@ -21,9 +21,10 @@
  * @property {Record<string, Role>} roles
  * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
  * @property {number} minimum_age The age from which people can join by themselves.
+ * @property {string[]} countries The codes of the countries in which a member can live.
  * @property {string[]} guides Their keys.
  * @property {boolean} has_map
- * @property {{source: string, code: string[], name: string[], eligible: string, voted: string, valid: string, party: string} | null} elections
+ * @property {({source: string} & Record<"code" | "name" | "eligible" | "voted" | "valid" | "party" | "category" | "votes", string[]>) | null} elections
  * @property {Translated[]} [built_in] Titles and other texts that the services store in the first language.
  * @property {{first_year: number, years: number}} term
  * @property {Record<string, {within_days: number | null, within_months: number | null}>} obligations

@@ -87,15 +87,22 @@ class Elections:
 
     `code` and `name` list the possible column names for an election district's code and name, and
     are also used for map files. Each district's code must begin with its branch's code.
+
+    `eligible`, `voted`, `valid` and `party` list the possible names of each figure. A name is
+    either a column's header or, in a file with one row per district and party, a value in the
+    `category` column. The figure is then in the `votes` column.
     """
 
     source: str
     code: list[str]
     name: list[str]
-    eligible: str
-    voted: str
-    valid: str
-    party: str
+    eligible: list[str]
+    voted: list[str]
+    valid: list[str]
+    party: Annotated[list[str], validate.Length(min=1)]
+    """The pages call the party by the first of these names."""
+    category: list[str] = field(default_factory=list)
+    votes: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -12,9 +12,9 @@ from infra.formats import csv
 from infra.http import Created, Raw, exports, route
 from infra.security.caller import Caller
 from infra.service.job import job
-from infra.validation.query_strings import Paging, UnitPageQuery
+from infra.validation.query_strings import Paging, UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
-from services.membership.importing import queries, sample, schemas, use_cases
+from services.membership.importing import column_mappings, queries, sample, schemas, use_cases
 from services.membership.importing.background import ImportRunner
 from services.membership.importing.models import Import
 from services.membership.importing.schemas import PART_BYTES, ImportResponse
@@ -63,6 +63,21 @@ class ReaderProvider(DependencyProvider):
 
 class ImportingEntrypoints(EntrypointsBase):
     import_reader = ReaderProvider()
+
+    @route("GET", "/column-mappings", "campaign:write")
+    def get_column_mappings(
+        self, session: Session, vault: Vault, query: UnitQuery
+    ) -> column_mappings.ColumnMappings:
+        """Read how a unit has mapped the columns of address lists, borders and election results."""
+        return column_mappings.read_mappings(session, vault, query.unit)
+
+    @route("PUT", "/column-mappings", "campaign:write")
+    def remember_column_mapping(
+        self, session: Session, vault: Vault, body: column_mappings.ColumnMappingRequest
+    ) -> column_mappings.ColumnMappings:
+        """Remember how a file's columns were mapped, to propose that for the unit's next file."""
+        column_mappings.store_mapping(session, vault, body)
+        return column_mappings.read_mappings(session, vault, body.unit)
 
     @route("POST", "/imports", FEES_SCOPE)
     def create_import(

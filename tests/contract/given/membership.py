@@ -648,6 +648,14 @@ EXAMPLES = {
         lambda _: {"texts": dict.fromkeys(("sv", "en"), "# GDPR\n{retention_periods}")},
         replay="harmless",
     ),
+    "membership PUT /column-mappings": Example(
+        lambda given: {
+            "unit": given.home,
+            "reader": "results",
+            "columns": [{"header": "Nr", "field": "code"}],
+        },
+        replay="harmless",
+    ),
     "membership PUT /joining/rule": Example(
         lambda _: {
             "needs_approval": False,

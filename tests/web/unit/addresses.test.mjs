@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import "./browser.mjs";
 
 // lit-html needs these while it loads.
 Object.assign(document, { createTreeWalker: () => ({}), createComment: () => ({}) });
-const { listAddresses, readAddressFile } = await import("../../../web/screens/campaign/import/address_file.js");
-const { divide, readAddresses } = await import("../../../web/screens/campaign/import/address_list.js");
+const { listAddresses, openAddresses } = await import("../../../web/screens/campaign/import/address_file.js");
+const { divide, planAreas, readAddresses } = await import("../../../web/screens/campaign/import/address_list.js");
 
 const ring = (from, to) => [0, 1, 2, 3, 0].map((corner) => [corner % 3 ? to : from, corner > 1 ? to : from]);
 const WITH_HOLE = [{ type: "Polygon", coordinates: [ring(0, 10), ring(4, 6)] }];
@@ -16,10 +17,13 @@ const address = (street, number, coordinates, tags = {}) => ({
 });
 const street = (name, length) => Array.from({ length }, (_, index) => `${name} ${index + 1}; ?`);
 const refusal = (pattern) => (error) => pattern.test(error.fields.file);
+const readList = async (content, borders = [], remembered = []) =>
+  listAddresses(await openAddresses(new File([content], "file"), remembered), borders);
+const readMap = (features, borders) => readList(JSON.stringify({ features }), borders);
 
 test("lines that look like several doors are doubtful", () => {
   const isDoubtful = (line) => readAddresses(line)[0].isDoubtful;
-  const several = ["Storgatan 6, 12 lgh", "Villavägen 4-10", "Villavägen 4, 6, 8", "Ågatan 4 A–C", "Villavägen"];
+  const several = ["Villavägen 4-10", "Villavägen 4, 6, 8", "Ågatan 4 A–C", "Villavägen"];
   const clear = ["Ågatan 4", "Ågatan 14 B", "Ågatan 4, Lund", "2 Quay Road", "Ågatan 8 lgh 1101", "Ågatan 4-6; 2; 2"];
   assert.deepEqual([...several, ...clear, "Ågatan 4-6; ?", "Ågatan 4,3,2"].filter(isDoubtful), several);
 });
@@ -31,7 +35,7 @@ test("only long streets are divided, and evenly", () => {
   assert.deepEqual(initials, ["ÅÅBBB", "LLLL", "LLLL", "GGGGG"]);
 });
 
-test("addresses within the border are listed by street and number", () => {
+test("addresses within the border are listed by street and number", async () => {
   const features = [
     address("Ågatan", "10", [1, 1]),
     address("Fjärrgatan", "1;3", [9, 9]),
@@ -48,13 +52,78 @@ test("addresses within the border are listed by street and number", () => {
   ];
   const lines = ["Ågatan 2B; ?", "ÅGATAN 4–8; ?", "Ågatan 10; ?", "Närgatan 1; 1; 1", "Närgatan 2; ?"];
   lines.push("Fjärrgatan 1; ?", "Fjärrgatan 3; ?");
-  assert.deepEqual(listAddresses(features, WITH_HOLE), { list: lines.join("\n"), streetless: 1 });
+  assert.deepEqual(await readMap(features, WITH_HOLE), { list: lines.join("\n"), streetless: 1, duplicates: 1 });
 });
 
 test("unusable files of addresses are refused with the reason", async () => {
   const country = Array.from({ length: 5001 }, (_, number) => address("Ågatan", number, [20, 20]));
-  assert.throws(() => listAddresses(country, WITH_HOLE), refusal(/^Ingen av filens adresser/));
-  assert.throws(() => listAddresses(country, []), refusal(/för många på en gång/));
-  assert.throws(() => listAddresses([{ properties: { name: "Byn" } }], []), refusal(/addr:street/));
-  await assert.rejects(readAddressFile({ size: 400e6 }, WITH_HOLE), refusal(/större än 100 MB/));
+  await assert.rejects(readMap(country, WITH_HOLE), refusal(/^Ingen av filens adresser/));
+  await assert.rejects(readMap(country, []), refusal(/för många på en gång/));
+  await assert.rejects(readMap([{ properties: { name: "Byn" } }], []), refusal(/addr:street.*kolumner: name\./));
+  await assert.rejects(openAddresses({ size: 400e6 }, []), refusal(/större än 100 MB/));
+});
+
+test("a line's number of flats is read", () => {
+  const listed = readAddresses("Sagogatan 6, 12 lgh\nSagogatan 8 (70 lägenheter)");
+  assert.deepEqual(
+    listed.map(({ entrance, isDoubtful }) => [entrance, isDoubtful]),
+    [
+      [{ label: "Sagogatan 6", floors: 1, doors: 12 }, false],
+      [{ label: "Sagogatan 8", floors: 2, doors_by_floor: [50, 20] }, false],
+    ],
+  );
+});
+
+test("an uncounted address does not share an area that is reported door by door", () => {
+  const listed = readAddresses("Ågatan 1\nÅgatan 2; ?\nÅgatan 3");
+  const lines = (isByDoor) =>
+    planAreas(listed, { doors: 60, addresses: 40 }, isByDoor).map((area) => area.map(({ line }) => line));
+  assert.deepEqual([lines(true), lines(false)], [[[1, 3], [2]], [[1, 2, 3]]]);
+});
+
+test("two villages with the same street keep all their addresses", async () => {
+  const content = readFileSync(new URL("../real_districts/osm-two-villages.geojson", import.meta.url));
+  const lines = ["Västby", "Östby"].flatMap((town) => [1, 2, 3].map((number) => `Skolvägen ${number}, ${town}; 1; 1`));
+  assert.deepEqual(await readList(content), { list: lines.join("\n"), streetless: 0, duplicates: 0 });
+});
+
+test("postcodes, villages and distant points tell homes apart", async () => {
+  const features = [
+    address("Ågatan", "1", [1, 1], { "addr:postcode": "314 31" }),
+    address("Ågatan", "1", [1, 1], { "addr:postcode": "31431" }),
+    address("Ågatan", "1", [1, 1], { "addr:postcode": "31441" }),
+    address("Ågatan", "2", [1, 1]),
+    address("Ågatan", "2", [1, 1.1]),
+    address(undefined, "3;4", [2, 2], { "addr:place": "Ryd" }),
+  ];
+  const { list, duplicates } = await readMap(features, []);
+  const labels = ["Ågatan 1, 314 31", "Ågatan 1, 31441", "Ågatan 2", "Ågatan 2 (II)", "Ryd 3", "Ryd 4"];
+  assert.deepEqual([readAddresses(list).map(({ entrance }) => entrance.label), duplicates], [labels, 1]);
+});
+
+test("tables of addresses are read by their headers", async () => {
+  const rows = [
+    "Namn;Postort;Adressområde;Nummer;Littera;Lägenhetsnummer",
+    "Siv;Ryd;Ågatan;4;B;1101",
+    "Bo;Ryd;Ågatan;4;B;1101",
+    "Al;Ås;Ågatan;4;B;",
+  ];
+  const list = "Ågatan 4B, Ryd lgh 1101\nÅgatan 4B, Ås";
+  assert.deepEqual(await readList(rows.join("\r\n")), { list, streetless: 0, duplicates: 1 });
+  assert.equal((await readList('LON,NUMBER,STREET,CITY\n1.5,7,"Quay Road",Cork\n')).list, "Quay Road 7");
+});
+
+test("lists without a header keep their lines", async () => {
+  for (const list of ["Ågatan 4, 6, 8\nÅgatan 10", "Ågatan 1; 2; 1 3\nÅgatan 2; ?\nÅgatan 3"])
+    assert.equal((await readList(list)).list, list);
+});
+
+test("unknown headers are named, and read once they are remembered", async () => {
+  const content = "Väg;Plats\nÅgatan;4";
+  await assert.rejects(readList(content), refusal(/kolumn för: Gata.*kolumner: Väg, Plats\./));
+  const remembered = [
+    { header: "Väg", field: "street" },
+    { header: "Plats", field: "number" },
+  ];
+  assert.equal((await readList(content, [], remembered)).list, "Ågatan 4");
 });

@@ -5,7 +5,7 @@ import { t } from "../../texts/app/index.js";
 /** @typedef {Campaign["Entrance"]} Entrance */
 
 const MAX_FLOORS = 50;
-const MAX_DOORS = 50;
+export const MAX_DOORS = 50;
 
 /** 0 if they are unknown. @param {Entrance} entrance */
 export const countDoors = ({ floors, doors, doors_by_floor }) =>

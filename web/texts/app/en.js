@@ -4,7 +4,6 @@ export default {
   "addresses.all_known": "All these addresses are already in an area.",
   "addresses.answer.one": "Each such line is a single door",
   "addresses.answer.unknown": "I don't know how many doors there are",
-  "addresses.bad_file": "Choose GeoJSON, or a text file of at most 1 MB. Save a spreadsheet as CSV, or paste its rows.",
   "addresses.bad_line":
     "Line {line} can't be read: “{text}”. Write address; floors; doors per floor, with at most 50 floors and 50 doors on each.",
   "addresses.create": "Create areas",
@@ -15,11 +14,12 @@ export default {
   },
   "addresses.doubtful_hint":
     "If you know the number, write a line for each building, with floors and doors as in the examples.",
+  "addresses.duplicates_hint": "If a column that is left out tells them apart, choose what that column holds.",
   "addresses.example.unknown": "an unknown number of doors",
   "addresses.export":
     "Choose Export and GeoJSON there, then choose the file here. Only addresses within the border are read. © OpenStreetMap contributors.",
   "addresses.file": "Take the list from a file",
-  "addresses.file_hint": "A text file, or GeoJSON from OpenStreetMap.",
+  "addresses.file_hint": "An Excel, CSV or text file, or GeoJSON such as OpenStreetMap's.",
   "addresses.known": {
     one: "{count} address was in an area already, and was left out.",
     other: "{count} addresses were in areas already, and were left out.",
@@ -39,10 +39,10 @@ export default {
   "addresses.missing":
     "Without addresses, the volunteer sees only the area's name and border. With a list, you can also divide the area.",
   "addresses.name_hint": "Several areas are numbered.",
-  "addresses.no_door_by_door":
-    "While an address has no number of doors, volunteers see only the addresses. Import the counted ones separately to report them door by door.",
-  "addresses.no_tags":
-    "The file has no addresses. Each point needs addr:street and addr:housenumber, as in OpenStreetMap.",
+  "addresses.no_door_by_door": "Without numbers of doors, the volunteers see only the addresses.",
+  "addresses.partly_by_door":
+    "Addresses with an unknown number of doors get areas of their own, where the volunteers see only the addresses.",
+  "addresses.no_tags": "No row has a street and a house number. Check which columns are chosen for them.",
   "addresses.none": "Write at least one address.",
   "addresses.none_inside":
     "None of the file's addresses ({count}) lies within the border. Get a file for the right place, in degrees, or type the addresses.",
@@ -217,7 +217,6 @@ export default {
     "The membership starts today and cannot be undone here. Only the keeper of the register can end it.",
   "calls.registered": "{name} is a member.",
   "calls.name_invalid": "Write a name.",
-  "calls.phone_invalid": "Write the number with its area code, such as 040-123 45.",
   "calls.saved": "Saved for {name}.",
   "calls.saved_partly": "Only a part was saved for {name}.",
   "calls.removed": "Removed for {name}: {what}.",
@@ -548,6 +547,7 @@ export default {
     "The districts cannot be imported. Use the file as it was published, with borders in {projection} or degrees.",
   "districts.bad_results": "The file's figures do not add up. Use the file with numbers of votes, as it was published.",
   "districts.begin": "Where to begin",
+  "districts.category": "The row's party or category",
   "districts.choose": "Choose",
   "districts.choose_branch": "Election districts are imported for one {branch.one} at a time. Switch unit in the menu.",
   "districts.created": {
@@ -569,17 +569,19 @@ export default {
   "districts.next":
     "With addresses, the district is cut into areas for a canvass. Without them, the volunteer sees only the border.",
   "districts.no_border": "No border",
-  "districts.no_columns":
-    "The file lacks the columns {columns}. Get the results by election district from {source}, for the same election as the borders.",
   "districts.no_districts":
     "The file has no election districts with a code and a name. Use the file from {source} as it is.",
+  "districts.twice": "The file has rows that disagree about {name} ({code}). Use a file that has only one election.",
+  "districts.no_count":
+    "For {name}, Samtal expected a whole number under “{field}”, but found “{found}”. Choose another column, or correct the file.",
+  "districts.no_category":
+    "Samtal expected rows for {expected}, but found only these parties and categories: {found}. Choose a column that has the figure, or rename the rows in the file.",
   "districts.no_results":
     "Import the election's results to see the turnout and get a suggestion. You can also choose a district at once.",
   "districts.none_here":
-    "The file has no election districts in {name}. Download the file for your county or the whole country.",
+    "The file has no election districts in {name}. Their codes begin with {code}, but the file has codes such as {found}. Download the file for your county or the whole country.",
   "districts.not_geojson":
     "The file is not GeoJSON. Unpack the zip file, and choose the file that ends in .json or .geojson.",
-  "districts.not_workbook": "The file cannot be read. Choose the Excel file that ends in .xlsx.",
   "districts.other_election":
     "The file seems to be of another election than the borders. They differ in {count} of the districts, such as {name}. Import borders and results of one election.",
   "districts.outlined": {
@@ -593,7 +595,7 @@ export default {
   "districts.replaces":
     "The file replaces the districts. If it has other districts, the results go too. Your areas stay.",
   "districts.results_hint":
-    "The Excel file with final results by election district, of the same election as the borders.",
+    "The Excel or CSV file with final results by election district, of the same election as the borders.",
   "districts.results_read": {
     one: "The results of {count} district were imported.",
     other: "The results of {count} districts were imported.",
@@ -1308,6 +1310,32 @@ export default {
   "import.skip": "Do not import",
   "import.repeated": "“{field}” is already chosen for another column. Choose something else for one of them.",
   "import.no_key": "At least one column must show whom a row is about: {fields}.",
+  "columns.title": "Columns: {used} of {all} are read",
+  "columns.missing":
+    "Samtal expected a column for: {expected}. The file has these columns: {found}. Choose below what each column holds.",
+  "columns.not_a_table":
+    "The file is empty, or in a format that cannot be read. Choose a file that ends in .xlsx or .csv.",
+  "columns.duplicates": {
+    one: "{count} row repeats another, and was taken as a duplicate.",
+    other: "{count} rows repeat others, and were taken as duplicates.",
+  },
+  "columns.unnamed": "Column {number}",
+  "columns.code": "Code",
+  "columns.name": "Name",
+  "columns.voted": "Votes cast",
+  "columns.valid": "Valid votes",
+  "columns.party": "Votes for {party}",
+  "columns.votes": "The row's number of votes",
+  "columns.street": "Street, or street and number",
+  "columns.number": "House number",
+  "columns.letter": "Letter after the number",
+  "columns.flat": "Flat",
+  "columns.town": "Town",
+  "columns.postcode": "Postcode",
+  "columns.other": "Other part of the address",
+  "columns.village": "Village or farm",
+  "columns.floors": "Floors",
+  "columns.doors": "Doors per floor",
   "import.preview": "Preview the result",
   "import.nothing_yet": "Nothing is saved yet.",
   "import.no_changes": "The file changes nothing in the register",
@@ -1390,6 +1418,7 @@ export default {
   "import.field.street": "Street address",
   "import.field.postal_code": "Postal code",
   "import.field.city": "Town",
+  "import.field.country": "Country",
   "import.field.language": "Language",
   "import.field.unit": "{Branch.place} or unit",
   "import.field.joined_on": "Joining day",
@@ -1851,6 +1880,12 @@ export default {
   "me.contacts.title": "Your contacts",
   "me.contact": "About me",
   "me.correct": "Have you changed your name or moved to another {branch.place}? Contact your {branch.one}.",
+  "me.transfer.offer":
+    "You now live in {town}, and still belong to {unit}. Would you rather be a member where you live?",
+  "me.transfer.ask": "Ask for a transfer by e-mail to {email}",
+  "me.transfer.contacts": "Ask one of your contacts for a transfer",
+  "me.transfer.subject": "Transfer of my membership",
+  "me.transfer.mail": "Hello! I am a member in {unit}, and have moved to {town}. Please transfer my membership there.",
   "me.duplicate": "This cannot be saved here. Contact your {branch.one}, and they will help you.",
   "me.email": "E-mail",
   "me.end": "Sign out there",
@@ -2614,6 +2649,7 @@ export default {
   "person.postal_code": "Postcode",
   "person.postal_code_invalid": "Enter a postcode of at most 12 characters.",
   "person.city": "Town",
+  "person.country": "Country",
   "person.email_hint": "The old address is told about a change.",
   "person.language": "Language",
   "person.personal_number": "Personal number",

@@ -4,8 +4,6 @@ export default {
   "addresses.all_known": "Alla adresser finns redan i ett område.",
   "addresses.answer.one": "Varje sådan rad är en enda dörr",
   "addresses.answer.unknown": "Jag vet inte hur många dörrar det är",
-  "addresses.bad_file":
-    "Välj GeoJSON, eller en textfil på högst 1 MB. Spara ett kalkylblad som CSV, eller klistra in dess rader.",
   "addresses.bad_line":
     "Rad {line} går inte att läsa: ”{text}”. Skriv adress; våningar; dörrar per våning, med högst 50 våningar och 50 dörrar på varje.",
   "addresses.create": "Skapa områden",
@@ -15,11 +13,12 @@ export default {
     other: "{count} rader ser ut som flera dörrar. Hur är det?",
   },
   "addresses.doubtful_hint": "Vet du antalet? Skriv en rad per hus, med våningar och dörrar som i exemplen.",
+  "addresses.duplicates_hint": "Om en kolumn som inte läses skiljer dem åt, välj vad den kolumnen innehåller.",
   "addresses.example.unknown": "okänt antal dörrar",
   "addresses.export":
     "Välj Export och GeoJSON där, och välj sedan filen här. Bara adresser innanför gränsen läses in. © OpenStreetMaps bidragsgivare.",
   "addresses.file": "Hämta listan från en fil",
-  "addresses.file_hint": "En textfil, eller GeoJSON från OpenStreetMap.",
+  "addresses.file_hint": "En Excel-, CSV- eller textfil, eller GeoJSON från till exempel OpenStreetMap.",
   "addresses.known": {
     one: "{count} adress fanns redan i ett område och togs inte med.",
     other: "{count} adresser fanns redan i områden och togs inte med.",
@@ -39,10 +38,9 @@ export default {
   "addresses.missing":
     "Utan adresser ser volontären bara områdets namn och gräns. Med en lista kan du också dela upp området.",
   "addresses.name_hint": "Blir det flera områden numreras de.",
-  "addresses.no_door_by_door":
-    "När en adress saknar antal dörrar ser volontärerna bara adresserna. Läs in de räknade för sig, om de ska rapporteras dörr för dörr.",
-  "addresses.no_tags":
-    "Filen har inga adresser. Varje punkt behöver addr:street och addr:housenumber, som i OpenStreetMap.",
+  "addresses.no_door_by_door": "Utan antal dörrar ser volontärerna bara adresserna.",
+  "addresses.partly_by_door": "Adresser med okänt antal dörrar får egna områden, där volontärerna bara ser adresserna.",
+  "addresses.no_tags": "Ingen rad har gata och nummer. Kontrollera vilka kolumner som är valda för dem.",
   "addresses.none": "Skriv minst en adress.",
   "addresses.none_inside":
     "Ingen av filens adresser ({count}) ligger innanför gränsen. Hämta en fil för rätt plats, i grader, eller skriv adresserna.",
@@ -216,7 +214,6 @@ export default {
     "Medlemskapet börjar i dag och går inte att ångra här. Bara den som sköter medlemsregistret kan avsluta det.",
   "calls.registered": "{name} är medlem.",
   "calls.name_invalid": "Skriv ett namn.",
-  "calls.phone_invalid": "Skriv numret med riktnummer, till exempel 040-123 45.",
   "calls.saved": "Sparat för {name}.",
   "calls.saved_partly": "Bara en del sparades för {name}.",
   "calls.removed": "Borttaget för {name}: {what}.",
@@ -546,6 +543,7 @@ export default {
     "Distrikten går inte att läsa in. Använd filen som den publicerades, med gränser i {projection} eller grader.",
   "districts.bad_results": "Filens röstetal går inte ihop. Använd filen med antal röster, som den publicerades.",
   "districts.begin": "Var ska ni börja?",
+  "districts.category": "Radens parti eller kategori",
   "districts.choose": "Välj",
   "districts.choose_branch": "Valdistrikt läses in för {branch.a} i taget. Byt enhet i menyn.",
   "districts.created": { one: "{count} valdistrikt är inläst.", other: "{count} valdistrikt är inlästa." },
@@ -563,15 +561,18 @@ export default {
   "districts.measure.turnout": "Valdeltagande",
   "districts.next": "Med adresser delas distriktet upp i områden för en kväll. Utan dem ser volontären bara gränsen.",
   "districts.no_border": "Gräns saknas",
-  "districts.no_columns":
-    "Filen har inte kolumnerna {columns}. Hämta resultatet per valdistrikt hos {source}, för samma val som gränserna.",
   "districts.no_districts": "Filen har inga valdistrikt med kod och namn. Använd filen från {source} som den är.",
+  "districts.twice": "Filen har rader som säger olika om {name} ({code}). Använd en fil som bara har ett val.",
+  "districts.no_count":
+    "För {name} väntade sig Samtal ett heltal under ”{field}”, men hittade ”{found}”. Välj en annan kolumn, eller rätta filen.",
+  "districts.no_category":
+    "Samtal väntade sig rader för {expected}, men hittade bara dessa partier och kategorier: {found}. Välj en kolumn som har siffran, eller byt namn på raderna i filen.",
   "districts.no_results":
     "Läs in valresultatet, så ser du valdeltagandet och får ett förslag. Du kan också välja ett distrikt direkt.",
-  "districts.none_here": "Filen har inga valdistrikt i {name}. Hämta filen för ert län eller för hela landet.",
+  "districts.none_here":
+    "Filen har inga valdistrikt i {name}. Deras koder börjar med {code}, men filen har koder som {found}. Hämta filen för ert län eller för hela landet.",
   "districts.not_geojson":
     "Filen är inte GeoJSON. Packa upp zip-filen, och välj filen som slutar på .json eller .geojson.",
-  "districts.not_workbook": "Filen går inte att läsa. Välj Excelfilen som slutar på .xlsx.",
   "districts.other_election":
     "Filen verkar gälla ett annat val än gränserna. {count} distrikt stämmer inte, till exempel {name}. Läs in gränser och resultat från samma val.",
   "districts.outlined": {
@@ -584,7 +585,8 @@ export default {
   "districts.refused": "För {count} av dem gick gränsen inte att använda.",
   "districts.replaces":
     "Filen ersätter distrikten. Har den andra distrikt försvinner valresultatet också. Era områden finns kvar.",
-  "districts.results_hint": "Excelfilen med slutligt resultat per valdistrikt, från samma val som gränserna.",
+  "districts.results_hint":
+    "Excel- eller CSV-filen med slutligt resultat per valdistrikt, från samma val som gränserna.",
   "districts.results_read": {
     one: "Resultatet för {count} distrikt är inläst.",
     other: "Resultatet för {count} distrikt är inläst.",
@@ -1303,6 +1305,32 @@ export default {
   "import.skip": "Läs inte in",
   "import.repeated": "”{field}” är redan valt för en annan kolumn. Välj något annat för en av dem.",
   "import.no_key": "Minst en kolumn måste visa vem raden gäller: {fields}.",
+  "columns.title": "Kolumner: {used} av {all} läses",
+  "columns.missing":
+    "Samtal väntade sig en kolumn för: {expected}. Filen har dessa kolumner: {found}. Välj nedan vad varje kolumn innehåller.",
+  "columns.not_a_table":
+    "Filen är tom, eller har ett format som inte går att läsa. Välj en fil som slutar på .xlsx eller .csv.",
+  "columns.duplicates": {
+    one: "{count} rad upprepar en annan och räknades som dubblett.",
+    other: "{count} rader upprepar andra och räknades som dubbletter.",
+  },
+  "columns.unnamed": "Kolumn {number}",
+  "columns.code": "Kod",
+  "columns.name": "Namn",
+  "columns.voted": "Avgivna röster",
+  "columns.valid": "Giltiga röster",
+  "columns.party": "Röster på {party}",
+  "columns.votes": "Radens antal röster",
+  "columns.street": "Gata, eller gata och nummer",
+  "columns.number": "Gatunummer",
+  "columns.letter": "Bokstav efter numret",
+  "columns.flat": "Lägenhet",
+  "columns.town": "Ort",
+  "columns.postcode": "Postnummer",
+  "columns.other": "Annan del av adressen",
+  "columns.village": "By eller gård",
+  "columns.floors": "Våningar",
+  "columns.doors": "Dörrar per våning",
   "import.preview": "Granska resultatet",
   "import.nothing_yet": "Ingenting är sparat än.",
   "import.no_changes": "Filen ändrar ingenting i registret",
@@ -1385,6 +1413,7 @@ export default {
   "import.field.street": "Gatuadress",
   "import.field.postal_code": "Postnummer",
   "import.field.city": "Postort",
+  "import.field.country": "Land",
   "import.field.language": "Språk",
   "import.field.unit": "{Branch.place} eller enhet",
   "import.field.joined_on": "Inträdesdag",
@@ -1848,6 +1877,11 @@ export default {
   "me.contacts.title": "Dina kontakter",
   "me.contact": "Om mig",
   "me.correct": "Har du bytt namn eller {branch.place}? Kontakta {branch.the}.",
+  "me.transfer.offer": "Du bor nu i {town} och tillhör fortfarande {unit}. Vill du hellre vara medlem där du bor?",
+  "me.transfer.ask": "Be om att bli överflyttad i ett mejl till {email}",
+  "me.transfer.contacts": "Be någon av dina kontakter om att bli överflyttad",
+  "me.transfer.subject": "Överflyttning av mitt medlemskap",
+  "me.transfer.mail": "Hej! Jag är medlem i {unit} och har flyttat till {town}. Flytta gärna mitt medlemskap dit.",
   "me.duplicate": "Det går inte att spara här. Kontakta {branch.the}, så hjälper de dig.",
   "me.email": "E-post",
   "me.end": "Logga ut där",
@@ -2220,7 +2254,7 @@ export default {
   "members.personal_number": "Personnummer",
   "members.invalid.email": "Skriv en adress som namn@example.org.",
   "members.invalid.phone": "Skriv numret med riktnummer, som {example}.",
-  "members.invalid.personal_number": "Skriv det som ÅÅÅÅMMDD-NNNN, och kontrollera siffrorna.",
+  "members.invalid.personal_number": "Skriv hela numret, och kontrollera siffrorna.",
   "members.invalid.unit": "En medlem hör till {branch.a} eller en enhet där. Avbryt, och välj en sådan.",
   "members.source.recruiter": "En värvare",
   "members.source.conversation": "Ett samtal",
@@ -2596,12 +2630,13 @@ export default {
   "person.address": "Adress",
   "person.street": "Gatuadress",
   "person.postal_code": "Postnummer",
-  "person.postal_code_invalid": "Skriv postnumret, till exempel 603 00.",
+  "person.postal_code_invalid": "Skriv ett postnummer med högst 12 tecken.",
   "person.city": "Ort",
+  "person.country": "Land",
   "person.email_hint": "Den gamla adressen får veta att den har bytts.",
   "person.language": "Språk",
   "person.personal_number": "Personnummer",
-  "person.personal_number_invalid": "Skriv tolv siffror som stämmer med kontrollsiffran och födelsedagen.",
+  "person.personal_number_invalid": "Skriv hela numret. Det måste stämma med kontrollsiffran och födelsedagen.",
   "person.show": "Visa",
   "person.hide": "Dölj",
   "person.birth_date": "Födelsedag",

@@ -109,6 +109,7 @@ export default {
   "label.changed_on": "Changed on",
   "label.choice": "Choice",
   "label.city": "City",
+  "label.country": "Country",
   "label.competences": "Competences",
   "label.completed_on": "Completed",
   "label.confirmed": "Confirmed",

@@ -109,6 +109,7 @@ export default {
   "label.changed_on": "Ändrad den",
   "label.choice": "Val",
   "label.city": "Ort",
+  "label.country": "Land",
   "label.competences": "Kunskaper",
   "label.completed_on": "Genomförd",
   "label.confirmed": "Bekräftad",

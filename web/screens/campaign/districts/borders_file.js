@@ -1,8 +1,10 @@
 /** Reads a file of election districts, and picks out a branch's. */
 
+/** @import { Layout, Remembered, Table } from "../import/tables.js" */
 import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
 import { programme } from "../../../texts/programme.js";
+import { cellReader, featureTable, listSome } from "../import/tables.js";
 import { readFeatures } from "../import/text_files.js";
 
 /** @typedef {{code: string, name: string}} Branch */
@@ -12,23 +14,11 @@ const MAX_MEGABYTES = 300;
 /** The route is absent without it. */
 export const elections = /** @type {NonNullable<typeof programme.elections>} */ (programme.elections);
 
-/** @param {string} name */
-const plain = (name) => name.toLowerCase().replace(/[\s_]/g, "");
-
-/**
- * Whether a column or property has one of the programme's names.
- * @param {string[]} names
- */
-export const isNamed = (names) => (/** @type {string} */ name) => names.some((each) => plain(each) === plain(name));
-
-/**
- * @param {any} feature
- * @param {string[]} names
- */
-function property(feature, names) {
-  const key = Object.keys(feature?.properties ?? {}).find(isNamed(names));
-  return key ? String(feature.properties[key] ?? "").trim() : "";
-}
+/** @type {Layout} */
+export const BORDERS = {
+  code: { label: t("columns.code"), names: elections.code },
+  name: { label: t("columns.name"), names: elections.name },
+};
 
 /**
  * Returns the districts whose codes begin with the branch's. Raises Invalid if there are none.
@@ -43,20 +33,30 @@ export function pickOwn(districts, branch) {
     .map((district) => (hasLostZero(district.code) ? { ...district, code: `0${district.code}` } : district))
     .filter(({ code }) => code.startsWith(branch.code));
   if (own.length) return own;
-  throw new Invalid({ file: t("districts.none_here", { name: branch.name }) });
+  const found = listSome(districts.slice(0, 3).map(({ code }) => code));
+  throw new Invalid({ file: t("districts.none_here", { name: branch.name, code: branch.code, found }) });
 }
 
 /**
  * @param {File} file
- * @param {Branch} branch
- * @returns {Promise<Campaign["DistrictFeature"][]>}
+ * @param {Remembered} remembered
  */
-export async function readBorders(file, branch) {
+export async function openBorders(file, remembered) {
   if (file.size > MAX_MEGABYTES * 1e6) throw new Invalid({ file: t("districts.too_large", { limit: MAX_MEGABYTES }) });
+  return featureTable(await readFeatures(file), BORDERS, remembered);
+}
+
+/**
+ * @param {Table} table
+ * @param {Branch} branch
+ * @returns {Campaign["DistrictFeature"][]}
+ */
+export function readBorders(table, branch) {
+  const cell = cellReader(table, BORDERS, ["code", "name"]);
   const districts = [];
-  for (const feature of await readFeatures(file)) {
-    const [code, name] = [property(feature, elections.code), property(feature, elections.name)];
-    const { type, coordinates } = feature?.geometry ?? {};
+  for (const [index, row] of table.rows.entries()) {
+    const [code, name] = [cell(row, "code"), cell(row, "name")];
+    const { type, coordinates } = table.features?.[index]?.geometry ?? {};
     if (code && name && coordinates) districts.push({ code, name, geometry: { type, coordinates } });
   }
   if (!districts.length) throw new Invalid({ file: t("districts.no_districts", { source: elections.source }) });

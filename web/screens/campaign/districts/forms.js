@@ -1,6 +1,7 @@
 /** The forms that read the files of borders and results, and the dialog of one district. */
 
 /** @import { Unit } from "../../../types.js" */
+/** @import { Table } from "../import/tables.js" */
 /** @import { District } from "./page.js" */
 import { post, put } from "../../../api/client.js";
 import { ApiError, newId } from "../../../api/requests.js";
@@ -15,10 +16,12 @@ import { t } from "../../../texts/app/index.js";
 import { formatNumber, formatShare } from "../../../texts/formats.js";
 import { programme } from "../../../texts/programme.js";
 import { deleteAreas, openAddressForm } from "../import/addresses.js";
-import { elections, readBorders } from "./borders_file.js";
-import { readResults } from "./results_file.js";
+import { MappedFile } from "../import/mapped_file.js";
+import { BORDERS, elections, openBorders, readBorders } from "./borders_file.js";
+import { openResults, RESULTS, readResults } from "./results_file.js";
 
-const { source, party } = elections;
+const { source } = elections;
+const [party] = elections.party;
 
 /** The figures of a district, in the order that the list shows them. */
 export const MEASURES = /** @type {const} */ (["turnout", "share", "potential"]);
@@ -38,14 +41,19 @@ export const formatMeasure = (measure, value) =>
  */
 export function openBordersForm(unit, isReplacing) {
   const projection = programme.country.projection ?? "WGS 84";
-  const file = { type: "file", accept: ".json,.geojson", hint: t("districts.file_hint"), apiNames: ["districts"] };
+  const invalid = t("districts.bad_borders", { projection });
+  const look = { accept: ".json,.geojson", hint: t("districts.file_hint"), apiNames: ["districts"], invalid };
+  const read = (/** @type {Table} */ table) => readBorders(table, unit);
+  const file = new MappedFile(unit.code, { name: "borders", layout: BORDERS, open: openBorders, read });
   return openForm({
     title: t("districts.read_borders"),
+    isWide: true,
     submit: t("districts.read"),
     fields: (f) => html`${isReplacing ? html`<p>${t("districts.replaces")}</p>` : nothing}
-      ${f.input("file", t("districts.file", { source }), { ...file, invalid: t("districts.bad_borders", { projection }) })}`,
-    save: async ({ data }) => {
-      const body = { unit: unit.code, districts: await readBorders(/** @type {File} */ (data.get("file")), unit) };
+      ${file.view(f, t("districts.file", { source }), look)}`,
+    save: async () => {
+      const body = { unit: unit.code, districts: await file.read() };
+      await file.remember();
       const { districts } = await put("/campaign/election-districts", { body });
       const count = districts.filter(({ borders }) => !borders.length).length;
       const refused = count ? ` ${t("districts.refused", { count })}` : "";
@@ -57,19 +65,24 @@ export function openBordersForm(unit, isReplacing) {
 /** @param {Unit} unit */
 export function openResultsForm(unit) {
   const hint = t("districts.results_hint");
-  const file = { type: "file", accept: ".xlsx", hint, apiNames: ["results"], invalid: t("districts.bad_results") };
+  const look = { accept: ".xlsx,.csv,.tsv,.txt", hint, apiNames: ["results"], invalid: t("districts.bad_results") };
+  const read = (/** @type {Table} */ table) => readResults(table, unit);
+  const file = new MappedFile(unit.code, { name: "results", layout: RESULTS, open: openResults, read });
   const election = { maxLength: 100, hint: t("districts.election_hint"), invalid: t("doors.invalid_text") };
   return openForm({
     title: t("districts.read_results"),
+    isWide: true,
     submit: t("districts.read"),
-    fields: (f) => html`${f.input("file", t("districts.file", { source }), file)}
+    fields: (f) => html`${file.view(f, t("districts.file", { source }), look)}
       ${f.input("election", t("districts.election"), election)}`,
     save: async (values) => {
-      const { results, unplaced } = await readResults(/** @type {File} */ (values.data.get("file")), unit);
+      const { results, unplaced, duplicates } = await file.read();
+      await file.remember();
       const body = { unit: unit.code, election: values.text("election"), results };
       await put("/campaign/election-results", { body }).catch(explainResults);
       const rest = unplaced ? ` ${t("districts.unplaced", { count: unplaced })}` : "";
-      return { done: t("districts.results_read", { count: results.length }) + rest };
+      const repeated = duplicates ? ` ${t("columns.duplicates", { count: duplicates })}` : "";
+      return { done: t("districts.results_read", { count: results.length }) + rest + repeated };
     },
   });
 }

@@ -1,91 +1,98 @@
-/** Reads an election's results by district from the published workbook. */
+/** Reads an election's results from a table with one row for each district, or for each district and party. */
 
+/** @import { Layout, Remembered, Table } from "../import/tables.js" */
 /** @import { Branch } from "./borders_file.js" */
 import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
-import { elections, isNamed, pickOwn } from "./borders_file.js";
+import { readSheets } from "../import/sheets.js";
+import { cellReader, findTable, isNamed, listSome } from "../import/tables.js";
+import { BORDERS, elections, pickOwn } from "./borders_file.js";
 
-const MAX_PART_BYTES = 100e6;
-const SHEET = /^xl\/worksheets\/[^/]+\.xml$/;
-const STRINGS = "xl/sharedStrings.xml";
-const { code, name, eligible, voted, valid, party, source } = elections;
-const COLUMNS = [code, name, [eligible], [voted], [valid], [party]];
+/** @typedef {{code: string, name: string, figures: Record<string, number>}} Row */
 
-// The parser wants a trusted text. It makes a document that runs nothing, and only its texts are read.
-const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("samtal", { createHTML: String });
-/** @type {(text: string) => string} */
-const asXml = (text) => policy?.createHTML(text) ?? text;
+const FIGURES = /** @type {const} */ (["eligible", "voted", "valid", "party"]);
+/** A whole number, perhaps with separators between its thousands. */
+const COUNT = /^(\d+|\d{1,3}([\s,.]\d{3})+)$/;
 
-/** @typedef {Record<string, string>} Row The cells by their column's letters. */
-
-/**
- * @param {Uint8Array | undefined} part
- * @param {string} tag
- */
-const elementsOf = (part, tag) => [
-  ...new DOMParser().parseFromString(asXml(new TextDecoder().decode(part)), "text/xml").querySelectorAll(tag),
-];
+/** @type {Layout} */
+export const RESULTS = {
+  ...BORDERS,
+  eligible: { label: t("districts.eligible"), names: elections.eligible, fits: COUNT },
+  voted: { label: t("columns.voted"), names: elections.voted, fits: COUNT },
+  valid: { label: t("columns.valid"), names: elections.valid, fits: COUNT },
+  party: { label: t("columns.party", { party: elections.party[0] }), names: elections.party, fits: COUNT },
+  category: { label: t("districts.category"), names: elections.category, fits: /\p{L}/u },
+  votes: { label: t("columns.votes"), names: elections.votes, fits: COUNT },
+};
 
 /**
- * Returns the rows of all sheets of an .xlsx file.
  * @param {File} file
- * @returns {Promise<Row[][]>}
+ * @param {Remembered} remembered
  */
-async function readSheets(file) {
-  const { unzipSync } = await import("../../../lib/fflate/browser.js");
-  const parts = unzipSync(new Uint8Array(await file.arrayBuffer()), {
-    filter: (part) => part.originalSize < MAX_PART_BYTES && (part.name === STRINGS || SHEET.test(part.name)),
-  });
-  const strings = elementsOf(parts[STRINGS], "si").map((element) => element.textContent);
-  /** @param {Element} cell */
-  const readCell = (cell) => {
-    const value = (cell.querySelector("v") ?? cell).textContent;
-    const text = cell.getAttribute("t") === "s" ? strings[Number(value)] : value;
-    return [cell.getAttribute("r")?.replace(/\d+/, ""), text?.trim() ?? ""];
-  };
-  return Object.keys(parts)
-    .filter((path) => SHEET.test(path))
-    .map((path) => elementsOf(parts[path], "row").map((row) => Object.fromEntries([...row.children].map(readCell))));
-}
-
-/** Returns the letters of COLUMNS, if the row names them all. @param {Row} row */
-function findColumns(row) {
-  const letters = COLUMNS.flatMap((names) => Object.keys(row).find((key) => isNamed(names)(row[key])) ?? []);
-  return letters.length === COLUMNS.length ? letters : null;
-}
+export const openResults = async (file, remembered) => findTable(await readSheets(file), RESULTS, remembered);
 
 /**
- * Returns every row below the header. Raises Invalid if the file is no workbook, or lacks a column.
- * @param {File} file
- * @returns {Promise<Campaign["DistrictResult"][]>}
+ * Returns the branch's rows, with the figures that each has. Raises Invalid if the file lacks one of the figures.
+ * @param {Table} table
+ * @param {Branch} branch
+ * @returns {Row[]}
  */
-export async function readAllResults(file) {
-  const sheets = await readSheets(file).catch(() => []);
-  if (!sheets.length) throw new Invalid({ file: t("districts.not_workbook") });
-  for (const rows of sheets) {
-    const header = rows.slice(0, 20).findIndex(findColumns);
-    const letters = header < 0 ? null : findColumns(rows[header]);
-    if (!letters) continue;
-    return rows.slice(header + 1).map((row) => {
-      const [code, name, ...counts] = letters.map((letter) => row[letter] ?? "");
-      const [eligible, voted, valid, party] = counts.map(Number);
-      return { code, name, votes: { eligible, voted, valid, party } };
-    });
+function readRows(table, branch) {
+  const has = (/** @type {string} */ field) => table.columns.some((column) => column.field === field);
+  const inRows = has("category") && has("votes") ? FIGURES.filter((figure) => !has(figure)) : [];
+  const cell = cellReader(table, RESULTS, ["code", "name", ...FIGURES.filter((figure) => !inRows.includes(figure))]);
+  const found = [...new Set(table.rows.map((row) => cell(row, "category")))];
+  const missing = inRows.find((figure) => !found.some(isNamed(elections[figure])));
+  if (missing) {
+    const expected = elections[missing].join(" / ");
+    throw new Invalid({ file: t("districts.no_category", { expected, found: listSome(found) }) });
   }
-  const columns = COLUMNS.map(([first]) => first).join(", ");
-  throw new Invalid({ file: t("districts.no_columns", { columns, source }) });
+  const districts = table.rows.map((row) => ({ code: cell(row, "code"), name: cell(row, "name"), row }));
+  return pickOwn(districts, branch).map(({ code, name, row }) => {
+    /** @type {Row["figures"]} */
+    const figures = {};
+    for (const figure of FIGURES) {
+      const isHere = inRows.includes(figure) && isNamed(elections[figure])(cell(row, "category"));
+      const text = cell(row, isHere ? "votes" : figure);
+      if (!text || text === "-") continue;
+      if (!COUNT.test(text))
+        throw new Invalid({ file: t("districts.no_count", { name, field: RESULTS[figure].label, found: text }) });
+      figures[figure] = Number(text.replace(/\D/g, ""));
+    }
+    return { code, name, figures };
+  });
 }
 
 /**
- * Returns the results of a branch's districts, and the number of its votes that were counted in no district.
- * @param {File} file
+ * Returns the results of a branch's districts, the number of its votes that were counted in no district, and the
+ * number of rows that repeated an earlier row. Raises Invalid if two rows disagree about a district.
+ * @param {Table} table
  * @param {Branch} branch
  */
-export async function readResults(file, branch) {
-  const own = pickOwn(await readAllResults(file), branch);
-  const unplaced = own.filter(({ votes }) => votes.eligible === 0);
-  return {
-    results: own.filter((row) => !unplaced.includes(row)),
-    unplaced: unplaced.reduce((sum, { votes }) => sum + votes.voted, 0),
-  };
+export function readResults(table, branch) {
+  const rows = readRows(table, branch);
+  const withVoters = new Set(rows.filter(({ figures }) => figures.eligible).map(({ code }) => code));
+  /** @type {Map<string, Row>} */
+  const districts = new Map();
+  const seen = new Set();
+  let [unplaced, duplicates] = [0, 0];
+  for (const { code, name, figures } of rows) {
+    if (!withVoters.has(code)) {
+      unplaced += figures.voted ?? 0;
+      continue;
+    }
+    const key = JSON.stringify([code, name, figures]);
+    // The rows of other parties look alike here, since their votes are not read.
+    if (seen.has(key) && "party" in figures) duplicates += 1;
+    seen.add(key);
+    const earlier = districts.get(code) ?? { code, name, figures };
+    const differs = Object.keys(figures).some((each) => (earlier.figures[each] ?? figures[each]) !== figures[each]);
+    if (differs || name !== earlier.name) throw new Invalid({ file: t("districts.twice", { name, code }) });
+    districts.set(code, { code, name, figures: { ...earlier.figures, ...figures } });
+  }
+  const results = [...districts.values()].map(({ code, name, figures }) => {
+    const { eligible, voted = 0, valid = 0, party = 0 } = figures;
+    return { code, name, votes: { eligible, voted, valid, party } };
+  });
+  return { results, unplaced, duplicates };
 }

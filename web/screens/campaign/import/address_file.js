@@ -1,19 +1,54 @@
-/** Turns a file of addresses into the lines of a list. It is text, or GeoJSON with OpenStreetMap's `addr:` tags. */
+/** Turns a file of addresses into the lines of a list. It is a table, or GeoJSON such as OpenStreetMap's. */
 
 /** @import { Borders } from "../../../canvass/outline.js" */
+/** @import { Layout, Remembered, Table } from "./tables.js" */
 import { boundsOf } from "../../../canvass/outline.js";
 import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
-import { MAX_LINES, UNKNOWN } from "./address_list.js";
+import { FLAT, MAX_LINES, UNKNOWN } from "./address_list.js";
+import { readSheets } from "./sheets.js";
+import { cellReader, featureTable, findTable } from "./tables.js";
 import { readFeatures, readText } from "./text_files.js";
 
-/** @typedef {{street: string, number: string, point: number[], isHouse: boolean}} Address */
+/**
+ * @typedef {object} Address
+ * @property {string} street
+ * @property {string} number
+ * @property {string} flat
+ * @property {string[]} place The town, the village, other parts of the address and the postcode. Each can be empty.
+ * @property {string} doors The floors and doors as the list writes them, or empty if the file does not say.
+ * @property {number[]} point Empty unless the file is GeoJSON.
+ */
 
-const MAX_TEXT_BYTES = 1_000_000;
 const MAX_MEGABYTES = 100;
+/** Two points with the same address are different homes if they are further apart than this. */
+const MAX_METRES_APART = 300;
+const METRES_PER_DEGREE = 111_000;
 /** The values of `building` that mean one door. */
 const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
+
+/** The headers of OpenStreetMap, OpenAddresses, Lantmäteriet and homemade lists. */
+const HEADERS = {
+  street: "addr:street, gatuadress, adress, adresser, gata, gatunamn, adressområde, street, address, addresses",
+  number: "addr:housenumber, gatunummer, husnummer, adressplats, adressplatsnummer, nummer, nr, house number, number",
+  letter: "littera, bokstav, bokstavstillägg, uppgång, letter",
+  flat: "addr:unit, addr:door, lägenhetsnummer, lägenhet, lgh, lghnr, flat, apartment, unit",
+  town: "addr:city, postort, ort, stad, town, city",
+  postcode: "addr:postcode, postnummer, postnr, postcode, postal code, eircode, zip",
+  village: "addr:place, by, gårdsadressområde, village, townland",
+  other: "addr:hamlet, addr:suburb, addr:district, addr:housename, addr:block, addr:entrance, kommundel, hus, trappa",
+  floors: "våningar, floors",
+  doors: "dörrar, dörrar per våning, doors, doors per floor",
+};
+
+/** @type {Layout} */
+export const ADDRESSES = Object.fromEntries(
+  /** @type {(keyof typeof HEADERS)[]} */ (Object.keys(HEADERS)).map((field) => [
+    field,
+    { label: t(`columns.${field}`), names: HEADERS[field].split(", "), isRepeatable: field === "other" },
+  ]),
+);
 
 /** The address of a search for the addresses around the borders. @param {Borders} borders */
 export function searchAddress(borders) {
@@ -23,54 +58,172 @@ export function searchAddress(borders) {
 }
 
 /**
- * Raises Invalid if the file is too large, unreadable, or has no address within the borders.
+ * Raises Invalid if the file is too large or unreadable.
  * @param {File} file
+ * @param {Remembered} remembered
+ * @returns {Promise<Table>}
+ */
+export async function openAddresses(file, remembered) {
+  if (file.size > MAX_MEGABYTES * 1e6) throw new Invalid({ file: t("addresses.too_large", { limit: MAX_MEGABYTES }) });
+  if (/^\s*\{/.test(await readText(file.slice(0, 100)))) {
+    const features = await readFeatures(file);
+    // OpenStreetMap has hundreds of other tags, and some name people.
+    const isMap = features.some((each) => (each?.properties?.tags ?? each?.properties)?.["addr:housenumber"]);
+    return featureTable(features, ADDRESSES, remembered, (name) => !isMap || name.startsWith("addr:"));
+  }
+  const sheets = await readSheets(file);
+  const table = findTable(sheets, ADDRESSES, remembered);
+  if (table.columns.some(({ field }) => field)) return table;
+  const rows = sheets[0].filter((row) => row.some(Boolean));
+  if (rows[0].length > 1 && !/\d/.test(rows[0].join())) return table;
+  // A list without a header has the columns of a pasted list. With only two, the second could be a house number.
+  const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
+  const isPaired = rows.every((row) => row.length === 2 && row[1] !== UNKNOWN && !/\d/.test(row[0]));
+  const columns = Array.from({ length: width }, (_, index) => ({
+    name: t("columns.unnamed", { number: index + 1 }),
+    field: (isPaired ? ["street", "number"] : ["street", "floors", "doors"])[index] ?? "",
+    examples: rows.slice(0, 3).map((row) => row[index] ?? ""),
+  }));
+  return { columns, rows, lacksHeader: true };
+}
+
+/**
+ * Returns one line for each home, and counts the house numbers that have no street and the rows that repeat another.
+ * Raises Invalid if the table has no address within the borders, or too many.
+ * @param {Table} table
  * @param {Borders} borders Without any, all addresses count.
  */
-export async function readAddressFile(file, borders) {
-  if (file.size > MAX_MEGABYTES * 1e6) throw new Invalid({ file: t("addresses.too_large", { limit: MAX_MEGABYTES }) });
-  if (/^\s*\{/.test(await readText(file.slice(0, 100)))) return listAddresses(await readFeatures(file), borders);
-  const text = file.size <= MAX_TEXT_BYTES ? await readText(file) : "";
-  if (!text || text.includes("\0")) throw new Invalid({ file: t("addresses.bad_file") });
-  return { list: text, streetless: 0 };
-}
-
-/**
- * Returns one line for each address, by street and number, and counts the house numbers that have no street.
- * @param {any[]} features
- * @param {Borders} borders
- */
-export function listAddresses(features, borders) {
-  const all = features.flatMap(addressesOf);
+export function listAddresses(table, borders) {
+  const isRural = table.columns.some(({ field }) => field === "village");
+  const cell = cellReader(table, ADDRESSES, isRural ? [] : ["street"]);
+  const all = table.rows.flatMap((row, index) => {
+    // A semicolon would end the label's cell in the list.
+    const text = (/** @type {string} */ field) =>
+      cell(row, field)
+        .replaceAll(";", ",")
+        .replace(/[\s"]+/g, " ")
+        .trim();
+    return table.features ? addressesOfFeature(text, table.features[index]) : [addressOf(text)];
+  });
   if (!all.some(({ street }) => street)) throw new Invalid({ file: t("addresses.no_tags") });
-  const near = borders.length ? all.filter(isWithin(borders)) : all;
+  const near = table.features && borders.length ? all.filter(isWithin(borders)) : all;
   const inside = near.filter(({ street }) => street);
   if (!inside.length) throw new Invalid({ file: t("addresses.none_inside", { count: all.length }) });
-  // A shop and its building often have the same address.
-  const unique = new Map(inside.map((each) => [`${each.street} ${each.number}`.toLowerCase(), each]));
-  if (unique.size > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: unique.size }) });
-  const list = byStreet([...unique.values()])
-    .map(({ street, number, isHouse }) => `${street} ${number}; ${isHouse ? "1; 1" : UNKNOWN}`)
-    .join("\n");
-  return { list, streetless: near.length - inside.length };
+  const entrances = groupEntrances(inside);
+  if (entrances.length > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: entrances.length }) });
+  const lines = writeLines(entrances, Boolean(table.features));
+  return { list: lines.join("\n"), streetless: near.length - inside.length, duplicates: inside.length - lines.length };
 }
 
 /**
- * A building's address lies at its first corner. No other tag is read, since some name people.
+ * @param {(field: string) => string} text Returns a field of one row.
+ * @returns {Address}
+ */
+function addressOf(text) {
+  // A village without street names numbers its houses under its own name.
+  const written = text("street") || text("village");
+  const [, street = written, flat = text("flat")] = FLAT.exec(written) ?? [];
+  const place = [text("town"), text("street") && text("village"), text("other"), text("postcode")];
+  const isUnknown = text("floors") === UNKNOWN;
+  const doors = text("floors") || text("doors") ? `${text("floors") || 1}; ${text("doors") || 1}` : "";
+  const number = (text("number") + text("letter")).replace(/ (?!\d)|(?<!\d) /g, "");
+  return { street, number, flat, place, doors: isUnknown ? UNKNOWN : doors, point: [] };
+}
+
+/**
+ * Returns an address for each of a feature's house numbers. A building's address lies at its first corner.
+ * @param {(field: string) => string} text
  * @param {any} feature
  * @returns {Address[]}
  */
-function addressesOf(feature) {
-  const tags = feature?.properties?.tags ?? feature?.properties ?? {};
-  const street = String(tags["addr:street"] ?? tags["addr:place"] ?? "")
-    .replace(/[\s;"]+/g, " ")
-    .trim();
+function addressesOfFeature(text, feature) {
+  const address = addressOf(text);
   let point = feature?.geometry?.coordinates;
   while (Array.isArray(point?.[0])) point = point[0];
   if (!Number.isFinite(point?.[0]) || !Number.isFinite(point[1])) return [];
-  const numbers = String(tags["addr:housenumber"] ?? "").replace(/[\s"]/g, "");
-  const isHouse = HOUSES.includes(tags.building) && !/[-–]/.test(numbers) && !(tags["building:flats"] > 1);
-  return numbers.split(/[;,]/).flatMap((number) => (number ? { street, number, point, isHouse } : []));
+  const tags = feature.properties?.tags ?? feature.properties ?? {};
+  const isHouse = HOUSES.includes(tags.building) && !/[-–]/.test(address.number) && !(tags["building:flats"] > 1);
+  const doors = address.doors || (isHouse ? "1; 1" : "");
+  // The street's cell may hold the whole address.
+  if (!address.number) return /\d/.test(address.street) ? [{ ...address, doors, point }] : [];
+  return address.number.split(",").flatMap((number) => (number ? { ...address, number, doors, point } : []));
+}
+
+/** Ignores case and spacing, except between two numbers. @param {string} text */
+export const plain = (text) => text.toLowerCase().replace(/\s+(?!\d)|(?<!\d)\s+/g, "");
+
+/** @param {Address} address */
+const keyOf = ({ street, number }) => plain(`${street} ${number}`);
+
+/** A postcode can be written with or without a space. @param {string} part */
+const compact = (part) => part.toLowerCase().replaceAll(" ", "");
+
+/** @type {(a: number[], b: number[]) => number} */
+const metresBetween = ([x1, y1], [x2, y2]) =>
+  Math.hypot((x2 - x1) * Math.cos((y1 * Math.PI) / 180), y2 - y1) * METRES_PER_DEGREE;
+
+/** Whether nothing that the file says tells two addresses apart. @type {(a: Address, b: Address) => boolean} */
+const agree = (a, b) =>
+  a.place.every((part, index) => !part || !b.place[index] || compact(part) === compact(b.place[index])) &&
+  !(a.point.length && metresBetween(a.point, b.point) > MAX_METRES_APART);
+
+/**
+ * Groups the rows that describe the same entrance, such as its flats, or a shop and its building.
+ * @param {Address[]} addresses
+ */
+function groupEntrances(addresses) {
+  /** @type {Map<string, Address[][]>} */
+  const namesakes = new Map();
+  for (const address of addresses) {
+    const entrances = namesakes.get(keyOf(address)) ?? [];
+    const same = entrances.find((rows) => rows.every((row) => agree(row, address)));
+    if (same) same.push(address);
+    else namesakes.set(keyOf(address), [...entrances, [address]]);
+  }
+  return [...namesakes.values()].flat();
+}
+
+/**
+ * Returns the list's lines. A label has as much of the address as it takes to tell the entrances apart.
+ * @param {Address[][]} entrances
+ * @param {boolean} isMap Whether the addresses have points. They are then ordered by street.
+ */
+function writeLines(entrances, isMap) {
+  const merged = entrances.map((rows) => {
+    const place = rows[0].place.map((_, index) => rows.find((row) => row.place[index])?.place[index] ?? "");
+    return { ...rows[0], place, rows, key: keyOf(rows[0]) };
+  });
+  const hasTowns = new Set(merged.flatMap(({ place: [town] }) => compact(town) || [])).size > 1;
+  const ordered = isMap ? byStreet(merged) : merged;
+  return ordered.flatMap((entrance) => {
+    const { street, number, place, rows, key } = entrance;
+    const namesakes = merged.filter((other) => other.key === key);
+    const local = namesakes.filter((other) => compact(other.place[0]) === compact(place[0]));
+    const isDistinct = (/** @type {number} */ index) =>
+      index
+        ? local.some((other) => compact(other.place[index]) !== compact(place[index]))
+        : hasTowns || local.length < namesakes.length;
+    const parts = place.filter((part, index) => part && isDistinct(index));
+    // Only their positions tell these apart.
+    const twins = local.filter((other) => compact(other.place.join()) === compact(place.join()));
+    const numeral = twins.indexOf(entrance) ? ` (${"I".repeat(twins.indexOf(entrance) + 1)})` : "";
+    return linesOf([`${street} ${number}`.trim(), ...parts].join(", ") + numeral, rows, isMap);
+  });
+}
+
+/**
+ * Returns the distinct lines of one entrance. Rows that disagree about its doors each get one, which the form refuses.
+ * @param {string} label
+ * @param {Address[]} rows
+ * @param {boolean} isMap
+ */
+function linesOf(label, rows, isMap) {
+  const lines = rows.flatMap(({ flat, doors }) => {
+    if (/^\d{4}$/.test(flat)) return `${label} lgh ${flat}`;
+    if (flat) return `${label}, ${flat}; 1; 1`;
+    return doors ? `${label}; ${doors}` : [];
+  });
+  return lines.length ? [...new Set(lines)] : [isMap ? `${label}; ${UNKNOWN}` : label];
 }
 
 /** A point is inside if a line from it crosses the rings an odd number of times. @param {Borders} borders */
@@ -89,13 +242,16 @@ function isWithin(borders) {
 
 /**
  * Each street is followed by the one that begins nearest its end, so that short streets share an area with neighbours.
- * @param {Address[]} addresses
+ * @template {Address} Entry
+ * @param {Entry[]} addresses
  */
 function byStreet(addresses) {
-  /** @type {Map<string, Address[]>} */
+  /** @type {Map<string, Entry[]>} */
   const streets = new Map();
-  for (const address of addresses.sort((a, b) => compareTexts(a.number, b.number))) {
-    const key = address.street.toLowerCase();
+  const towns = new Map(addresses.filter(({ place }) => place[0]).map(({ street, place }) => [street, place[0]]));
+  for (const address of [...addresses].sort((a, b) => compareTexts(a.number, b.number))) {
+    // A street of the same name in another town is another street. An address without a town may be in either.
+    const key = compact(`${address.street};${address.place[0] || towns.get(address.street) || ""}`);
     streets.set(key, [...(streets.get(key) ?? []), address]);
   }
   const left = [...streets.values()].sort(([a], [b]) => a.point[0] - b.point[0]);

@@ -3,9 +3,9 @@
 /** @import { Entrance } from "../floors.js" */
 import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
-import { countDoors, readEntrance } from "../floors.js";
+import { countDoors, MAX_DOORS, readEntrance } from "../floors.js";
 
-/** @typedef {{line: number, entrance: Entrance, isDoubtful: boolean}} Listed A doubtful line may be several doors. */
+/** @typedef {{line: number, entrance: Entrance, isDoubtful: boolean, flats: string[]}} Listed A doubtful line may be several doors. */
 /** @typedef {{doors: number, addresses: number}} Size The most that an area has of doors, or of addresses whose doors are unknown. */
 
 export const MAX_LINES = 5000;
@@ -14,9 +14,12 @@ const MAX_ENTRANCES = 100;
 const MAX_LABEL = 100;
 const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
 /** A flat's number begins with its floor, where 10 is the entrance's. */
-const FLAT = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
+export const FLAT = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
 const ENTRANCE_FLOOR = 10;
-/** One number, with at most one letter. A range, a list, a count of flats or a whole street is not. */
+/** An address with its number of doors, such as `Storgatan 6, 12 lgh`. */
+const COUNTED =
+  /^(.*?\d.*?)[, ]+\(?([1-9]\d{0,2}) ?(?:st\.? )?(?:lgh|lägenheter|dörrar|flats|apartments|doors)\.?\)?$/i;
+/** One number, with at most one letter. A range, a list or a whole street is not. */
 const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
 
 /**
@@ -47,26 +50,39 @@ function entranceOfFlats(label, flats) {
 }
 
 /**
+ * Returns an entrance whose floors are unknown. It gets as few floors as can hold its doors.
+ * @param {string} label
+ * @param {number} doors
+ */
+function entranceOfDoors(label, doors) {
+  const length = Math.ceil(doors / MAX_DOORS);
+  const counts = Array.from({ length }, (_, floor) => Math.min(MAX_DOORS, doors - floor * MAX_DOORS));
+  return readEntrance(label, length, counts.join(" "));
+}
+
+/**
  * Returns the entrances in the list's order. Raises Invalid for the first line that is wrong.
- * A line is `address`, `address; floors; doors`, `address; ?` or `address lgh 1101`.
+ * A line is `address`, `address; floors; doors`, `address; ?`, `address, 12 lgh` or `address lgh 1101`.
  * @param {string} list
  * @returns {Listed[]}
  */
 export function readAddresses(list) {
   const lines = list.trimEnd().split(/\r\n?|\n/);
   if (lines.length > MAX_LINES) throw new Invalid({ list: t("addresses.too_long", { limit: MAX_LINES }) });
-  /** @type {Map<string, Listed & {flats: string[]}>} */
+  /** @type {Map<string, Listed>} */
   const listed = new Map();
   for (const [index, text] of lines.entries()) {
     if (/^[\s;,]*$/.test(text) || (!listed.size && HEADER.test(text))) continue;
     const [address, floors, doors, ...others] = cellsOf(text);
-    const [, label = address, flat] = FLAT.exec(address) ?? [];
+    const [, building = address, total] = (!floors && !doors && COUNTED.exec(address)) || [];
+    const [, label = building, flat] = FLAT.exec(building) ?? [];
     const earlier = listed.get(label.toLowerCase());
     if (earlier && !(flat && earlier.flats.length)) throw refusal("twice", index + 1, label);
     const flats = flat ? [...(earlier?.flats ?? []), flat] : [];
     const counted = flat ? entranceOfFlats(label, flats) : readEntrance(label, Number(floors || 1), doors || "1");
-    const entrance = floors === UNKNOWN && !doors ? { label } : counted;
-    const isDoubtful = !flat && !floors && !doors && !ONE_DOOR.test(label);
+    const stated = total ? entranceOfDoors(label, Number(total)) : counted;
+    const entrance = floors === UNKNOWN && !doors ? { label } : stated;
+    const isDoubtful = !flat && !total && !floors && !doors && !ONE_DOOR.test(label);
     const isWrong = !label || label.length > MAX_LABEL || others.some(Boolean) || (flat && (floors || doors));
     if (!entrance || isWrong) throw refusal("bad_line", index + 1, text);
     listed.set(label.toLowerCase(), { line: earlier?.line ?? index + 1, entrance, isDoubtful, flats });
@@ -124,4 +140,18 @@ export function divide(listed, size) {
     }
   }
   return areas;
+}
+
+/**
+ * Divides entrances into areas. With `isByDoor`, entrances whose doors are unknown get areas of their own, so that the
+ * other areas can be reported door by door.
+ * @param {Listed[]} listed
+ * @param {Size} size
+ * @param {boolean} isByDoor
+ */
+export function planAreas(listed, size, isByDoor) {
+  if (!isByDoor) return divide(listed, size);
+  const counted = listed.filter(({ entrance }) => entrance.floors);
+  const unknown = listed.filter(({ entrance }) => !entrance.floors);
+  return [...divide(counted, size), ...divide(unknown, size)];
 }

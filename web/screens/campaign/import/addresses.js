@@ -3,6 +3,7 @@
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Area } from "../status.js" */
 /** @import { Listed } from "./address_list.js" */
+/** @import { Table } from "./tables.js" */
 import { getAll, patch, post, remove } from "../../../api/client.js";
 import { ApiError, hasCode, newId } from "../../../api/requests.js";
 import { redraw } from "../../../parts/drawing.js";
@@ -11,8 +12,9 @@ import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { t } from "../../../texts/app/index.js";
 import { countDoors } from "../floors.js";
-import { readAddressFile, searchAddress } from "./address_file.js";
-import { divide, readAddresses } from "./address_list.js";
+import { ADDRESSES, listAddresses, openAddresses, plain, searchAddress } from "./address_file.js";
+import { planAreas, readAddresses } from "./address_list.js";
+import { MappedFile } from "./mapped_file.js";
 
 /** @typedef {{area?: Area, district?: Campaign["DistrictResponse"]}} Place What the addresses lie in. */
 
@@ -64,6 +66,11 @@ class Draft {
   ids = [];
   /** How many of the file's house numbers have no street. */
   streetless = 0;
+  /** How many of the file's rows repeated another. */
+  duplicates = 0;
+  isByDoor = false;
+  /** The id of the text area that holds the list. */
+  listId = "";
 
   /**
    * @param {string} unit
@@ -75,6 +82,9 @@ class Draft {
     this.district = district;
     this.code = district?.code ?? area?.district;
     this.borders = district?.borders ?? (area?.polygon ? [area.polygon] : []);
+    const read = (/** @type {Table} */ table) => listAddresses(table, this.borders);
+    const reader = { name: /** @type {const} */ ("addresses"), layout: ADDRESSES, open: openAddresses, read };
+    this.file = new MappedFile(unit, reader, (content) => this.showFile(content));
   }
 
   /** @param {Partial<Draft>} changes */
@@ -120,12 +130,15 @@ class Draft {
     const search = this.borders.length
       ? html`<a href=${searchAddress(this.borders)} target="_blank" rel="noreferrer">${t("addresses.search")}</a> ${t("addresses.export")}`
       : t("addresses.file_hint");
-    const file = { type: "file", accept: ".csv,.txt,.tsv,.json,.geojson", isOptional: true, hint: search };
+    const file = { accept: ".xlsx,.csv,.txt,.tsv,.json,.geojson", isOptional: true, hint: search };
+    const count = listed.reduce((sum, { flats }) => sum + flats.length - new Set(flats).size, this.duplicates);
+    this.listId = f.idOf("list");
     return html`
       ${f.input("name", t("doors.name"), name)}
-      ${f.input("file", t("addresses.file"), { ...file, onChange: () => this.openFile(f) })}
+      ${this.file.view(f, t("addresses.file"), file)}
       ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
       ${this.streetless ? html`<p class="ds-alert" data-color="warning">${t("addresses.streetless", { count: this.streetless })}</p>` : nothing}
+      ${count ? html`<p class="ds-alert" data-color="info">${t("columns.duplicates", { count })} ${this.duplicates ? t("addresses.duplicates_hint") : nothing}</p>` : nothing}
       ${this.question(f, listed)}
       ${this.sizeFields(f, listed)}
       <p role="status"><b>${this.preview(listed)}</b></p>`;
@@ -173,29 +186,33 @@ class Draft {
         hint: count ? t("addresses.size_voters", { count, voters: CANVASS.voters }) : t("addresses.size_hint"),
         onChange: (text) => this.update({ maxAddresses: Number(text) }),
       });
-    return html`${unknown && unknown === listed.length ? nothing : ofDoors()}
+    const byDoor = () =>
+      f.checkbox("mode", t("doors.by_door"), {
+        value: this.isByDoor,
+        hint: t(unknown ? "addresses.partly_by_door" : "doors.by_door_hint"),
+        onChange: (isByDoor) => this.update({ isByDoor }),
+      });
+    const isUncounted = unknown && unknown === listed.length;
+    return html`${isUncounted ? nothing : ofDoors()}
       ${unknown ? ofAddresses() : nothing}
-      ${unknown ? html`<p class="soft">${t("addresses.no_door_by_door")}</p>` : f.checkbox("mode", t("doors.by_door"), { hint: t("doors.by_door_hint") })}`;
+      ${isUncounted ? html`<p class="soft">${t("addresses.no_door_by_door")}</p>` : byDoor()}`;
   }
 
-  /** Puts the file's addresses into the list, where they can be corrected. @param {Fields} f */
-  async openFile(f) {
-    const input = (/** @type {string} */ name) =>
-      /** @type {HTMLInputElement} */ (document.getElementById(f.idOf(name)));
-    const [file, list] = [input("file").files?.[0], input("list")];
-    f.errors.clear();
-    try {
-      if (file) ({ list: list.value, streetless: this.streetless } = await readAddressFile(file, this.borders));
-    } catch (error) {
-      f.setErrors(error instanceof Invalid ? error.fields : { file: t("addresses.bad_file") });
-    }
-    this.update({ list: list.value });
+  /**
+   * Puts the file's addresses into the list, where they can be corrected.
+   * @param {ReturnType<typeof listAddresses> | null} content
+   */
+  showFile(content) {
+    const list = /** @type {HTMLTextAreaElement | null} */ (document.getElementById(this.listId));
+    if (!content || !list) return;
+    list.value = content.list;
+    this.update(content);
   }
 
   /** @param {Listed[]} listed */
   preview(listed) {
     if (!listed.length) return "";
-    const counts = { entrances: listed.length, areas: divide(listed, this.size(listed)).length };
+    const counts = { entrances: listed.length, areas: planAreas(listed, this.size(listed), this.isByDoor).length };
     if (listed.some(({ entrance }) => !entrance.floors)) return t("addresses.preview_unknown", counts);
     const doors = listed.reduce((sum, { entrance }) => sum + countDoors(entrance), 0);
     return t("addresses.preview", { ...counts, doors });
@@ -204,18 +221,20 @@ class Draft {
   /** @param {Values} values */
   async save(values) {
     const all = this.read();
+    await this.file.remember();
     await this.deleteCreated();
     const { listed, areas } = await this.withoutKnown(all);
-    const groups = divide(listed, this.size(all));
-    /** @type {Area["mode"]} */
-    const mode = values.isTicked("mode") ? "visits" : "tally";
+    const groups = planAreas(listed, this.size(all), this.isByDoor);
     try {
       // The existing area is changed last, when nothing else can fail.
       const order = [...groups.keys()];
       for (const index of this.area ? [...order.slice(1), 0] : order) {
         const number = areas + index + 1;
         const name = areas + groups.length > 1 ? `${values.text("name")} ${number}` : values.text("name");
-        const body = { name, mode, entrances: groups[index].map(({ entrance }) => entrance) };
+        const entrances = groups[index].map(({ entrance }) => entrance);
+        /** @type {Area["mode"]} */
+        const mode = this.isByDoor && entrances.every(({ floors }) => floors) ? "visits" : "tally";
+        const body = { name, mode, entrances };
         await this.store(body, index).catch((error) => explain(error, groups[index]));
       }
     } catch (error) {
@@ -234,9 +253,8 @@ class Draft {
     const stored = this.code
       ? await getAll("/campaign/areas", { query: { unit: this.unit, district: this.code } })
       : [];
-    const plain = (/** @type {{label: string}} */ { label }) => label.toLowerCase().replaceAll(" ", "");
-    const known = new Set(stored.flatMap(({ entrances }) => entrances.map(plain)));
-    const listed = all.filter(({ entrance }) => !known.has(plain(entrance)));
+    const known = new Set(stored.flatMap(({ entrances }) => entrances.map(({ label }) => plain(label))));
+    const listed = all.filter(({ entrance }) => !known.has(plain(entrance.label)));
     if (!listed.length) throw new Invalid({ list: t("addresses.all_known") });
     return { listed, areas: stored.filter(({ entrances }) => entrances.length).length };
   }

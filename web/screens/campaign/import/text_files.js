@@ -9,6 +9,8 @@ import { t } from "../../../texts/app/index.js";
  */
 export async function readText(file) {
   const bytes = await file.arrayBuffer();
+  // Excel's "Unicode text" begins with this byte.
+  if (new Uint8Array(bytes)[0] === 0xff) return new TextDecoder("utf-16le").decode(bytes);
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {

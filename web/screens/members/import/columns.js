@@ -8,6 +8,7 @@ import { Form, openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
+import { columnFields } from "../../../subjects/files/columns.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { cancelButton, fieldName, pathOf } from "./imports.js";
@@ -74,25 +75,6 @@ function chosenFields({ columns, key_fields, repeatable_fields }, values) {
 }
 
 /**
- * @param {Found} table
- * @param {Fields} fields
- */
-function columnFields(table, fields) {
-  const known = table.fields.map((value) => ({ value, label: fieldName(value) }));
-  const choices = [{ value: "", label: t("import.skip") }, ...known.sort((a, b) => compareTexts(a.label, b.label))];
-  const selects = table.columns.map(({ name, field, examples }, index) => {
-    const id = `fields.${index}`;
-    const control = fields.declare(id, name, { hint: examples.filter(Boolean).slice(0, 3).join(" · ") || "–" });
-    return html`<div class="import-column">
-      <label class="ds-label" for=${control.id}>${name}</label>${control.hint}
-      <select class="ds-input" id=${control.id} name=${id} aria-invalid=${control.isInvalid} aria-describedby=${control.describedBy}>
-        ${choices.map(({ value, label }) => html`<option value=${value} ?selected=${value === field}>${label}</option>`)}
-      </select>${control.error}</div>`;
-  });
-  return html`<div>${selects}</div>`;
-}
-
-/**
  * Starts to load the table, and returns the function that draws the step.
  * @param {Import} upload
  * @param {Show} show
@@ -100,10 +82,12 @@ function columnFields(table, fields) {
 export function columnsStep(upload, show) {
   const found = loadOnce(async () => {
     const table = await readTable(upload);
+    const known = table.fields.map((value) => ({ value, label: fieldName(value) }));
+    known.sort((a, b) => compareTexts(a.label, b.label));
     const form = new Form({
       submit: t("import.preview"),
       secondary: cancelButton(upload),
-      fields: (fields) => columnFields(table, fields),
+      fields: (fields) => columnFields(fields, table.columns, known),
       save: async (values) => {
         const body = { fields: chosenFields(table, values), answers: table.answers };
         show(await post("/membership/imports/{import_id}/preview", { ...pathOf(upload), body }));

@@ -1,0 +1,52 @@
+"""Remembers how a unit mapped the columns of the files that the browser reads by itself."""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from marshmallow.validate import Length
+from sqlalchemy.orm import Session
+
+from infra.validation.fields import Text, UnitCode, Word
+from services.membership.importing.memory import recall, remember
+from services.membership.member_details.vault import Vault
+
+READERS = ("addresses", "borders", "results")
+
+
+@dataclass(frozen=True, kw_only=True)
+class MappedColumn:
+    header: str
+    field: Annotated[str | None, Text(high=40)]
+    """The field that the column holds. Null means that the column is left out."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ColumnMappingRequest:
+    """The columns that an officer mapped by hand in one kind of file, which `reader` names."""
+
+    unit: UnitCode
+    reader: Annotated[str, Word(*READERS)]
+    columns: Annotated[list[MappedColumn], Length(max=200)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ColumnMappings:
+    """A unit's remembered columns of address lists, district borders and election results."""
+
+    addresses: list[MappedColumn]
+    borders: list[MappedColumn]
+    results: list[MappedColumn]
+
+
+def read_mappings(session: Session, vault: Vault, unit: str) -> ColumnMappings:
+    def read(reader: str) -> list[MappedColumn]:
+        columns = recall(session, vault, f"{unit}/{reader}")["columns"]
+        return [MappedColumn(header=name, field=field or None) for name, field in columns.items()]
+
+    return ColumnMappings(**{reader: read(reader) for reader in READERS})
+
+
+def store_mapping(session: Session, vault: Vault, request: ColumnMappingRequest) -> None:
+    """Add the columns to the unit's remembered ones, replacing those with the same header."""
+    columns = {each.header: each.field or "" for each in request.columns}
+    remember(session, vault, f"{request.unit}/{request.reader}", columns, {})

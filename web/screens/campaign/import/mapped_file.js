@@ -1,0 +1,123 @@
+/** The part of a form that reads a file, lets the officer map its columns, and remembers the answers for the unit. */
+
+/** @import { Fields } from "../../../parts/fields.js" */
+/** @import { Layout, Remembered, Table } from "./tables.js" */
+import { get, put } from "../../../api/client.js";
+import { redraw } from "../../../parts/drawing.js";
+import { Invalid } from "../../../parts/errors.js";
+import { html, nothing } from "../../../parts/html.js";
+import { columnFields } from "../../../subjects/files/columns.js";
+import { t } from "../../../texts/app/index.js";
+
+/**
+ * @template Content
+ * @typedef {object} Reader
+ * @property {"addresses" | "borders" | "results"} name
+ * @property {Layout} layout
+ * @property {(file: File, remembered: Remembered) => Promise<Table>} open
+ * @property {(table: Table) => Content} read Raises Invalid if the table cannot be used as it is mapped.
+ */
+
+const MAX_HEADER = 200;
+
+/** @template Content */
+export class MappedFile {
+  /** @type {Table | null} */
+  #table = null;
+  /** The file that was chosen last, while it is opened and afterwards. @type {Promise<Table> | null} */
+  #opening = null;
+  /** The officer's own choices, by header. @type {Map<string, string>} */
+  #answers = new Map();
+  #needsMapping = false;
+
+  /**
+   * @param {string} unit
+   * @param {Reader<Content>} reader
+   * @param {(content: Content | null) => void} [onRead] Called after each change, with null if the file is unusable.
+   */
+  constructor(unit, reader, onRead) {
+    this.unit = unit;
+    this.reader = reader;
+    this.onRead = onRead;
+  }
+
+  /**
+   * Draws the field `file`, and the columns of the chosen file.
+   * @param {Fields} f
+   * @param {string} label
+   * @param {Parameters<Fields["input"]>[2]} options
+   */
+  view(f, label, options) {
+    const input = f.input("file", label, { ...options, type: "file", onChange: () => this.#open(f) });
+    return html`${input}${this.#table ? this.#columns(f, this.#table) : nothing}`;
+  }
+
+  /** Returns the content of the file, once it is open. Raises Invalid if it is unusable. */
+  async read() {
+    if (!this.#opening) throw new Invalid({ file: t("columns.not_a_table") });
+    return this.reader.read(await this.#opening);
+  }
+
+  /** Stores the officer's choices for the unit's next file. */
+  async remember() {
+    // Without a header, a column's number says nothing about the next file.
+    if (!this.#answers.size || this.#table?.lacksHeader) return;
+    const answers = [...this.#answers].filter(([header]) => header.length <= MAX_HEADER);
+    const columns = answers.map(([header, field]) => ({ header: header.replace(/\s+/g, " "), field: field || null }));
+    await put("/membership/column-mappings", { body: { unit: this.unit, reader: this.reader.name, columns } });
+  }
+
+  /**
+   * @param {Fields} f
+   * @param {Table} table
+   */
+  #columns(f, { columns }) {
+    const known = Object.entries(this.reader.layout).map(([value, { label }]) => ({ value, label }));
+    /** @type {(index: number, field: string) => void} */
+    const change = (index, field) => {
+      columns[index].field = field;
+      this.#answers.set(columns[index].name, field);
+      this.#check(f);
+    };
+    const used = columns.filter(({ field }) => field).length;
+    return html`<details ?open=${this.#needsMapping}>
+      <summary>${t("columns.title", { used, all: columns.length })}</summary>
+      ${columnFields(f, columns, known, change)}</details>`;
+  }
+
+  /** @param {Fields} f */
+  async #open(f) {
+    const file = /** @type {HTMLInputElement} */ (document.getElementById(f.idOf("file"))).files?.[0];
+    const opening = file ? this.#recall().then((remembered) => this.reader.open(file, remembered)) : null;
+    this.#opening = opening;
+    this.#table = null;
+    this.#needsMapping = false;
+    this.#answers.clear();
+    f.errors.clear();
+    redraw();
+    const table = await opening?.catch(() => null);
+    if (!opening || opening !== this.#opening) return;
+    this.#table = table ?? null;
+    this.#needsMapping = Boolean(table?.lacksHeader && table.columns.length > 1);
+    await this.#check(f);
+  }
+
+  /** A file can be read without the earlier answers, for example while their service is down. */
+  async #recall() {
+    const mappings = await get("/membership/column-mappings", { query: { unit: this.unit } }).catch(() => null);
+    return mappings?.[this.reader.name] ?? [];
+  }
+
+  /** Reads the file as it is mapped now, and shows what is wrong. @param {Fields} f */
+  async #check(f) {
+    f.errors.delete("file");
+    const content = await this.read().catch((error) => {
+      if (!(error instanceof Invalid)) reportError(error);
+      f.setErrors(error instanceof Invalid ? error.fields : { file: t("columns.not_a_table") });
+      this.#needsMapping = true;
+      return null;
+    });
+    this.onRead?.(content);
+    redraw();
+  }
+}

@@ -1,0 +1,90 @@
+/** Reads the cells of a workbook or a CSV file. */
+
+import { Invalid } from "../../../parts/errors.js";
+import { t } from "../../../texts/app/index.js";
+import { readText } from "./text_files.js";
+
+/** @typedef {string[][]} Sheet Rows of trimmed cells. */
+
+const MAX_PART_BYTES = 450e6;
+const SHEET = /^xl\/worksheets\/[^/]+\.xml$/;
+const STRINGS = "xl/sharedStrings.xml";
+/** @type {Record<string, string>} */
+const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+
+// A country's results have millions of cells, which is too many for DOMParser.
+/** Matches an XML element, and captures its attributes and its content. @param {string} tag */
+const element = (tag) => new RegExp(`<(?:\\w+:)?${tag}(\\s[^>]*?)?(?:/>|>(.*?)</(?:\\w+:)?${tag}>)`, "gs");
+const [STRING, ROW, CELL, VALUE] = ["si", "row", "c", "[tv]"].map(element);
+
+/** Returns the text of a cell or a shared string. @param {string} xml */
+const textOf = (xml) =>
+  Array.from(xml.matchAll(VALUE), ([, , text]) => text ?? "")
+    .join("")
+    .replace(/&(#?)(\w+);/g, (all, sign, name) =>
+      sign ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES[name] ?? all),
+    )
+    .trim();
+
+/**
+ * @param {string} xml
+ * @param {string[]} strings The workbook's shared strings.
+ */
+function readRow(xml, strings) {
+  /** @type {string[]} */
+  const cells = [];
+  for (const [, attributes = "", content = ""] of xml.matchAll(CELL)) {
+    const letters = /\sr="([A-Z]{1,3})\d/.exec(attributes)?.[1] ?? "";
+    const position = [...letters].reduce((sum, letter) => sum * 26 + Number.parseInt(letter, 36) - 9, 0);
+    const text = textOf(content);
+    cells[position ? position - 1 : cells.length] = text && attributes.includes('t="s"') ? strings[Number(text)] : text;
+  }
+  return Array.from(cells, (cell) => cell ?? "");
+}
+
+/** @param {File} file */
+async function readWorkbook(file) {
+  const { unzipSync } = await import("../../../lib/fflate/browser.js");
+  const parts = unzipSync(new Uint8Array(await file.arrayBuffer()), {
+    filter: (part) => part.originalSize < MAX_PART_BYTES && (part.name === STRINGS || SHEET.test(part.name)),
+  });
+  /** @type {(path: string, pattern: RegExp, read: (xml: string) => any) => any[]} */
+  const readAll = (path, pattern, read) =>
+    Array.from(new TextDecoder().decode(parts[path]).matchAll(pattern), ([, , xml]) => read(xml ?? ""));
+  const strings = readAll(STRINGS, STRING, textOf);
+  const paths = Object.keys(parts).filter((path) => SHEET.test(path));
+  return paths.map((path) => readAll(path, ROW, (xml) => readRow(xml, strings)));
+}
+
+/**
+ * Splits text at tabs or semicolons, or else at commas. A cell in quotation marks can contain them.
+ * @param {string} text
+ */
+function readCsv(text) {
+  const start = text.slice(0, 2000).replace(/"[^"]*"/g, "");
+  // A CSV file's first row has no space after its commas, unlike "Main Street 4, 6, 8" in a plain list.
+  const hasCommas = /^[^\n]*,(?! )|^[^\n\d]*,/.test(start.trim());
+  const separator = ["\t", ";"].find((each) => start.includes(each)) ?? (hasCommas ? "," : ";");
+  const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\\r\\n]*))(${separator}|\\r\\n?|\\n|$)`, "g");
+  /** @type {Sheet} */
+  const rows = [[]];
+  for (const [, quoted, plain, end] of text.matchAll(cell)) {
+    rows[rows.length - 1].push((quoted?.replaceAll('""', '"') ?? plain).trim());
+    if (end !== separator) rows.push([]);
+  }
+  return rows;
+}
+
+/**
+ * Returns the sheets of an .xlsx file, or a CSV file as one sheet. Raises Invalid for any other file.
+ * @param {File} file
+ * @returns {Promise<Sheet[]>}
+ */
+export async function readSheets(file) {
+  const isZip = (await file.slice(0, 4).text()) === "PK\x03\x04";
+  const text = isZip ? "" : await readText(file);
+  const sheets = isZip ? await readWorkbook(file).catch(() => []) : [readCsv(text)];
+  const filled = sheets.filter((rows) => rows.some((row) => row.some(Boolean)));
+  if (!filled.length || text.includes("\0")) throw new Invalid({ file: t("columns.not_a_table") });
+  return filled;
+}

@@ -1,0 +1,134 @@
+/** Finds the table in a file, and proposes a field for each of its columns. */
+
+/** @import { Sheet } from "./sheets.js" */
+import { Invalid } from "../../../parts/errors.js";
+import { t } from "../../../texts/app/index.js";
+
+/**
+ * @typedef {object} Field
+ * @property {string} label
+ * @property {string[]} names The headers that mean the field, the most certain first.
+ * @property {RegExp} [fits] Matches the values that the field can have.
+ * @property {boolean} [isRepeatable] Whether several columns can hold the field.
+ */
+/** @typedef {Record<string, Field>} Layout The fields of one kind of file. */
+/** @typedef {Membership["MappedColumn"][]} Remembered */
+/** @typedef {{name: string, field: string, examples: string[]}} Column An empty `field` leaves the column out. */
+/** @typedef {{columns: Column[], rows: Sheet, features?: any[], lacksHeader?: boolean}} Table GeoJSON has a feature for each row. */
+
+const MAX_HEADER_ROW = 20;
+const MAX_EXAMPLES = 5;
+const MAX_LISTED = 25;
+
+/** @param {string} name */
+const plain = (name) => name.toLowerCase().replace(/[\s_.-]/g, "");
+
+/** Returns a test for any of the names, which ignores case and spacing. @param {string[]} names */
+export const isNamed = (names) => (/** @type {string} */ name) => names.some((each) => plain(each) === plain(name));
+
+/** Lists some distinct values, to say what was found in a file. @param {string[]} values */
+export function listSome(values) {
+  const distinct = [...new Set(values)].filter(Boolean);
+  return distinct.slice(0, MAX_LISTED).join(", ") + (distinct.length > MAX_LISTED ? " …" : "") || "–";
+}
+
+/**
+ * @param {Sheet} rows
+ * @param {number} index
+ */
+function examplesOf(rows, index) {
+  const examples = new Set();
+  for (const row of rows) {
+    if (row[index]) examples.add(row[index]);
+    if (examples.size === MAX_EXAMPLES) break;
+  }
+  return [...examples];
+}
+
+/**
+ * Proposes each column's field from the unit's earlier answers, or else from its header, if most of its values fit.
+ * @param {string[]} headers
+ * @param {Sheet} rows
+ * @param {Layout} layout
+ * @param {Remembered} remembered
+ * @returns {Column[]}
+ */
+export function proposeColumns(headers, rows, layout, remembered) {
+  const columns = headers.map((name, index) => ({ name, field: "", examples: examplesOf(rows, index) }));
+  const known = Object.entries(layout).flatMap(([field, { names }]) => names.map((header) => ({ header, field })));
+  const open = new Set(columns);
+  for (const { header, field } of [...remembered, ...known]) {
+    const column = [...open].find(({ name }) => isNamed([header])(name));
+    if (column && !field) open.delete(column);
+    if (!column || !field || !layout[field]) continue;
+    const { fits = /./, isRepeatable } = layout[field];
+    const isTaken = !isRepeatable && columns.some((each) => each.field === field);
+    if (isTaken || column.examples.filter((text) => fits.test(text)).length * 2 < column.examples.length) continue;
+    column.field = field;
+    open.delete(column);
+  }
+  return columns;
+}
+
+/**
+ * Returns the table below the row that has the most known headers, or else below the first of the widest rows.
+ * @param {Sheet[]} sheets
+ * @param {Layout} layout
+ * @param {Remembered} remembered
+ * @returns {Table}
+ */
+export function findTable(sheets, layout, remembered) {
+  const names = Object.values(layout).flatMap((field) => field.names);
+  const isKnown = isNamed([...names, ...remembered.map(({ header }) => header)]);
+  const candidates = sheets.flatMap((sheet) =>
+    sheet.slice(0, MAX_HEADER_ROW).map((row, index) => {
+      const filled = row.filter(Boolean);
+      // A category such as "Turnout" can also be a cell among figures.
+      const known = filled.some((cell) => /^\d+$/.test(cell)) ? 0 : filled.filter(isKnown).length;
+      return { sheet, index, known, width: filled.length };
+    }),
+  );
+  const [{ sheet, index }] = candidates.sort((a, b) => b.known - a.known || b.width - a.width);
+  const rows = sheet.slice(index + 1).filter((row) => row.some(Boolean));
+  const headers = sheet[index].map((name, position) => name || t("columns.unnamed", { number: position + 1 }));
+  return { columns: proposeColumns(headers, rows, layout, remembered), rows };
+}
+
+/**
+ * Returns the properties of GeoJSON features as a table.
+ * @param {any[]} features
+ * @param {Layout} layout
+ * @param {Remembered} remembered
+ * @param {(name: string) => boolean} [isWanted]
+ * @returns {Table}
+ */
+export function featureTable(features, layout, remembered, isWanted = () => true) {
+  const properties = features.map((feature) => feature?.properties?.tags ?? feature?.properties ?? {});
+  const headers = [...new Set(properties.flatMap((each) => Object.keys(each)))].filter(isWanted);
+  const rows = properties.map((each) => headers.map((name) => String(each[name] ?? "").trim()));
+  return { columns: proposeColumns(headers, rows, layout, remembered), rows, features };
+}
+
+/**
+ * Returns a function that gives the value of a field in a row. Several columns of one field are joined.
+ * Raises Invalid if a field is repeated though it cannot be, or if no column holds one of the `needed` fields.
+ * @param {Table} table
+ * @param {Layout} layout
+ * @param {string[]} needed
+ */
+export function cellReader({ columns }, layout, needed) {
+  /** @type {Record<string, number[]>} */
+  const positions = {};
+  for (const [field, { label, isRepeatable }] of Object.entries(layout)) {
+    positions[field] = columns.flatMap((column, index) => (column.field === field ? [index] : []));
+    if (positions[field].length > 1 && !isRepeatable)
+      throw new Invalid({ file: t("import.repeated", { field: label }) });
+  }
+  const missing = needed.filter((field) => !positions[field].length);
+  if (missing.length) {
+    const expected = missing.map((field) => `${layout[field].label} (${layout[field].names[0]})`).join(", ");
+    throw new Invalid({ file: t("columns.missing", { expected, found: listSome(columns.map(({ name }) => name)) }) });
+  }
+  return (/** @type {string[]} */ row, /** @type {string} */ field) =>
+    positions[field].flatMap((index) => row[index] || []).join(", ");
+}

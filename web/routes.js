@@ -367,6 +367,7 @@ const CAMPAIGN = {
     },
     {
       path: "/doors/workplaces",
+      isAbsent: !programme.features.trade_unions,
       title: "doors.section.workplaces",
       scope: "campaign:write",
       tab: "doors.section.workplaces",
@@ -411,6 +412,7 @@ const CAMPAIGN = {
     },
     {
       path: "/doors/workplaces/{id}",
+      isAbsent: !programme.features.trade_unions,
       title: "workplaces.workplace",
       scope: "campaign:write",
       screen: () => import("./screens/campaign/workplaces/workplace.js"),

@@ -13,7 +13,7 @@ from infra.domain.programme.current import PROGRAMME
 
 DateOrder = Literal["dmy", "mdy"]
 
-INVISIBLE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]")
+INVISIBLE = re.compile("[\u00ad\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]")
 TEXT_MARK = re.compile(r"""^'(?=[=+\-@0-9])|^="(.*)"$""")
 """Matches the escapes that force a spreadsheet to treat a value as text."""
 

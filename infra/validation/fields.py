@@ -37,6 +37,8 @@ NOT_IN_A_LINE = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]")
 NOT_IN_A_TEXT = re.compile(
     "\r(?!\n)|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff]"
 )
+# These can make a name read backwards. Joiners are not included, since Persian spelling needs them.
+DIRECTION_MARKS = re.compile("[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]")
 
 
 def _is_invisible(character: str) -> bool:
@@ -46,7 +48,8 @@ def _is_invisible(character: str) -> bool:
 class Text(fields.String):
     """A string with a minimum length (`low`) and a maximum length (`high`).
 
-    Line breaks are allowed only if the maximum length is over 200.
+    Line breaks are allowed only if the maximum length is over 200. Shorter texts, such as names,
+    lose their invisible direction characters.
     """
 
     def __init__(self, low: int = 1, high: int = MAX_LINE_LENGTH, **kwargs: Any) -> None:
@@ -61,7 +64,7 @@ class Text(fields.String):
             raise ValidationError("Contains a line break or a control character. Remove it.")
         if not self._is_line and NOT_IN_A_TEXT.search(text):
             raise ValidationError("Contains a control character. Remove it.")
-        return text
+        return DIRECTION_MARKS.sub("", text) if self._is_line and not text.isascii() else text
 
 
 class Word(fields.String):

@@ -68,7 +68,9 @@ def command(
     client = Client(settings, SCOPES)
     check_not_demo(settings, client, "setup")
     site = check_address(client)
-    role = _named("{party.the}'s {role.leadership}")
+    role = "the organisation's leader"
+    if "en" in PROGRAMME.languages:
+        role = _named("{party.the}'s {role.leadership}")
     if first and client.get("access", "/sign-in")["has_chair"]:
         _say(f"Somebody is {role} already. If they cannot sign in, run: samtal setup")
         return

@@ -31,6 +31,13 @@ def check(folder: str) -> None:
     click.echo(f"The files in {programme.folder} are in order.")
     click.echo(_summarise(programme))
     os.environ["SAMTAL_PROGRAMME"] = str(programme.folder)
+    module = programme.country.personal_number
+    rules = import_module("infra.domain.country.personal_numbers").rules_of(module)
+    if module and not rules.has_birth_date:
+        click.echo(
+            f'Warning: Samtal cannot read a date of birth from the personal numbers of "{module}". '
+            "Import the dates in their own column, or ages will count as unknown."
+        )
     config, migrate = import_module("infra.config"), import_module("samtal.installation.migrate")
     home = Path(os.environ.get("SAMTAL_HOME", config.DEFAULT_HOME)).absolute()
     is_real = os.environ.get("SAMTAL_DATABASE_URL") or os.environ.get("SAMTAL_DATABASE_URL_FILE")

@@ -148,6 +148,8 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     page.get_by_role("textbox", name="Telefon").fill("0701740698")
     press(page, "Spara")
     expect(page.locator(".facts")).to_contain_text("070-174 06 98")
+    expect(page.get_by_text("Du bor nu i Orsa och tillhör fortfarande Mora")).to_be_visible()
+    expect(page.get_by_role("link", name=re.compile("om att bli överflyttad"))).to_be_visible()
 
     press(page, "Ålder, kön och fack")
     page.get_by_label("Födelsedag").fill("1998")

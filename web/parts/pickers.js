@@ -2,6 +2,7 @@
 
 /** @import { Content, Unit } from "../types.js" */
 import { get, post } from "../api/client.js";
+import { hasCode } from "../api/requests.js";
 import { t } from "../texts/common/index.js";
 import { openDialog } from "./dialog.js";
 import { redraw } from "./drawing.js";
@@ -98,8 +99,13 @@ export const pickMember = (title, { unit, purpose, none }) =>
     search: async (text) => {
       const query = personQuery(text);
       if (!query) return null;
-      const { members } = await post("/membership/members/search", { body: { ...query, unit }, purpose });
-      return members.filter((member) => !member.left_on);
+      const body = { ...query, unit };
+      const found = await post("/membership/members/search", { body, purpose }).catch((error) => {
+        // A telephone number is invalid until all of it has been typed.
+        if (hasCode(error, "invalid")) return null;
+        throw error;
+      });
+      return found?.members.filter((member) => !member.left_on) ?? [];
     },
     name: ({ contact }) => contact.name,
     about: ({ contact }) => contact.phone ?? contact.email,

@@ -8,6 +8,8 @@ from datetime import date
 from importlib import import_module
 from itertools import pairwise
 
+from stdnum.cz import rc as czech_numbers
+
 from infra.domain.country import swedish_numbers
 from infra.domain.programme.current import PROGRAMME
 
@@ -27,6 +29,7 @@ class PersonalNumbers:
     pattern: str = r"\S"
     normalise: Callable[[str], str] = _refuse
     birth_date: Callable[[str], date | None] = lambda _: None
+    has_birth_date: bool = False
     is_in: Callable[[str], bool] = lambda _: False
     """Returns whether a free text contains a personal number."""
     restore_zeros: Callable[[str], str] = str
@@ -43,17 +46,37 @@ def rules_of(module_name: str | None) -> PersonalNumbers:
         pattern=swedish_numbers.PATTERN,
         normalise=swedish_numbers.normalise,
         birth_date=swedish_numbers.birth_date,
+        has_birth_date=True,
         is_in=swedish_numbers.is_in,
         restore_zeros=swedish_numbers.restore_zeros,
     )
 
 
+def _finnish_birth_date(number: str) -> date:
+    century = 1800 if number[6] == "+" else 2000 if number[6] in "ABCDEF" else 1900
+    return date(century + int(number[4:6]), int(number[2:4]), int(number[:2]))
+
+
+def _icelandic_birth_date(number: str) -> date:
+    century = 1900 if number[9] == "9" else 2000
+    return date(century + int(number[4:6]), int(number[2:4]), int(number[:2]))
+
+
+BIRTH_DATES: dict[str, Callable[[str], date]] = {
+    "fi.hetu": _finnish_birth_date,
+    "is_.kennitala": _icelandic_birth_date,
+    "sk.rc": czech_numbers.get_birth_date,
+}
+"""Reads the date of birth from the kinds of number for which python-stdnum does not."""
+
+
 def _library_rules(module_name: str) -> PersonalNumbers:
     module = import_module(f"stdnum.{module_name}")
+    read_date = getattr(module, "get_birth_date", BIRTH_DATES.get(module_name))
 
     def birth_date(number: str) -> date | None:
         with suppress(ValueError):
-            return module.get_birth_date(number) if hasattr(module, "get_birth_date") else None
+            return read_date(number) if read_date else None
         return None
 
     def is_in(text: str) -> bool:
@@ -72,6 +95,7 @@ def _library_rules(module_name: str) -> PersonalNumbers:
         advice="Not a personal number. Check its digits.",
         normalise=module.validate,
         birth_date=birth_date,
+        has_birth_date=read_date is not None,
         is_in=is_in,
         restore_zeros=restore_zeros,
     )

@@ -1,5 +1,7 @@
 """Telephone numbers, by the rules of the phonenumbers library."""
 
+import re
+
 import phonenumbers
 from phonenumbers import PhoneMetadata, PhoneNumberFormat, PhoneNumberType
 
@@ -21,19 +23,33 @@ MAX_NATIONAL_DIGITS = max(
 """The maximum number of digits in a national phone number, without its leading zero."""
 
 
+def _ordinary_numbers() -> re.Pattern[str]:
+    """Return a pattern for the country's valid mobile and fixed numbers, without separators."""
+    own = PhoneMetadata.metadata_for_region(REGION)
+    kinds = (own.mobile, own.fixed_line) if own else ()
+    numbers = "|".join(filter(None, (kind and kind.national_number_pattern for kind in kinds)))
+    prefix = (own and own.national_prefix) or ""
+    return re.compile(rf"(?:\+{CALLING_CODE}|{prefix})(?=[1-9])({numbers})", re.ASCII)
+
+
+ORDINARY_NUMBER = _ordinary_numbers()
+
+
 def normalise_phone(text: str) -> str:
     """Return the phone number in E.164 format, such as `+353871234567`.
 
-    A number without a country code belongs to the programme's country.
+    A number without a country code belongs to the programme's country. Raises ValueError unless
+    the number is in a range that its country has assigned.
     """
+    # Parsing is slow enough to matter in a large import, so ordinary numbers skip it.
+    if ordinary := ORDINARY_NUMBER.fullmatch(text.replace(" ", "").replace("-", "")):
+        return f"+{CALLING_CODE}{ordinary[1]}"
     try:
         number = phonenumbers.parse(text, REGION)
     except phonenumbers.NumberParseException:
         raise ValueError("no telephone number") from None
-    # `is_valid_number` is too strict, because it rejects number ranges that are newer than the
-    # library.
-    if not phonenumbers.is_possible_number(number):
-        raise ValueError("no possible telephone number")
+    if not phonenumbers.is_valid_number(number):
+        raise ValueError("no valid telephone number")
     return phonenumbers.format_number(number, PhoneNumberFormat.E164)
 
 

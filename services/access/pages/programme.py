@@ -5,6 +5,7 @@ from dataclasses import asdict
 
 import orjson
 
+from infra.domain.country.countries import COUNTRIES
 from infra.domain.country.phones import describe_formats
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
@@ -48,6 +49,7 @@ def programme_tag(*, with_details: bool) -> bytes:
     }
     if with_details:
         contents["phones"] = describe_formats()
+        contents["countries"] = COUNTRIES
         contents["guides"] = list(PROGRAMME.guides)
         contents["has_map"] = MAP.is_file()
         contents["built_in"] = _list_built_in_texts()

@@ -11,6 +11,7 @@ from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
 
 from infra import clock
+from infra.domain.country.countries import HOME_COUNTRY, find_country
 from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.domain.country.phones import normalise_phone
 from infra.domain.country.postal_codes import normalise_postal_code
@@ -43,6 +44,11 @@ WORD = re.compile(r"[^\W_]+")
 
 OTHER_SPELLING = str.maketrans({"æ": "ae", "œ": "oe", "þ": "th"})
 """Alternative spellings, so that a search for "Kjaer" also finds "Kjær"."""
+
+PERSIAN_LETTERS = str.maketrans("\u064a\u0649\u0643", "\u06cc\u06cc\u06a9")
+"""Replaces the Arabic yeh and kaf with the Persian letters, which look the same."""
+
+SEARCH_LETTERS = PLAIN_LETTERS | PERSIAN_LETTERS
 
 
 JOINERS = str.maketrans("", "", "-\u2010\u2011\u2013'\u2019`\u00b4")
@@ -142,7 +148,7 @@ def _is_normal_domain(text: str) -> bool:
 def typed_words(text: str) -> set[str]:
     decomposed = unicodedata.normalize("NFKD", fold_name(text))
     letters = "".join(each for each in decomposed if not unicodedata.combining(each))
-    return set(WORD.findall(letters.translate(PLAIN_LETTERS)))
+    return set(WORD.findall(letters.translate(SEARCH_LETTERS)))
 
 
 def words_of_name(name: str) -> set[str]:
@@ -208,8 +214,27 @@ PersonalNumber = Annotated[
 
 Gender = Annotated[str, Word("woman", "man", "other")]
 
-PostalCode = Annotated[str, Text(high=12, post_load=normalise_postal_code)]
-"""A postal code. It is stored in the country's usual form, or else as it is written."""
+PostalCode = Annotated[str, Text(high=12)]
+"""A postal code as it is written. `normalise_address` formats it once the country is known."""
+
+Country = Annotated[
+    str, NormalisedText(r"[A-Z]{2}\Z", find_country, "Use a country's code, such as DE.", 2)
+]
+"""A country's ISO 3166 alpha-2 code."""
+
+
+def normalise_address(person: PersonalData) -> PersonalData:
+    """Return the personal data with its postal address in the form in which it is stored.
+
+    An address in the programme's country has no `country`, and its postcode is formatted. A foreign
+    postcode is left as it is written.
+    """
+    normal = person.copy()
+    if normal.get("country") == HOME_COUNTRY:
+        normal["country"] = None
+    if (code := normal.get("postal_code")) and not normal.get("country"):
+        normal["postal_code"] = normalise_postal_code(code)
+    return normal
 
 
 def current_word(word: str) -> str:

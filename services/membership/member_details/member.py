@@ -326,6 +326,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "street": Encrypted(),
     "postal_code": Encrypted(),
     "city": Encrypted(),
+    "country": Encrypted(),
     "language": Encrypted(),
     "personal_number": Encrypted(),
     "birth_date": Encrypted(),

@@ -25,12 +25,14 @@ from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.formats import (
     CONSENT_PERIOD,
+    Country,
     Email,
     Gender,
     PersonalNumber,
     Phone,
     PostalCode,
     VocabularyWords,
+    normalise_address,
 )
 from services.membership.member_details.member import (
     COLUMNS,
@@ -113,6 +115,8 @@ class MemberRequest:
     """The postal code."""
     city: str | None = None
     """The postal town."""
+    country: Country | None = None
+    """The code of the country of the postal address. Null means the party's own country."""
     language: Annotated[str | None, Word(*LANGUAGES)] = None
     """The language of the member's mail. Null means the party's default language."""
     personal_number: PersonalNumber | None = None
@@ -196,6 +200,8 @@ class MemberPatch:
     """The postal code."""
     city: str | None = UNSET
     """The postal town."""
+    country: Country | None = UNSET
+    """The code of the country of the postal address. Null means the party's own country."""
     language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
     """The language of the member's mail. Null means the party's default language."""
     personal_number: PersonalNumber | None = UNSET
@@ -238,7 +244,8 @@ def personal_part(request: MemberRequest | MemberPatch) -> PersonalData:
         personal["birth_date"] = str(request.birth_date)
     if request.union:
         personal["union"] = union_data(request.union)
-    return personal
+    # A change may leave out the country, so it is normalised together with the stored address.
+    return normalise_address(personal) if isinstance(request, MemberRequest) else personal
 
 
 def union_data(union: UnionRequest) -> UnionData:

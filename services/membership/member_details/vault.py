@@ -102,6 +102,7 @@ class PersonalData(TypedDict, total=False):
     street: str | None
     postal_code: str | None
     city: str | None
+    country: str | None
     language: str | None
     personal_number: str | None
     birth_date: str | None

@@ -62,6 +62,8 @@ class PersonalResponse:
     """The postal code."""
     city: str | None
     """The postal town."""
+    country: str | None
+    """The code of the country of the postal address. Null means the party's own country."""
     language: Annotated[str | None, Word(*LANGUAGES)]
     """The language of the member's mail. Null means the party's default language."""
     personal_number: str | None

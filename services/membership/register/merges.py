@@ -103,7 +103,7 @@ REFERENCES = {
 
 
 MERGEABLE_STATUSES = ("member", "left")
-POSTAL_ADDRESS: Final = ("street", "postal_code", "city")
+POSTAL_ADDRESS: Final = ("street", "postal_code", "city", "country")
 
 REASSIGN_FUNCTIONS: tuple[Callable[[Session, UUID, UUID], None], ...] = (
     reassign_prospect,

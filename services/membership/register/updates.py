@@ -12,7 +12,7 @@ from infra.errors import Conflict, invalid
 from infra.validation.partial_dates import first_day, last_day, updated
 from infra.validation.schema import provided_fields
 from services.membership.member_details.confirmation import confirm_member
-from services.membership.member_details.formats import birth_date_of
+from services.membership.member_details.formats import birth_date_of, normalise_address
 from services.membership.member_details.identities import replace_name, update_identity_indexes
 from services.membership.member_details.member import (
     PERSONAL_FIELDS,
@@ -86,7 +86,7 @@ def _update(
             setattr(member, name, value)
     if changes.paid_until:
         confirm_member(session, member)
-    if (personal := _changed_details(stored, changes)) != stored:
+    if (personal := normalise_address(_changed_details(stored, changes))) != stored:
         if personal["name"] != stored["name"]:
             keep_officer_name(session, vault, member)
         update_identity_indexes(session, vault, member.id, personal)

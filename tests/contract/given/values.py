@@ -56,6 +56,7 @@ INSTEAD: dict[str, Any] = {
     "street": "Provgatan 1",
     "postal_code": "211 19",
     "city": "Malmö",
+    "country": "DK",
     "language": "en",
     "gender": "woman",
     "revision": "0" * 16,

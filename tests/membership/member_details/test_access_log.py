@@ -51,6 +51,7 @@ def test_read_with_purpose_returns_personal_data_and_is_logged(membership: Clien
     assert shown["personal"].pop("union")["organisation"] == "Kommunal"
     assert shown["personal"] == {
         **dict.fromkeys(("member_number", "street", "postal_code", "city", "language", "gender")),
+        "country": None,
         "name": person["name"],
         "email": person["email"],
         "phone": "+46" + person["phone"][1:].replace("-", ""),

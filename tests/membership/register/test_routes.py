@@ -65,6 +65,20 @@ def test_postal_address_and_language_are_stored(membership: Client) -> None:
     assert (refused.status_code, set(refused.json()["errors"])) == (422, {"language"})
 
 
+def test_postcode_is_formatted_only_at_home(membership: Client) -> None:
+    member = membership.post_member(postal_code="10115", country="DE")
+
+    def stored_after(**changes: str) -> list[str | None]:
+        assert patch(membership, member, changes).status_code == 200
+        personal = read_personal(membership, member)["personal"]
+        return [personal["postal_code"], personal["country"]]
+
+    assert stored_after(city="Berlin") == ["10115", "DE"]
+    assert stored_after(postal_code="10117") == ["10117", "DE"]
+    assert stored_after(postal_code="se-21119", country="SE") == ["211 19", None]
+    assert set(patch(membership, member, {"country": "XX"}).json()["errors"]) == {"country"}
+
+
 def test_second_of_two_concurrent_edits_is_refused(membership: Client) -> None:
     member = membership.post_member()
     read = {"revision": member["revision"]}

@@ -40,6 +40,15 @@ def test_faulty_programme_ends_command_with_status_2(tmp_path: Path, command: st
     assert "programme.toml: country.time_zone" in refused(command.split(), tmp_path, folder)
 
 
+def test_check_warns_of_personal_numbers_without_birth_date(tmp_path: Path) -> None:
+    folder = copy_programme("ireland", tmp_path)
+    edit(folder / "programme.toml", "[country]", '[country]\npersonal_number = "ie.pps"')
+
+    result = process.samtal(["programme", "check", str(folder)], tmp_path / "var", {})
+
+    assert "cannot read a date of birth" in result.stdout
+
+
 def test_demo_plays_only_swedish_programme(tmp_path: Path) -> None:
     assert "only plays the Swedish" in refused(["demo"], tmp_path, "ireland")
 

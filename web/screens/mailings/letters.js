@@ -13,6 +13,7 @@ import { act } from "../../parts/notice.js";
 import { organisation } from "../../parts/organisation.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { formattedText } from "../../subjects/mail/formatted_text.js";
+import { addressLines } from "../../subjects/members/postal_address.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate } from "../../texts/formats.js";
 import { addresses, programme } from "../../texts/programme.js";
@@ -29,13 +30,16 @@ const SIDES = [
 /** @typedef {Membership["Letter"]} Letter */
 /** @typedef {Membership["LettersResponse"] & {text: Node | null, contact: string | null}} Letters */
 
+/** The sender's postal service reads the name of the country. */
+const [POSTAL_LANGUAGE] = programme.languages;
+
 /**
  * @param {Mailing} mailing
  * @param {Letters} all
  * @param {Letter} letter
  */
 function sheet(mailing, all, letter) {
-  const { names, street, postal_code, city } = letter;
+  const { names } = letter;
   const split = () => {
     all.letters = all.letters.flatMap((each) =>
       each === letter ? names.map((name) => ({ ...letter, names: [name] })) : [each],
@@ -48,7 +52,7 @@ function sheet(mailing, all, letter) {
   return html`<article class="sheet">
     <header>
       <p class="sender"><b>${sender}</b><br>${all.contact ? html`${all.contact}<br>` : nothing}${day}</p>
-      <address>${[...names, street, [postal_code, city].filter(Boolean).join(" ")].map((line) => html`<div>${line}</div>`)}</address>
+      <address>${[...names, ...addressLines(letter, POSTAL_LANGUAGE)].map((line) => html`<div>${line}</div>`)}</address>
     </header>
     ${names.length > 1 ? html`<div class="buttons">${button(t("letters.split"), split, { about: names.join(", ") })}</div>` : nothing}
     <h2>${all.is_formal ? `${storedText("letter.notice")}: ` : nothing}${nameOf(mailing)}</h2>

@@ -13,12 +13,14 @@ import { noticeLink } from "../../parts/privacy_notice.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { backgroundFacts, backgroundFields, backgroundIn } from "../../subjects/members/background.js";
 import { knownLanguage, languageField } from "../../subjects/members/languages.js";
+import { addressLines, countryField } from "../../subjects/members/postal_address.js";
 import { Vocabulary, wordsAfter } from "../../subjects/members/vocabulary.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../texts/formats.js";
 import { isInUse, programme } from "../../texts/programme.js";
 import { askForCode, changeAddress } from "./address.js";
 import { bounceNotice } from "./bounce.js";
+import { TransferOffer } from "./transfer.js";
 
 const backgroundTitle = () => t(isInUse("union") ? "background.change" : "background.change_without_union");
 
@@ -34,12 +36,16 @@ async function save(changes, earlier) {
   return { done: t("me.saved"), undo: () => send(earlier) };
 }
 
-/** @type {(me: Me, vocabulary: Vocabulary) => unknown} */
-function change(me, vocabulary) {
-  const { street, postal_code, city, interests, competences } = me;
+/** @type {(me: Me, vocabulary: Vocabulary, transfer: TransferOffer) => unknown} */
+function change(me, vocabulary, transfer) {
+  const { street, postal_code, city, country, interests, competences } = me;
   const [phone, language] = [me.phone && formatPhone(me.phone), knownLanguage(me.language)];
   const optional = { isOptional: true, maxLength: 200 };
-  const phoneLook = { type: "tel", autocomplete: "tel", invalid: t("calls.phone_invalid") };
+  const phoneLook = {
+    type: "tel",
+    autocomplete: "tel",
+    invalid: t("members.invalid.phone", { example: programme.phones.example }),
+  };
   const codeLook = { autocomplete: "postal-code", invalid: t("person.postal_code_invalid") };
   return openForm({
     title: t("me.change_details"),
@@ -50,23 +56,27 @@ function change(me, vocabulary) {
         ${fields.input("postal_code", t("person.postal_code"), { ...optional, ...codeLook, value: postal_code })}
         ${fields.input("city", t("person.city"), { ...optional, autocomplete: "address-level2", value: city })}
       </div>
+      ${countryField(fields, country)}
       ${languageField(fields, t("me.mail_language"), { value: language })}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
     explain: ({ code }) => (code === "person_registered" ? t("me.duplicate") : undefined),
     save: async (values) => {
       const { changes, earlier } = difference(
-        { phone, street, postal_code, city, language, interests, competences },
+        { phone, street, postal_code, city, country, language, interests, competences },
         {
           phone: values.optional("phone"),
           street: values.optional("street"),
           postal_code: values.optional("postal_code"),
           city: values.optional("city"),
+          country: values.optional("country"),
           language: knownLanguage(values.optional("language")),
           interests: wordsAfter(interests, values.all("interests")),
           competences: wordsAfter(competences, values.all("competences")),
         },
       );
-      return save(changes, earlier);
+      const outcome = await save(changes, earlier);
+      transfer.consider(me, changes);
+      return outcome;
     },
   });
 }
@@ -91,11 +101,11 @@ const changeBackground = (me) =>
     },
   });
 
-/** @type {(me: Me, vocabulary: Vocabulary, session: Session) => unknown} */
-function view(me, vocabulary, session) {
-  const address = [me.street, [me.postal_code, me.city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
+/** @type {(me: Me, vocabulary: Vocabulary, session: Session, transfer: TransferOffer) => unknown} */
+function view(me, vocabulary, session, transfer) {
+  const address = addressLines(me).join("\n");
   return html`
-    ${bounceNotice(me, session)}
+    ${bounceNotice(me, session)}${transfer.view(me)}
     ${facts([
       [t("me.name"), me.name],
       [t("me.email"), me.email],
@@ -109,7 +119,7 @@ function view(me, vocabulary, session) {
       vocabulary.fact("competences", me.competences),
     ])}
     <div class="buttons">
-      ${button(t("me.change_details"), () => change(me, vocabulary), { icon: "pencil" })}
+      ${button(t("me.change_details"), () => change(me, vocabulary, transfer), { icon: "pencil" })}
       ${button(t("me.change_address"), () => changeAddress(session, me), { icon: "mail" })}
       ${button(backgroundTitle(), () => changeBackground(me), { icon: "circle-user" })}
     </div>
@@ -128,9 +138,10 @@ export function detailsCard(session) {
     return me;
   });
   const vocabulary = new Vocabulary("/membership/me/vocabulary");
+  const transfer = new TransferOffer();
   return () =>
     card(
       { title: t("me.contact") },
-      part(own, (me) => view(me, vocabulary, session)),
+      part(own, (me) => view(me, vocabulary, session, transfer)),
     );
 }

@@ -12,6 +12,7 @@ import { html, nothing } from "../../parts/html.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, firstDay, formatPhone, today } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { nearestFirst, sessionChoice } from "../courses/words.js";
 import { instructionOf, missingSteps, nameOf } from "./cells.js";
 import { callEntry, interestsEntry, KINDS, mentorEntry, offerEntry, taskEntry } from "./entries.js";
@@ -97,7 +98,7 @@ export class CallForm {
     const number = phone && formatPhone(phone);
     return html`
       ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
-      ${fields.input("phone", t("calls.phone"), { value: number, type: "tel", isOptional: true, invalid: t("calls.phone_invalid") })}
+      ${fields.input("phone", t("calls.phone"), { value: number, type: "tel", isOptional: true, invalid: t("members.invalid.phone", { example: programme.phones.example }) })}
       ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, invalid: t("form.email") })}
       <p class="ds-alert" data-color="info">${t("calls.register_about")}</p>`;
   }

@@ -11,6 +11,7 @@ from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_within
+from infra.domain.country.postal_codes import normalise_postal_code
 from infra.domain.tree import ROOT, Tree
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.models import (
@@ -160,8 +161,9 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
     is_namesake = _is_part_of(typed, stored) or _is_part_of(stored, typed)
     shares_word = words_of_name(typed) & words_of_name(stored)
     street = typed_words(details["street"] or "")
+    code = _compact(details["postal_code"])
     is_neighbour = (street and street == typed_words(known.get("street") or "")) or (
-        details["postal_code"] and details["postal_code"] == known.get("postal_code")
+        code and code == _compact(known.get("postal_code"))
     )
     evidence: dict[Reason, object] = {
         "name_and_birth_date": shares_word if isinstance(born, date) else born and is_namesake,
@@ -169,6 +171,10 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
         "name_and_branch": is_namesake and is_in_branch,
     }
     return [reason for reason, holds in evidence.items() if holds]
+
+
+def _compact(postal_code: str | None) -> str:
+    return normalise_postal_code(postal_code or "").replace(" ", "")
 
 
 def _is_part_of(name: str, full_name: str) -> bool:

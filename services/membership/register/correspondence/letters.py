@@ -1,5 +1,6 @@
 """Prepares paper letters for the members whom a message could not reach by e-mail."""
 
+import re
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -15,6 +16,8 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import PersonalData, Vault
 
+BETWEEN_DIGITS = re.compile(r"(?<=\d)[\s,.]+(?=\d)")
+
 MAX_NAMES = 4
 """The most names on one envelope. If more members share a postal address, each gets a letter."""
 
@@ -27,6 +30,8 @@ class Letter:
     street: str
     postal_code: str | None
     city: str | None
+    country: str | None
+    """The country's code, if the address is abroad."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,13 +67,19 @@ def read_addressees(
 def address_letters(
     people: Collection[PersonalData], details: str, *, is_formal: bool = False
 ) -> LettersResponse:
-    """Return one letter for each household, in order of name."""
-    households: dict[tuple[str, str], list[PersonalData]] = defaultdict(list)
+    """Return one letter for each household, in order of name.
+
+    Members share a letter only if every part of their postal addresses agrees.
+    """
+    households: dict[tuple[str, ...], list[PersonalData]] = defaultdict(list)
     without_address = []
     for person in sorted(people, key=lambda each: name_key(each["name"])):
-        street, place = person.get("street"), person.get("postal_code") or person.get("city")
-        if street and place:
-            households[_simplify(street), _simplify(place)].append(person)
+        street, code, city = person.get("street"), person.get("postal_code"), person.get("city")
+        if street and (code or city):
+            # "Main Street 1, 2nd floor" is not "Main Street 12".
+            street = BETWEEN_DIGITS.sub("/", street)
+            parts = (street, code, city, person.get("country"))
+            households[tuple(_simplify(part or "") for part in parts)].append(person)
         else:
             without_address.append(person["name"])
     letters: list[Letter] = []
@@ -92,4 +103,5 @@ def _address_letter(household: list[PersonalData]) -> Letter:
         street=first["street"] or "",
         postal_code=first.get("postal_code"),
         city=first.get("city"),
+        country=first.get("country"),
     )

@@ -33,7 +33,7 @@ from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS
 TREASURERS_FIELDS = ("name", "unit", "joined_on", "paid_until", RETIRED_NUMBERS)
 """The fields that a treasurer gets when downloading changes for the party's fee system."""
 
-CONTACT_FIELDS = ("email", "phone", "street", "postal_code", "city")
+CONTACT_FIELDS = ("email", "phone", "street", "postal_code", "city", "country")
 ALL_FIELDS = (*TREASURERS_FIELDS, *CONTACT_FIELDS, "birth_date", "personal_number", "left_on")
 
 HEADINGS = TEXTS["member_list"] | TEXTS["fee_system"]
@@ -75,6 +75,8 @@ class FeeSystemChange:
     """The postal code."""
     city: str | None = None
     """The postal town."""
+    country: str | None = None
+    """The code of the country of the postal address. Null means the party's own country."""
     birth_date: str | None = None
     """The date of birth, as exact as it is known."""
     personal_number: str | None = None

@@ -61,6 +61,7 @@ PERSONAL_COLUMNS: Final = (
     "street",
     "postal_code",
     "city",
+    "country",
 )
 OTHER_COLUMNS = {
     "unit": Member.unit,

@@ -17,6 +17,7 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.formats import (
+    Country,
     Gender,
     Phone,
     PostalCode,
@@ -37,7 +38,7 @@ from services.membership.member_details.views import UnionResponse
 from services.membership.register.updates import update_member
 
 OWN_FIELDS: Final = (
-    *("name", "email", "phone", "street", "postal_code", "city", "language"),
+    *("name", "email", "phone", "street", "postal_code", "city", "country", "language"),
     *("birth_date", "gender", "union"),
 )
 
@@ -54,6 +55,7 @@ class MeResponse:
     street: str | None
     postal_code: str | None
     city: str | None
+    country: str | None
     language: Annotated[str | None, Word(*LANGUAGES)]
     birth_date: PartialDate | None
     gender: Gender | None
@@ -75,6 +77,7 @@ class MePatch:
     street: str | None = UNSET
     postal_code: PostalCode | None = UNSET
     city: str | None = UNSET
+    country: Country | None = UNSET
     language: Annotated[str | None, Word(*LANGUAGES)] = UNSET
     birth_date: PartialDate | None = UNSET
     gender: Gender | None = UNSET

@@ -24,6 +24,17 @@ def test_household_gets_one_letter_and_others_are_named() -> None:
     assert result.without_address == ["Dan Ek", "Eva En"]
 
 
+def test_letter_is_shared_only_if_the_whole_address_agrees() -> None:
+    people = [
+        person("Ada", "Storgatan 12"),
+        person("Bo", "Storgatan 1, 2"),
+        person("Cia", "Storgatan 12") | {"city": "Ås"},
+        person("Dan", "Storgatan 12") | {"country": "FI"},
+    ]
+    letters = address_letters(people, "").letters
+    assert [each.country for each in letters] == [None, None, None, "FI"]
+
+
 def test_neighbours_in_a_large_house_get_own_letters() -> None:
     people = [person(f"Kim {number}", "Solgården 1") for number in range(5)]
     assert len(address_letters(people, "").letters) == 5

@@ -3,6 +3,7 @@
 import { html, nothing } from "../../../parts/html.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
+import { addressLines } from "../../../subjects/members/postal_address.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatPhone } from "../../../texts/formats.js";
 
@@ -30,8 +31,7 @@ function status({ left_on, reason }) {
 const dayOrNothing = (day) => day && formatDay(day);
 
 /** @param {Member} member */
-const address = ({ personal }) =>
-  [personal?.street, [personal?.postal_code, personal?.city].filter(Boolean).join(" ")].filter(Boolean).join(", ");
+const address = ({ personal }) => addressLines(personal ?? {}).join(", ");
 
 /**
  * A merge keeps the remaining member's value, or else takes the other's. It takes the later of two fees.

@@ -6,6 +6,7 @@ import { difference } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
 import { t } from "../../../texts/app/index.js";
 import { formatPhone } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 
 /** @typedef {{name: string | null, phone: string | null, email: string | null}} Contact */
 
@@ -31,7 +32,7 @@ export const shownContact = ({ name, phone, email }) => ({ name, email, phone: p
 /** @type {(fields: Fields, contact: Contact, emailHint?: string) => unknown} */
 export const contactFields = (fields, { name, phone, email }, hint) => html`
   ${fields.input("name", t("calls.name"), { value: name, maxLength: 200, invalid: t("calls.name_invalid") })}
-  ${fields.input("phone", t("calls.phone"), { value: phone, type: "tel", isOptional: true, invalid: t("calls.phone_invalid") })}
+  ${fields.input("phone", t("calls.phone"), { value: phone, type: "tel", isOptional: true, invalid: t("members.invalid.phone", { example: programme.phones.example }) })}
   ${fields.input("email", t("calls.email"), { value: email, type: "email", isOptional: true, hint, invalid: t("form.email") })}`;
 
 /** @param {Values} values */

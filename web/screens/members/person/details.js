@@ -13,6 +13,7 @@ import { card, facts, tag } from "../../../parts/layout.js";
 import { backgroundFacts, backgroundFields, backgroundIn } from "../../../subjects/members/background.js";
 import { HAS_LANGUAGES, knownLanguage, languageField } from "../../../subjects/members/languages.js";
 import { formatPersonalNumber } from "../../../subjects/members/personal_numbers.js";
+import { addressLines, countryField } from "../../../subjects/members/postal_address.js";
 import { wordsAfter } from "../../../subjects/members/vocabulary.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, languageName, today } from "../../../texts/formats.js";
@@ -49,8 +50,8 @@ function minimumAgeWarning(born) {
 }
 
 /** @type {(personal: Personal) => [string, Content][]} */
-function personalFacts({ street, postal_code: code, city, language, ...personal }) {
-  const address = [street, [code, city].filter(Boolean).join(" ")].filter(Boolean).join("\n");
+function personalFacts({ language, ...personal }) {
+  const address = addressLines(personal).join("\n");
   return [
     [t("person.address"), address && html`<span class="prose">${address}</span>`],
     [t("person.language"), HAS_LANGUAGES ? languageName(knownLanguage(language)) : null],
@@ -108,6 +109,7 @@ function personalFields(fields, member, personal) {
         <div class="columns">
           ${input("postal_code", { invalid: t("person.postal_code_invalid") })} ${input("city", { maxLength: 200 })}
         </div>
+        ${countryField(fields, personal.country)}
         ${languageField(fields, t("person.language"), { value: knownLanguage(personal.language) })}
         ${fields.input("paid_until", t("person.paid_until"), paid)}
       </div>
@@ -134,7 +136,7 @@ function changeDetails(member, vocabulary) {
     fields: (fields) => html`${personal ? personalFields(fields, member, personal) : nothing}
       ${vocabulary.field(fields, "interests", interests)} ${vocabulary.field(fields, "competences", competences)}`,
     save: (values) => {
-      const names = [...TEXTS, "language", "paid_until"].filter(isInUse);
+      const names = [...TEXTS, "country", "language", "paid_until"].filter(isInUse);
       const texts = Object.fromEntries(names.map((name) => [name, values.optional(name)]));
       const after = {
         ...(personal && { ...contactIn(values), ...texts, ...backgroundIn(values, personal) }),

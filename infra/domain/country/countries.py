@@ -1,0 +1,35 @@
+"""The countries in which a member can live, identified by ISO 3166 alpha-2 codes."""
+
+from functools import cache
+
+from babel import Locale
+from phonenumbers import SUPPORTED_REGIONS
+
+from infra.domain.programme.current import PROGRAMME
+
+COUNTRIES = sorted(SUPPORTED_REGIONS)
+HOME_COUNTRY = PROGRAMME.country.code
+EVERYDAY_NAMES = {"uk": "GB", "great britain": "GB", "england": "GB", "usa": "US"}
+
+
+def find_country(text: str) -> str:
+    """Return the code of the country that `text` names. Raises ValueError if there is none.
+
+    The text can be a code, or a name in English or in one of the programme's languages.
+    """
+    code = text.upper()
+    if code in SUPPORTED_REGIONS:
+        return code
+    if found := _codes_by_name().get(text.casefold()):
+        return found
+    raise ValueError("no country")
+
+
+@cache
+def _codes_by_name() -> dict[str, str]:
+    return EVERYDAY_NAMES | {
+        name.casefold(): code
+        for language in ("en", *PROGRAMME.languages)
+        for code, name in Locale.parse(language).territories.items()
+        if code in SUPPORTED_REGIONS
+    }

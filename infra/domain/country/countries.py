@@ -12,17 +12,13 @@ HOME_COUNTRY = PROGRAMME.country.code
 EVERYDAY_NAMES = {"uk": "GB", "great britain": "GB", "england": "GB", "usa": "US"}
 
 
-def find_country(text: str) -> str:
-    """Return the code of the country that `text` names. Raises ValueError if there is none.
+def find_country(text: str) -> str | None:
+    """Return the code of the country that `text` names, or None if it names none.
 
     The text can be a code, or a name in English or in one of the programme's languages.
     """
     code = text.upper()
-    if code in SUPPORTED_REGIONS:
-        return code
-    if found := _codes_by_name().get(text.casefold()):
-        return found
-    raise ValueError("no country")
+    return code if code in SUPPORTED_REGIONS else _codes_by_name().get(text.casefold())
 
 
 @cache

@@ -1,6 +1,7 @@
 """Formats postcodes. No postcode is rejected, because a member may live abroad."""
 
 import re
+from functools import lru_cache
 
 from stdnum.util import get_cc_module
 
@@ -13,6 +14,7 @@ COUNTRY_PREFIX = re.compile(rf"^{PROGRAMME.country.code} ?- ?")
 """Matches the country's code before a postcode, as in `AX-22100`."""
 
 
+@lru_cache(32_768)
 def normalise_postal_code(text: str) -> str:
     """Return a postcode of the programme's country in its usual form."""
     code = COUNTRY_PREFIX.sub("", text.upper()) or text

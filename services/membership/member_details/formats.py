@@ -11,7 +11,7 @@ from email_validator import EmailNotValidError, validate_email
 from marshmallow import ValidationError, validate
 
 from infra import clock
-from infra.domain.country.countries import HOME_COUNTRY, find_country
+from infra.domain.country.countries import COUNTRIES, HOME_COUNTRY
 from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.domain.country.phones import normalise_phone
 from infra.domain.country.postal_codes import normalise_postal_code
@@ -218,7 +218,7 @@ PostalCode = Annotated[str, Text(high=12)]
 """A postal code as it is written. `normalise_address` formats it once the country is known."""
 
 Country = Annotated[
-    str, NormalisedText(r"[A-Z]{2}\Z", find_country, "Use a country's code, such as DE.", 2)
+    str, PatternText(rf"(?:{'|'.join(COUNTRIES)})\Z", "Use a country's code, such as DE.", 2)
 ]
 """A country's ISO 3166 alpha-2 code."""
 

@@ -21,6 +21,7 @@ from services.membership.member_details.contact_flags import (
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
+from services.membership.register.correspondence.letters import address_letters
 from services.membership.register.lists.search import SearchRequest, search_members
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.fee_files import listed
@@ -98,6 +99,30 @@ def test_civicrm_export_keeps_statuses_and_opt_outs(
         assert session.get_one(CallChoice, people["Bror"].id).do_not_call
     again = export("civicrm.csv").preview()
     assert (again.statuses, open_questions(again)) == (["unchanged"] * 5, [])
+
+
+def test_member_abroad_keeps_country_and_postcode(database: Database, vault: Vault, export) -> None:
+    export("abroad.csv", caller=OPERATOR).preview().apply()
+
+    greta = vault.decrypt(members(database, vault)["Greta"].personal)
+    [letter] = address_letters([greta], "").letters
+    assert (letter.postal_code, letter.city, letter.country) == ("10115", "Berlin", "DE")
+    assert export("abroad.csv", caller=OPERATOR).preview().statuses == ["unchanged"]
+
+
+def test_address_at_home_is_unchanged_in_a_second_file(
+    database: Database, vault: Vault, upload
+) -> None:
+    lines = (
+        "Medlemsnr;Namn;Näradress;Postnummer;Postanstalt;Land",
+        "7;Tove Ö;Torget 1;SE-21119;Malmö;Sverige",
+    )
+    upload(*lines).preview().apply()
+
+    tove = vault.decrypt(members(database, vault)["Tove"].personal)
+    address = (tove["street"], tove["postal_code"], tove["city"], tove["country"])
+    assert address == ("Torget 1", "211 19", "Malmö", None)
+    assert upload(*lines).preview().statuses == ["unchanged"]
 
 
 def test_action_networks_unsubscribed_get_no_mail(database: Database, vault: Vault, export) -> None:

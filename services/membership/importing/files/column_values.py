@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache
 
+from infra.domain.country.countries import find_country
 from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
@@ -39,6 +40,7 @@ FITS: dict[str, Test] = {
     "phone": lambda text: re.search(r"(\d\D{0,3}){5}", text) and not ISO_DAY.match(text),
     "paid_until": lambda text: re.search(r"\d", text) or _is_fee_mark(text),
     "gender": lambda text: any(WORDS[each].fullmatch(text) for each in ("woman", "man", "other")),
+    "country": find_country,
     "language": lambda text: fold_words(text) in LANGUAGES,
     "source": lambda text: text in SOURCES,
 }

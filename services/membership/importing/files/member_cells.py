@@ -9,6 +9,7 @@ from typing import Any
 from marshmallow import ValidationError
 
 from infra import clock
+from infra.domain.country.countries import find_country
 from infra.spreadsheets.cells import restore
 from infra.spreadsheets.fields import convert
 from infra.validation.partial_dates import first_day, with_precision
@@ -303,6 +304,9 @@ class Cells:
         known = (gender for gender in ("woman", "man", "other") if WORDS[gender].fullmatch(text))
         self._store(field, next(known, text.lower()))
 
+    def read_country(self, field: str, text: str) -> None:
+        self._store(field, find_country(text) or text)
+
     def read_language(self, field: str, text: str) -> None:
         self._store(field, spellings.LANGUAGES.get(fold_words(text), text))
 
@@ -322,5 +326,6 @@ READERS: dict[str, Callable[[Cells, str, str], None]] = {
     "member_number": Cells.read_number,
     "union.consent_at": Cells.read_consent,
     "gender": Cells.read_gender,
+    "country": Cells.read_country,
     "language": Cells.read_language,
 }

@@ -36,7 +36,7 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
     The result includes "left_on" if the member has left the party but the row does not say so.
     """
     fields = []
-    for name, value in row.member_fields.items():
+    for name, value in row.fields_as_stored(personal).items():
         stored = personal.get(name) if name in PERSONAL_FIELDS else _stored(member, name)
         if not _is_same(name, value, stored) and not (name == "name" and row.is_name_partial):
             fields.append(name)

@@ -1,6 +1,7 @@
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Annotated, Any
+from typing import Annotated, Any, cast
 from uuid import UUID
 
 from infra import clock
@@ -13,8 +14,10 @@ from infra.validation.partial_dates import PartialDate, first_day
 from infra.validation.schema import provided_fields, schema_of
 from services.membership.importing.files.findings import Rejected
 from services.membership.member_details.events import DEPARTURE_REASONS
+from services.membership.member_details.formats import normalise_address
 from services.membership.member_details.member import SIDE_ORGANISATIONS
 from services.membership.member_details.schemas import MemberPatch, MemberRequest
+from services.membership.member_details.vault import PersonalData
 
 OWN_FIELDS = (
     *("roles", "role_started_on", "is_name_partial", "has_left"),
@@ -95,6 +98,12 @@ class RegisterRow(MemberPatch):
         return {
             name: value for name, value in fields if value is not None and name not in OWN_FIELDS
         }
+
+    def fields_as_stored(self, personal: Mapping[str, object]) -> dict[str, Any]:
+        """Return `member_fields`, with the postal address as it would be stored for this person."""
+        fields = self.member_fields
+        address = cast("PersonalData", {"country": personal.get("country"), **fields})
+        return {name: value for name, value in normalise_address(address).items() if name in fields}
 
     def as_member_request(self) -> MemberRequest:
         """Convert the row to a MemberRequest. Raises Rejected if it lacks a name or a unit."""

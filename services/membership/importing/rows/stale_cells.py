@@ -63,6 +63,8 @@ class StaleCells:
         self, member: Member, personal: PersonalData, row: RegisterRow, replaced: Replaced
     ) -> set[str]:
         values = row.member_fields | personal_part(row)
+        address = row.fields_as_stored(personal)
+        values |= {name: address[name] for name in POSTAL_ADDRESS if name in address}
         values["paid_until"] = last_day(row.paid_until or None)
         stale = {
             name

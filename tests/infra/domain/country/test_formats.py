@@ -37,8 +37,7 @@ def test_birth_date_is_read_without_the_library(module: str, number: str, born: 
 
 def test_countries_are_found_by_code_or_name() -> None:
     assert {find_country(each) for each in ("de", "Tyskland", "GERMANY")} == {"DE"}
-    with pytest.raises(ValueError, match="no country"):
-        find_country("Skåne")
+    assert find_country("Skåne") is None
 
 
 def test_names_lose_direction_characters_but_keep_joiners() -> None:

@@ -27,7 +27,7 @@ def _ordinary_numbers() -> re.Pattern[str]:
     """Return a pattern for the country's valid mobile and fixed numbers, without separators."""
     own = PhoneMetadata.metadata_for_region(REGION)
     kinds = (own.mobile, own.fixed_line) if own else ()
-    numbers = "|".join(filter(None, (kind and kind.national_number_pattern for kind in kinds)))
+    numbers = "|".join(filter(None, (kind.national_number_pattern for kind in kinds if kind)))
     prefix = (own and own.national_prefix) or ""
     return re.compile(rf"(?:\+{CALLING_CODE}|{prefix})(?=[1-9])({numbers})", re.ASCII)
 

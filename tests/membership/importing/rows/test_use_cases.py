@@ -40,6 +40,7 @@ DIFFERENCES: list[Row] = [
     {"email": "ulf@example.org"},
     {"phone": "070-174 06 20"},
     {"street": "Provgatan 1", "postal_code": "21119", "city": "Malmö"},
+    {"postal_code": "10115", "country": "DE"},
     {"language": "en"},
     {"gender": "woman"},
     {"personal_number": personal_number_of("19600101")},

@@ -69,7 +69,7 @@ class NoticeRequest:
     def __post_init__(self) -> None:
         for language, text in self.texts.items():
             if message := find_notice_fault(text):
-                raise ValidationError(message, f"texts.{language}")
+                raise ValidationError({language: [message]}, "texts")
 
 
 @dataclass(frozen=True, kw_only=True)

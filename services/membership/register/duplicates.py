@@ -30,7 +30,7 @@ from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within, rows_by_id
 from infra.domain.tree import Tree
 from infra.errors import invalid
-from infra.validation.fields import Word
+from infra.validation.fields import QueryFlag, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.member_details.access_log import log_access
@@ -82,7 +82,7 @@ class DifferentMembers(Base):
 class PairsQuery(UnitPageQuery):
     """Query parameters for the list of possible duplicates."""
 
-    expelled: bool = False
+    expelled: QueryFlag = False
     """List only the pairs of a current member and an expelled member."""
     first: UUID | None = None
     """List only the pairs whose first member has this id."""

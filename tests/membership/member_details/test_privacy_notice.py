@@ -7,7 +7,6 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from marshmallow import ValidationError
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -15,6 +14,7 @@ from infra import clock
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.retention import RETENTION
 from infra.errors import Invalid, NotFound
+from infra.validation.schema import load
 from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details import privacy_notice
@@ -88,9 +88,9 @@ def test_changed_period_gives_the_edited_text_a_new_version(
 
 @pytest.mark.parametrize("text", ["Two years.", "{retention_periods} {minimum_ages}"])
 def test_text_needs_the_periods_and_no_unknown_placeholder(text: str) -> None:
-    with pytest.raises(ValidationError) as error:
-        NoticeRequest(texts=OWN | {"en": text})
-    assert error.value.field_name == "texts.en"
+    with pytest.raises(Invalid) as error:
+        load(NoticeRequest, {"texts": OWN | {"en": text}})
+    assert list(error.value.errors) == ["texts.en"]
 
 
 @pytest.mark.usefixtures("two_versions")

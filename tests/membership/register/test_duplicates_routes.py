@@ -113,6 +113,8 @@ def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) 
     pair, _ = page["items"]
     assert (page["total"], pair["names"]) == (3, [names[pair["first"]], names[pair["second"]]])
     assert membership.access_log(pair["first"])[0]["purpose"] == "Städning"
+    path = "/duplicates?unit=0860&expelled="
+    assert [membership.get(path + each)["total"] for each in ("false", "true")] == [3, 0]
 
 
 def test_comparing_across_branches_is_withheld_from_both_members(membership: Client) -> None:

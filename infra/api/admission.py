@@ -1,7 +1,7 @@
 """Limits the work in progress, so that overload slows a service down but cannot collapse it."""
 
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from functools import partial
 
 from nameko.extensions import SharedExtension
@@ -103,6 +103,9 @@ class Admission(SharedExtension):
         try:
             slot.close()
             yield
-            self._take_heavy_slot(slot)
+            # Earlier items may be committed, and a retry would repeat those without an id. The
+            # batch therefore finishes even if it cannot get a slot again.
+            with suppress(Unavailable):
+                self._take_heavy_slot(slot)
         finally:
             self._paused -= 1

@@ -8,7 +8,7 @@ from marshmallow import Schema, fields
 from infra.errors import Problem
 from infra.validation.schema import schema_of
 
-REQUEST_PARTS = ("body", "query", "headers")
+WHOLE_PART_FIELDS = ("body", "query", "headers")
 """The field names that an error uses when it concerns a whole part of a request."""
 
 
@@ -20,7 +20,7 @@ def describe_refusal(
     Only field names that `classes` or `path_names` declare are logged. Other names come from the
     caller and may be personal data, so they are logged as `(unknown)`.
     """
-    declared: dict[str, object] = dict.fromkeys([*REQUEST_PARTS, *path_names])
+    declared: dict[str, object] = dict.fromkeys([*WHOLE_PART_FIELDS, *path_names])
     for cls in classes:
         if cls and problem.errors:
             declared |= _fields_by_name(schema_of(cls))

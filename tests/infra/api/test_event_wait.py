@@ -148,6 +148,28 @@ def test_heavy_request_releases_its_slot_only_while_it_waits(
             run_another()
 
 
+def test_batch_that_has_begun_finishes_although_its_slot_was_taken(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(admission, "HEAVY_WAIT_SECONDS", 0)
+    gate, route = Admission(), Route("POST", "/batch", scope="any", max_body=MAX_BODY)
+
+    with ExitStack() as running:
+
+        def take_all_slots(*_: object) -> bool:
+            for _slot in range(MAX_HEAVY):
+                running.enter_context(gate.admit(route, HEAVY_BODY + 1))
+            return True
+
+        pause = running.enter_context(gate.admit(route, HEAVY_BODY + 1))
+        service = Service(is_current=True, pause=pause)
+        service.wait.side_effect = take_all_slots
+
+        service.store_one(LATE)
+
+        assert service.wait.call_count == 1
+
+
 def test_waiting_requests_cannot_keep_unlimited_parsed_bodies_in_memory(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

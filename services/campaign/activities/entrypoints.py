@@ -472,7 +472,10 @@ class ActivityEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
-        """List the people who have a seat in an activity or are on its waiting list."""
+        """List the people who have a seat in an activity or are on its waiting list.
+
+        The activity's leader counts as seated, and each guest comes with a cancellation link.
+        """
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             activity = get_row(session, Activity, body.id)

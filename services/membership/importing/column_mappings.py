@@ -22,7 +22,10 @@ class MappedColumn:
 
 @dataclass(frozen=True, kw_only=True)
 class ColumnMappingRequest:
-    """The columns that an officer mapped by hand in one kind of file, which `reader` names."""
+    """An officer's choice of which field each column holds, to be remembered for the unit.
+
+    `reader` says what the file contains: addresses, district borders or election results.
+    """
 
     unit: UnitCode
     reader: Annotated[str, Word(*READERS)]

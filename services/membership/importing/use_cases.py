@@ -159,7 +159,7 @@ def start_preview(
 def _check_questions(keys: Iterable[str]) -> None:
     """Raise Invalid unless each key names a kind of question that an import asks its uploader.
 
-    Whether this file raises the question is not checked, because only the preview shows that.
+    It does not check that the question applies to the upload, since only the preview shows that.
     """
     for key in keys:
         cause, _, subject = key.partition(":")

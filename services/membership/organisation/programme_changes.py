@@ -64,7 +64,10 @@ class UnitChanges:
 
 
 def apply_programme(session: Session, programme: Programme) -> None:
-    """Update the stored units to match the programme, or raise ProgrammeError if impossible."""
+    """Update the stored units to match the list of units in the party's programme folder.
+
+    Raises ProgrammeError, before any unit is changed, if `find_faults` reports a problem.
+    """
     tree = lock_tree(session)
     if faults := find_faults(session, programme):
         raise ProgrammeError(programme.folder, faults)

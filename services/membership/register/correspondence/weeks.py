@@ -1,4 +1,4 @@
-"""Counts a unit's people who await a phone call, the offer of a course, or a volunteer task."""
+"""Gathers the register's part of a unit's weekly tasks, such as calls due and vacant roles."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta

@@ -147,7 +147,9 @@ def repeat(settings: Config, taken_at: datetime) -> str:
             hasher = _align_index_keys(session, cipher, removals["index_keys"])
         vault = Vaults(cipher).open(database)
         with database.transaction() as session:
-            erased = _erase_members(session, vault, removals) + _erase_prospects(session, removals)
+            erased = _erase_members(session, vault, removals) + _erase_prospects(
+                session, vault, removals
+            )
             erased += withdraw_all_but(session, set(map(UUID, removals["signatures"])), known_until)
             _keep_out(session, removals, hasher)
     with open_database(settings, "access") as database, database.transaction() as session:
@@ -209,7 +211,7 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
             if left_on <= max(member.joined_on, member.moved_on or date.min):
                 left_on = clock.today()
             end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
-        _, is_changed = erase_member(session, member, reaches_all)
+        _, is_changed = erase_member(session, vault, member, reaches_all)
         count += is_changed
     return count
 
@@ -236,11 +238,11 @@ def _keep_out(session: Session, removals: Removals, hasher: BlindIndex | None) -
             session.delete(application)
 
 
-def _erase_prospects(session: Session, removals: Removals) -> int:
+def _erase_prospects(session: Session, vault: Vault, removals: Removals) -> int:
     stored = session.scalars(select(Prospect.id).where(Prospect.personal.is_not(None)))
     ids = set(stored) & set(map(UUID, removals["prospects"]))
     for each in ids:
-        erase_prospect(session, session.get_one(Prospect, each))
+        erase_prospect(session, vault, session.get_one(Prospect, each))
     return len(ids)
 
 

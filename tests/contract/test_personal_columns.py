@@ -280,9 +280,9 @@ class Store:
             case "training":
                 TrainingService().erase_members(session, events)
             case "membership" if person_id == MEMBER:
-                erase_member(session, locked(session, Member, MEMBER), lambda _: True)
+                erase_member(session, VAULT, locked(session, Member, MEMBER), lambda _: True)
             case "membership":
-                erase_prospect(session, session.get_one(Prospect, PROSPECT))
+                erase_prospect(session, VAULT, session.get_one(Prospect, PROSPECT))
 
 
 def person_in(column: Column[Any]) -> UUID:

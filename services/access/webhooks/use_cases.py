@@ -43,10 +43,11 @@ def check_party_wide(connection: Connection) -> None:
 def check_may_redirect(caller: Caller, webhook: Webhook, url: str) -> None:
     """Raise Conflict if a chair would send an active webhook that is not theirs to another URL.
 
-    They would go on receiving its events after losing their role.
+    They would go on receiving its events after losing their role. A suspension that is not final
+    counts as active, because the owner's re-election lifts it.
     """
     is_own = member_id_of(caller) in (None, webhook.owner_id)
-    if url != webhook.url and not is_own and webhook.suspended_at is None:
+    if url != webhook.url and not is_own and not webhook.is_suspension_final:
         raise Conflict(
             "webhook_has_other_owner",
             "Only the webhook's owner can change its URL. First take it over with a new secret.",

@@ -175,11 +175,13 @@ def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UU
     screening = Screening()
     for letter in reader.lookups.signer_letters(signature_ids):
         recipient = letter.recipient
-        if contents := letter.code if kind == "signature_code" else letter.outcome:
+        contents = letter.code if kind == "signature_code" else letter.outcome
+        # A signer who needs no code any more still needs the link.
+        if contents or kind == "signature_code":
             phrases = PHRASES[recipient.language]
             values = {
                 "title": letter.title,
-                "contents": contents,
+                "contents": contents or "",
                 "link": reader.site + letter.path,
             }
             values["unit"] = phrases.format_unit(reader.party, reader.tree.get(recipient.unit))

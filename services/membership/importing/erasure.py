@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import ColumnElement, or_, select, update
 from sqlalchemy.orm import Session
@@ -57,8 +56,7 @@ def _combine(blind_indexes: Iterable[bytes]) -> bytes | None:
 def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
     """SQL condition: erasing the member could disturb an import that has not been completed.
 
-    It holds for every member whom the uploader can reach. No import begins while the caller holds
-    `lock_identities`.
+    It holds for every member whom the uploader can reach.
     """
     running = [
         each
@@ -72,20 +70,25 @@ def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
     return Member.unit.in_(units) | has_row.exists()
 
 
-def erase_from_imports(session: Session, member_id: UUID) -> None:
-    """Delete the uploaded files that may contain an erased member, and blank the member's rows.
+def erase_files(session: Session, member: Member) -> None:
+    """Delete the uploaded files that may contain an erased member. Call it before the rows go."""
+    tree, top = load_tree(session), caller_unit()
+    with_row = select(ImportRow.import_id).filter_by(member_id=member.id)
+    may_have = Import.unit.in_(tree.path(member.unit)) | Import.id.in_(with_row)
+    for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
+        upload.erase_file(may_stop=top is None or tree.within(upload.who_unit or "", top))
+
+
+def erase_import_rows(session: Session, member: Member) -> None:
+    """Blank an erased member's rows in all imports.
 
     Rows not linked to the member are searched only in uploads from the member's unit and above,
     because a blanked row would tell another unit that the person was a member. The caller must hold
     `lock_identities`.
     """
-    member = session.get_one(Member, member_id)
     tree, top = load_tree(session), caller_unit()
     units = list(tree.path(member.unit))
-    is_found = ImportRow.member_id == member_id
-    may_have = Import.unit.in_(units) | Import.id.in_(select(ImportRow.import_id).where(is_found))
-    for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
-        upload.erase_file(may_stop=top is None or tree.within(upload.who_unit or "", top))
+    is_found = ImportRow.member_id == member.id
     is_rejected = ImportRow.status == "rejected"
     matches = [
         (getattr(ImportRow, name) == blind_index) & (is_rejected | ImportRow.member_id.is_(None))
@@ -94,7 +97,7 @@ def erase_from_imports(session: Session, member_id: UUID) -> None:
     ]
     # In a rejected row, the name may be the only correct value.
     if name_index := _combine(
-        session.scalars(select(NameWord.blind_index).filter_by(member_id=member_id))
+        session.scalars(select(NameWord.blind_index).filter_by(member_id=member.id))
     ):
         matches.append(is_rejected & (ImportRow.name_index == name_index))
     if top and (author := member.identified_by):

@@ -137,6 +137,8 @@ class MemberNumbers:
         query = select(Member).where(
             Member.is_current(),
             is_within(Member.unit, self.tree, unit),
+            # Other units' members must not count towards the limit, which would reveal them.
+            is_within(Member.unit, self.tree, self.upload.uploader.unit),
             is_absent(self.upload),
             *may_have_name(self.vault, Member, words),
         )
@@ -144,11 +146,6 @@ class MemberNumbers:
             personal = self.vault.decrypt(member.personal)
             number = personal.get("member_number")
             is_namesake = fold_name(personal["name"]) == fold_name(person["name"])
-            if (
-                is_namesake
-                and number
-                and number != person["member_number"]
-                and self._reaches(member.unit)
-            ):
+            if is_namesake and number and number != person["member_number"]:
                 return member.id, number
         return None

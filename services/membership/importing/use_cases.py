@@ -32,7 +32,6 @@ from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import KEY_COLUMNS
 from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES
 from services.membership.member_details.access_log import acting_as
-from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
@@ -51,8 +50,6 @@ def create_import(
             "members. Check that it is the right file, or split it."
         )
         raise TooLarge(text, {"size": [text]})
-    # An automatic erasure that has already looked for running imports would make this one fail.
-    lock_identities(session)
     now = clock.now()
     upload = Import(
         id=request.id,

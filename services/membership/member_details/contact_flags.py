@@ -133,10 +133,20 @@ def is_flagged(session: Session, member: Member) -> bool:
     return bool(session.scalar(query))
 
 
-def remove_bounces(session: Session, **where: UUID | bytes | None) -> None:
-    """Remove the bounce flags of one `person_id`, or of everybody with an `email_index`."""
-    flagged = update(BouncedAddress).filter_by(removed_at=None, **where)
+def remove_bounces(session: Session, person_id: UUID) -> None:
+    flagged = update(BouncedAddress).filter_by(removed_at=None, person_id=person_id)
     session.execute(flagged.values(removed_at=clock.now()))
+
+
+def remove_bounces_of_address(session: Session, email_index: bytes | None, unit: str) -> None:
+    """Remove the bounce flags of an e-mail address that somebody in `unit` has proved to work.
+
+    Members of other units keep their flags. An officer could otherwise import an invented member
+    with somebody's address as bounced, and see the flag go when that person signs in or joins.
+    """
+    is_elsewhere = exists().where(Member.id == BouncedAddress.person_id, Member.unit != unit)
+    flagged = update(BouncedAddress).filter_by(removed_at=None, email_index=email_index)
+    session.execute(flagged.where(~is_elsewhere).values(removed_at=clock.now()))
 
 
 def refuses_calls(person_id: InstrumentedAttribute[UUID]) -> ColumnElement[bool]:

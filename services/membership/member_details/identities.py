@@ -16,7 +16,12 @@ from infra.database.queries import get_row, is_among
 from infra.domain.organisation.units import load_tree
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict
-from services.membership.member_details.formats import birth_date_of, fold_name, words_of_name
+from services.membership.member_details.formats import (
+    birth_date_of,
+    fold_name,
+    typed_words,
+    words_of_name,
+)
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import PersonalData, Vault
 
@@ -369,9 +374,14 @@ def blind_indexes_of_name(vault: Vault, name: str) -> set[bytes]:
 
 
 def blind_index_of_first_name(vault: Vault, name: str) -> bytes:
-    """Hash the first letters of the first name, to tell apart relatives who share an e-mail."""
-    first = min(words_of_name(name.partition(" ")[0]), default="")
-    return vault.index("name_word", first[:LONG_PREFIX])
+    """Hash the whole first name, to tell apart relatives who share an e-mail address."""
+    first = fold_name(name).partition(" ")[0]
+    return vault.index("first_name", " ".join(sorted(typed_words(first))))
+
+
+def blind_index_of_prefix(vault: Vault, word: str) -> bytes:
+    """Hash the first letters of one word in a name, as NameWord does."""
+    return vault.index("name_word", min(words_of_name(word), default="")[:LONG_PREFIX])
 
 
 def index_names(session: Session, vault: Vault, names: Mapping[UUID, str]) -> None:

@@ -178,7 +178,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         checks_itself=("prospect_id",),
     )
     def erase_prospect(
-        self, session: Session, prospect_id: UUID, body: EraseRequest
+        self, session: Session, vault: Vault, prospect_id: UUID, body: EraseRequest
     ) -> ErasedProspectResponse:
         """Erase a prospect who has not joined, in all services. Statistics are not affected.
 
@@ -187,7 +187,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         lock_identities(session)
         prospect = self.get_reachable(session, Prospect, prospect_id, lock=True)
         self.caller.require_confirmation()
-        erase_prospect(session, prospect)
+        erase_prospect(session, vault, prospect)
         return ErasedProspectResponse(id=prospect.id)
 
     @route(
@@ -215,7 +215,7 @@ class PrivacyEntrypoints(EntrypointsBase):
             )
         reaches = partial(self.caller.reaches, self.unit_tree(session))
         keep_officer_name(session, vault, member)
-        erase_member(session, member, reaches)
+        erase_member(session, vault, member, reaches)
         return describe_member(MemberResponse, member)
 
     @route(

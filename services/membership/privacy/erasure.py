@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
-from services.membership.importing.erasure import erase_from_imports
+from services.membership.importing.erasure import erase_files, erase_import_rows
 from services.membership.joining.applications.forms import erase_applications
 from services.membership.joining.petitions.signers import erase_signatures
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
@@ -30,6 +30,7 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import Member, erase_columns
 from services.membership.member_details.permissions import Reaches
+from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
@@ -41,7 +42,7 @@ from services.membership.register.merges import erase_details
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import erase_roles
 from services.membership.roles.holders import check_may_change
-from services.membership.roles.nominees import erase_nominations
+from services.membership.roles.nominees import erase_nominations, erase_unmatched_nominations
 from services.membership.roles.report_recipients import remove_recipient
 from services.membership.roles.willingness import erase_consents
 from services.membership.welcome.calls import erase_calls
@@ -100,7 +101,9 @@ class ErasedProspectResponse:
     id: UUID
 
 
-def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Member, bool]:
+def erase_member(
+    session: Session, vault: Vault, member: Member, reaches: Reaches
+) -> tuple[Member, bool]:
     """Erase the personal data of a former member and of their merged duplicates.
 
     Returns (member, changed). `changed` is False if everything was already erased.
@@ -115,17 +118,18 @@ def erase_member(session: Session, member: Member, reaches: Reaches) -> tuple[Me
             "not_former_member", "The membership has not ended. End it before you erase the member."
         )
     check_may_change(session, member)
-    if changed := erase_records(session, member, reaches):
+    if changed := erase_records(session, vault, member, reaches):
         record(session, "member_erased", member.unit, [member.id])
     return member, changed
 
 
 def erase_records(
-    session: Session, member: Member, reaches: Reaches, *, with_forms: bool = True
+    session: Session, vault: Vault, member: Member, reaches: Reaches, *, is_automatic: bool = False
 ) -> bool:
     """Erase a locked member and their merged duplicates. Returns False if already erased.
 
-    `with_forms` also erases the prospects, applications and signatures with the member's details.
+    An automatic erasure leaves the prospects, forms, unmatched nominations and uploaded files that
+    have the member's details. They may be recent or somebody else's, and expire by themselves.
     """
     members = [
         get_row(session, Member, each, lock=True) for each in merged_ids_of(session, member.id)
@@ -136,23 +140,25 @@ def erase_records(
     keep_erased_indexes(session, member, not_erased)
     for each in not_erased:
         # Call these first, because they search by the blind indexes that `_erase` removes.
-        if with_forms:
+        if not is_automatic:
             delete_same_person(session, each.id, reaches)
-            erase_applications(session, each)
-            erase_signatures(session, each)
+            erase_applications(session, vault, each)
+            erase_signatures(session, vault, each)
+            erase_unmatched_nominations(session, vault, each)
+            erase_files(session, each)
         erase_contact_addresses(session, each, reaches)
-        erase_from_imports(session, each.id)
+        erase_import_rows(session, each)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
     return bool(not_erased)
 
 
-def erase_prospect(session: Session, prospect: Prospect) -> None:
+def erase_prospect(session: Session, vault: Vault, prospect: Prospect) -> None:
     """Erase a prospect who has not joined. First take `lock_identities` and lock the prospect."""
     prospect.check_not_joined()
     if prospect.status not in (DELETED, WITHDRAWN):
-        erase_applications(session, prospect)
-        erase_signatures(session, prospect)
+        erase_applications(session, vault, prospect)
+        erase_signatures(session, vault, prospect)
         delete_prospect(session, prospect.id)
         record(session, "prospect_erased", prospect.unit, [None])
 

@@ -1,6 +1,6 @@
 """Erases former members, and deletes old log entries, when their retention periods have passed."""
 
-from datetime import datetime
+from datetime import date, datetime, timedelta
 from functools import partial
 from uuid import UUID
 
@@ -9,6 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant, upsert_all
+from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
@@ -27,6 +28,9 @@ MEMBERS_PER_BATCH = 10
 
 ENTRIES_PER_BATCH = 2000
 
+MAX_WAIT_FOR_IMPORTS = timedelta(days=30)
+"""How long unfinished imports can postpone an erasure, since a unit may always have one."""
+
 
 def has_expired_members(session: Session) -> bool:
     return session.scalar(_expired_members(session, load_tree(session)).limit(1)) is not None
@@ -35,8 +39,7 @@ def has_expired_members(session: Session) -> bool:
 def erase_expired_members(session: Session, vault: Vault) -> bool:
     """Erase a batch of former members whose retention period has passed.
 
-    Returns whether more may remain. Their prospect records, applications and signatures are left to
-    their own retention periods, because the person may have got in touch again since leaving.
+    Returns whether more may remain.
     """
     lock_identities(session)
     tree = load_tree(session)
@@ -44,10 +47,23 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     members = session.scalars(batch.with_for_update(skip_locked=True)).all()
     for member in members:
         keep_officer_name(session, vault, member)
-        reaches = partial(is_trusted_in, tree, member.identified_by)
-        erase_records(session, member, reaches, with_forms=False)
+        reaches = partial(_is_own_address_in, session, tree, member)
+        erase_records(session, vault, member, reaches, is_automatic=True)
         record(session, "member_erased", member.unit, [member.id])
     return len(members) == MEMBERS_PER_BATCH
+
+
+def _is_own_address_in(session: Session, tree: Tree, member: Member, unit: str) -> bool:
+    """Return whether the unit's contact address goes with the former member who had it.
+
+    It stays if one of the unit's current members has it, such as a spouse or the next chair.
+    """
+    is_used = exists().where(
+        Member.email_index == member.email_index,
+        Member.is_current(),
+        is_within(Member.unit, tree, unit),
+    )
+    return is_trusted_in(tree, member.identified_by, unit) and not session.scalar(select(is_used))
 
 
 def _expired_members(session: Session, tree: Tree) -> Select[Member]:
@@ -55,14 +71,20 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
 
     A member waits while a mistake can still be undone, which is after their departure was recorded
     and after a duplicate was merged into them. They also wait while an import may concern them.
+    After MAX_WAIT_FOR_IMPORTS they are erased anyway, and such an import skips only their row.
     """
     today = clock.today()
     return select(Member).where(
         Member.status == "left",
-        Member.left_on < today - RETENTION.former_members,
-        Member.departure_recorded_on < today - RETENTION.recorded_departures,
+        _is_due(today),
         ~exists().where(MergeDetails.into_id == Member.id),
-        ~is_in_running_import(session, tree),
+        ~is_in_running_import(session, tree) | _is_due(today - MAX_WAIT_FOR_IMPORTS),
+    )
+
+
+def _is_due(day: date) -> ColumnElement[bool]:
+    return (Member.left_on < day - RETENTION.former_members) & (
+        Member.departure_recorded_on < day - RETENTION.recorded_departures
     )
 
 

@@ -63,7 +63,7 @@ def pseudonymise(session: Session, tree: Tree, vault: Vault, member: Member) -> 
     erase_officer_names(session, ids)
     end_roles_and_mentorships(session, member.id, clock.today())
     branch = _count_in_branch(session, tree, member)
-    erase_records(session, member, lambda unit: top is None or tree.within(unit, top))
+    erase_records(session, vault, member, lambda unit: top is None or tree.within(unit, top))
     # The erased records must not point to the branch.
     session.execute(update(Member).where(Member.id.in_(ids)).values(unit=ROOT, identified_by=None))
     record(session, "member_pseudonymised", branch, [None])

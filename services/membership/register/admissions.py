@@ -32,7 +32,7 @@ from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.personal_links import find_recruiter
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import link_prospects
-from services.membership.member_details.contact_flags import remove_bounces
+from services.membership.member_details.contact_flags import remove_bounces_of_address
 from services.membership.member_details.identities import Erased, lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch, MemberRequest, OwnUnion
@@ -67,7 +67,7 @@ def confirm_form(
     use_up_codes(session, application)
     application.token_digest = digest(token)
     application.set_status("waiting")
-    remove_bounces(session, email_index=application.email_index)
+    remove_bounces_of_address(session, application.email_index, application.unit)
     known = find_member(session, tree, vault, application)
     if known and known.relation == "member":
         application.set_status("joined")

@@ -173,15 +173,30 @@ def describe_pairs(
 
 
 def log_comparison(
-    session: Session, *, who: str, members: Collection[UUID], unit: str, purpose: str, what: str
+    session: Session,
+    *,
+    who: str,
+    members: Collection[UUID],
+    unit: str,
+    purpose: str,
+    what: str,
+    pairs: Collection[PairResponse] = (),
 ) -> None:
     """Record in these members' access logs that they were listed as possible duplicates in `unit`.
 
     The entry reveals that a similar record exists somewhere in `unit`. It is therefore shown only
-    to confirmed members who belong to that very unit, and not to one below it.
+    to confirmed members who belong to that very unit, or to the same unit as the other member in
+    one of `pairs`.
     """
-    is_told = (Member.unit == unit) & Member.confirmed_at.is_not(None)
-    told = set(session.scalars(select(Member.id).where(Member.id.in_(members), is_told)))
+    confirmed = select(Member.id).where(Member.id.in_(members), Member.confirmed_at.is_not(None))
+    units = dict(
+        session.execute(select(Member.id, Member.unit).where(Member.id.in_(members))).all()
+    )
+    local = {each for each, own in units.items() if own == unit}
+    for pair in pairs:
+        if units[pair.first] == units[pair.second]:
+            local |= {pair.first, pair.second}
+    told = local.intersection(session.scalars(confirmed))
     log_access(session, who=who, members=told, purpose=purpose, what=what)
     others = set(members) - told
     log_access(session, who=who, members=others, purpose=purpose, what=what, is_withheld=True)

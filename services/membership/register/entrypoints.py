@@ -301,6 +301,7 @@ class RegisterEntrypoints(EntrypointsBase):
                 session,
                 who=self.caller.subject,
                 members={one for each in pairs for one in (each.first, each.second)},
+                pairs=pairs,
                 unit=query.unit,
                 purpose=headers.purpose or COMPARING,
                 # Names count towards the daily limit for reading, as those in any list do.

@@ -43,7 +43,7 @@ from services.membership.member_details.attempts import use_attempt
 from services.membership.member_details.formats import typed_words, words_of_name
 from services.membership.member_details.identities import (
     NameWord,
-    blind_index_of_first_name,
+    blind_index_of_prefix,
     is_trusted_in,
 )
 from services.membership.member_details.member import Member
@@ -153,8 +153,8 @@ def nominate(
             NominationContent(name=request.name, role=request.role, reason=request.reason)
         ),
         digest=vault.digest("nomination", vars(request)),
-        first_name_index=blind_index_of_first_name(vault, first),
-        last_name_index=blind_index_of_first_name(vault, last),
+        first_name_index=blind_index_of_prefix(vault, first),
+        last_name_index=blind_index_of_prefix(vault, last),
     )
 
     def check_limit() -> None:
@@ -280,11 +280,17 @@ def _names_only(session: Session, vault: Vault, nomination: Nomination, member: 
 
 
 def erase_nominations(session: Session, member_id: UUID) -> None:
-    """Delete the nominations that the member made, or whose nominee may be the member.
+    """Delete the nominations that the member made, or is matched to."""
+    session.execute(delete(Nomination).where(_is_named(member_id)))
 
-    Call this before `erase_name`, which deletes the name hashes that find those nominations.
-    """
-    session.execute(delete(Nomination).where(_is_named(member_id) | _may_name(session, member_id)))
+
+def erase_unmatched_nominations(session: Session, vault: Vault, member: Member) -> None:
+    """Delete the unmatched nominations whose first and last name are both in the member's name."""
+    words = words_of_name(vault.decrypt(member.personal).get("name", ""))
+    for each in session.scalars(select(Nomination).where(_may_name(session, member.id))).all():
+        names = vault.decrypt_as(NominationContent, each.content)["name"].split()
+        if all(words_of_name(name) & words for name in (names[0], names[-1])):
+            session.execute(delete(Nomination).filter_by(id=each.id))
 
 
 def reassign_nominations(session: Session, from_id: UUID, into_id: UUID) -> None:

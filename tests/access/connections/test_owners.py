@@ -165,6 +165,10 @@ def test_chair_cannot_redirect_the_active_webhook_of_another(session: Session) -
     with pytest.raises(Conflict):
         use_cases.check_may_redirect(other.caller, webhook, url)
     owner.step_down()
+    # The owner may still be re-elected, and would then own a webhook that goes to the other chair.
+    with pytest.raises(Conflict):
+        use_cases.check_may_redirect(other.caller, webhook, url)
+    pass_grace_period(session)
     use_cases.check_may_redirect(other.caller, webhook, url)
 
 

@@ -88,7 +88,7 @@ class Changes:
 
     def erase(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
-            erase_member(session, locked(session, Member, member_id), reaches_all)
+            erase_member(session, self.vault, locked(session, Member, member_id), reaches_all)
 
     def _run_on(self, use_case: Callable[..., object], member_id: UUID, *more: Any) -> None:
         def work(session: Session) -> None:

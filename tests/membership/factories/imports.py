@@ -54,7 +54,7 @@ class Register:
 
     def erase(self, member_id: UUID) -> None:
         with self.database.transaction() as session:
-            erase_member(session, locked(session, Member, member_id), reaches_all)
+            erase_member(session, self.vault, locked(session, Member, member_id), reaches_all)
 
     def merge(self, member_id: UUID, into_id: UUID) -> None:
         with self.database.transaction() as session:

@@ -268,17 +268,17 @@ def test_examples_are_deleted_with_the_file(database: Database, vault: Vault) ->
     assert (upload.apply().stored(), upload.table.columns[1].examples) == ([0, 1], [])
 
 
-def erase(database: Database, member_id: UUID) -> None:
+def erase(database: Database, vault: Vault, member_id: UUID) -> None:
     leave(database, member_id, clock.today())
     with database.transaction() as session:
-        erase_member(session, session.get_one(Member, member_id), lambda _: True)
+        erase_member(session, vault, session.get_one(Member, member_id), lambda _: True)
 
 
 def test_erasure_reaches_file_examples_and_unmatched_rows(database: Database, vault: Vault) -> None:
     theirs = line("1"), line("1", name="Åsa Lind"), line("", unit="Atlantis"), line("7") + ";a;b"
     others = line("2", name="Bo Berg", unit="Atlantis"), line("3")
     upload = Upload(database, vault, *theirs, *others).preview()
-    erase(database, seed_member(database, vault, member_number="1", name="Åsa Ek"))
+    erase(database, vault, seed_member(database, vault, member_number="1", name="Åsa Ek"))
     assert [row.values.get("name") for row in upload.rows] == [None] * 4 + ["Bo Berg", "Åsa Ek"]
     assert "Åsa" not in str(upload.table)
     with upload.open() as (session, stored):
@@ -297,7 +297,7 @@ def test_erasure_stops_unpreviewed_upload_but_not_other_units(
 ) -> None:
     above = Upload(database, vault, line("1"))
     beside = Upload(database, vault, line("1"), caller=replace(OPERATOR, unit="0180")).preview()
-    erase(database, seed_member(database, vault, member_number="1", name="Åsa Ek"))
+    erase(database, vault, seed_member(database, vault, member_number="1", name="Åsa Ek"))
     assert above.state.problem == schemas.ImportProblem(kind="erased", detail=FILE_ERASED)
     assert (above.stored(), above.table.columns) == ([0, 0], [])
     assert (beside.stored(), beside.rows[0].values["name"]) == ([1, 1], "Åsa Ek")
@@ -308,7 +308,7 @@ def test_erased_members_row_is_emptied_and_not_applied(database: Database, vault
     upload = Upload(database, vault, line("1", paid="2030-01-01")).preview()
     with database.transaction() as session:
         assert "Åsa Ek" in use_cases.export_import_rows(session, vault, member_id)[0]["cells"]
-    erase(database, member_id)
+    erase(database, vault, member_id)
     (row,) = upload.apply().rows
     assert (row.status, row.values, row.member_id) == ("rejected", {}, None)
 
@@ -426,7 +426,7 @@ def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Va
     upload = Upload(database, vault, line("1"), line("2", name="Bo Berg"))
     member_id = seed_member(database, vault, member_number="1", name="Åsa Ek")
     with context.working_on(context.NOTHING.of("registrar", "1280")):
-        erase(database, member_id)
+        erase(database, vault, member_id)
 
     assert "Åsa" not in str(upload.table)
     assert [row.values.get("name") for row in upload.preview().rows] == [None, "Bo Berg"]
@@ -437,7 +437,7 @@ def test_erasure_in_a_branch_stops_no_import_above(database: Database, vault: Va
 def test_erasing_an_invented_member_empties_no_row_above(database: Database, vault: Vault) -> None:
     upload = Upload(database, vault, line("1", unit="1281")).preview()
     with context.working_on(context.NOTHING.of("registrar", "1280")):
-        erase(database, create_member(database, vault, member_number="1").id)
+        erase(database, vault, create_member(database, vault, member_number="1").id)
 
     assert upload.apply().statuses == ["created"]
 

@@ -12,6 +12,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict
 from services.membership.member_details.contact_flags import (
+    BouncedAddress,
     CallChoice,
     OptOut,
     OptOutRequest,
@@ -175,7 +176,7 @@ def test_file_neither_turns_mail_on_nor_repeats_itself(
     assert mailed(database, vault) == set()
 
     with database.transaction() as session:
-        remove_bounces(session)
+        remove_bounces(session, session.scalars(select(BouncedAddress.person_id)).one())
     assert upload(*refusals).preview().apply().statuses == ["unchanged"] * 2
     assert [name for name, _ in published_events(database)].count("opt_out_recorded") == 1
 

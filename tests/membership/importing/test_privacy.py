@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from infra.database import Database
+from services.membership.importing import member_numbers
 from services.membership.importing.memory import recall
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.vault import Vault
@@ -19,7 +20,7 @@ TREASURER = replace(CHAIR, scopes=frozenset({"membership:fees", "membership:name
 
 
 @pytest.mark.parametrize("is_treasurer", [True, False])
-def test_preview_that_reveals_a_match_is_in_both_logs(
+def test_preview_does_not_touch_a_match_in_another_unit(
     database: Database, vault: Vault, is_treasurer: bool
 ) -> None:
     do = Changes(database, vault)
@@ -33,7 +34,28 @@ def test_preview_that_reveals_a_match_is_in_both_logs(
     preview_rows(do, [row], TREASURER if is_treasurer else CHAIR)
 
     with database.read_only() as session:
-        assert set(session.scalars(select(Access.member_id))) == {elsewhere, joiner}
+        logged = set(session.scalars(select(Access.member_id)))
+    # A treasurer's row matches by the name and unit, and a chair's by the name and e-mail address.
+    assert (joiner in logged, elsewhere in logged) == (True, False)
+
+
+def test_namesakes_in_other_units_do_not_hide_the_example_of_differing_numbers(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(member_numbers, "MAX_NAMESAKES", 1)
+    do = Changes(database, vault)
+    for number, unit in enumerate(["0180", "1281"] * 5 + ["1280"]):
+        do.join(name="Bo Ek", unit=unit, member_number=f"M-{number}")
+
+    rows = [
+        {"name": name, "unit": unit, "member_number": str(number)}
+        for number, name, unit in ((7, "Bo Ek", "SE"), (8, "Al Alm", "1280"), (9, "Ib Al", "1280"))
+    ]
+
+    upload = preview_rows(do, rows, TREASURER)
+
+    [example] = upload.findings["other_numbers:member_number"].examples
+    assert example.text == "Bo Ek: 7 ≠ M-10"
 
 
 def test_memory_keeps_no_skipped_cell(database: Database, vault: Vault) -> None:

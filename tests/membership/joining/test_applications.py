@@ -338,7 +338,7 @@ def test_person_erased_on_their_first_day_waits_only_in_that_unit(
 ) -> None:
     member = register(session, vault, joined_on=clock.today())
     leave(session, member.id)
-    erase_member(session, locked(session, Member, member.id), lambda _: True)
+    erase_member(session, vault, locked(session, Member, member.id), lambda _: True)
     assert Form(session, vault, unit=unit).confirm() == status
 
 
@@ -354,10 +354,10 @@ def test_erasure_empties_own_applications_within_reach(
         if is_member:
             member = register(session, vault)
             leave(session, member.id)
-            erase_member(session, member, lambda _: True)
+            erase_member(session, vault, member, lambda _: True)
         else:
             show_interest(session, vault, unit="1280")
-            erase_prospect(session, session.scalars(select(Prospect)).one())
+            erase_prospect(session, vault, session.scalars(select(Prospect)).one())
     assert {each.id for each in session.scalars(select(Application)) if each.personal} == kept
     assert erased.confirm() is None
     # The erased form still counts towards the mailbox's limit.

@@ -316,7 +316,7 @@ def test_erasure_deletes_the_match(session: Session, vault: Vault) -> None:
     earlier = register(session, vault, birth_date=BORN)
     leave(session, earlier.id)
     join_anew(session, vault)
-    erase_member(session, earlier, lambda _: True)
+    erase_member(session, vault, earlier, lambda _: True)
     assert session.scalar(select(LikelyMatch)) is None
 
 
@@ -375,7 +375,7 @@ def test_only_an_expelled_member_is_matched_after_erasure(
 ) -> None:
     earlier = register(session, vault, unit="0180", birth_date=BORN)
     end_membership(session, earlier, DepartureRequest(left_on=clock.today(), reason=reason))
-    erase_member(session, earlier, lambda _: True)
+    erase_member(session, vault, earlier, lambda _: True)
 
     member = join_anew(session, vault)
 
@@ -389,5 +389,5 @@ def test_erasing_an_expelled_member_keeps_a_dismissal(session: Session, vault: V
     earlier = register(session, vault, birth_date=BORN)
     expel(session, earlier)
     duplicates.mark_different(session, earlier.id, join_anew(session, vault).id)
-    erase_member(session, earlier, lambda _: True)
+    erase_member(session, vault, earlier, lambda _: True)
     assert listed(session) == []

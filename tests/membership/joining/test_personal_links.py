@@ -36,6 +36,7 @@ class Friend:
     def __init__(self, session: Session, vault: Vault, name: str) -> None:
         self.member = register(session, vault, name=name, email=f"{name}@example.se", phone=None)
         self.id, self.token = str(self.member.id), get_link(vault, self.member.id).token
+        self.vault = vault
 
 
 @pytest.fixture
@@ -57,7 +58,7 @@ def join(session: Session, vault: Vault, **changes: Any) -> tuple[str, str | Non
 
 def erase(session: Session, friend: Friend) -> None:
     leave(session, friend.member.id)
-    erase_member(session, friend.member, lambda _: True)
+    erase_member(session, friend.vault, friend.member, lambda _: True)
 
 
 def test_joining_by_link_credits_the_member(session: Session, vault: Vault, maja: Friend) -> None:

@@ -183,6 +183,22 @@ def test_mailbox_gets_six_mails_over_all_petitions(session: Session, vault: Vaul
     assert drive.confirm(token, forms[0][1])
 
 
+def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
+    session: Session, vault: Vault, drive: Drive
+) -> None:
+    drive.sign(name="Bo Öberg")
+    codes = [drive.submit(f"robot {n}", name="Bo Öberg")[1] for n in range(5)]
+    token, _ = drive.submit()
+    assert published(session, "signature_submitted") == signing.MAX_DAILY_MAILS
+
+    assert drive.confirm(token, codes[0])
+
+    assert published(session, "signature_submitted") == signing.MAX_DAILY_MAILS + 1
+    [letter] = signing.letters_to(session, vault, [drive.rows()[-1].id])
+    signature = signers.find_by_link(session, letter.path.partition("#s=")[2])
+    assert signers.describe_own(session, vault, signature).name == ASA["name"]
+
+
 def test_client_limit_stops_a_robot_but_not_others(drive: Drive) -> None:
     for number in range(signing.MAX_DAILY_FORMS_PER_CLIENT):
         drive.submit("robot", email=f"n{number}@example.se")
@@ -328,8 +344,30 @@ def test_member_is_exported_and_erased_with_own_signatures(
     rows: Any = export_member(session, vault, member.id)["signatures"]
     assert [(each["title"], each["name"]) for each in rows] == [("Bussen", ASA["name"])]
     leave(session, member.id)
-    erase_member(session, member, reaches_all)
+    erase_member(session, vault, member, reaches_all)
     assert (drive.names(), drive.petition.online, relative.names()) == ([], 1, ["Bo Öberg"])
+
+
+@pytest.mark.parametrize(
+    ("name", "relative"),
+    [
+        ("Martin Ek", "Martina Ek"),
+        ("Bodil Ek", "Bo Ek"),
+        ("Anna-Karin Ek", "Anna-Lena Ek"),
+        ("Erik Martin Ek", "Martin Ek"),
+    ],
+)
+def test_similar_name_at_the_same_address_is_another_signer(
+    session: Session, vault: Vault, drive: Drive, name: str, relative: str
+) -> None:
+    member, own = register(session, vault, name=name), f"{name.split(maxsplit=1)[0].upper()} Berg"
+    drive.sign(name=own)
+    drive.sign(name=relative)
+    rows: Any = export_member(session, vault, member.id)["signatures"]
+    assert [each["name"] for each in rows] == [own]
+    leave(session, member.id)
+    erase_member(session, vault, member, reaches_all)
+    assert drive.names() == [relative]
 
 
 def test_prospect_is_exported_and_erased_with_signatures(
@@ -339,7 +377,7 @@ def test_prospect_is_exported_and_erased_with_signatures(
     prospect = session.scalars(select(Prospect)).one()
     rows: Any = export_prospect(session, vault, prospect)["signatures"]
     assert [each["may_contact"] for each in rows] == [True]
-    erase_prospect(session, prospect)
+    erase_prospect(session, vault, prospect)
     assert drive.rows() == []
 
 

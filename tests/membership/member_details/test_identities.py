@@ -385,7 +385,7 @@ def test_erased_person_gets_new_id_when_joining_again(database: Database, vault:
             locked(session, Member, member.id),
             DepartureRequest(left_on=clock.today(), reason="own_request"),
         )
-        erase_member(session, locked(session, Member, member.id), reaches_all)
+        erase_member(session, vault, locked(session, Member, member.id), reaches_all)
     with database.transaction() as session:
         with pytest.raises(Erased):
             new_memberships.join(session, load_tree(session), request, vault)

@@ -66,7 +66,9 @@ def test_erasure_removes_address_only_within_reach(database: Database, vault: Va
     with database.transaction() as session:
         rows = export_member(session, vault, member_id)["mentions"]["contact_addresses"]
         assert {each["unit"] for each in rows} == {"1281", "0180"}
-        erase_member(session, locked(session, Member, member_id), lambda unit: unit != "0180")
+        erase_member(
+            session, vault, locked(session, Member, member_id), lambda unit: unit != "0180"
+        )
     assert find(database, vault, "1281")[1] != "1281"
     assert find(database, vault, "0180")[1] == "0180"
 

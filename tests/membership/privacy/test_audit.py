@@ -129,7 +129,7 @@ def test_actor_is_named_through_a_merge_until_erased(database: Database, vault: 
     leave(database, kept, LATER)
     for _ in range(2):
         with database.transaction() as session:
-            erase_member(session, locked(session, Member, kept), lambda _: True)
+            erase_member(session, vault, locked(session, Member, kept), lambda _: True)
 
     appointment, *_, erasure = audit(database, vault)
     assert (appointment.who, appointment.actor and appointment.actor.name) == (str(double), None)

@@ -61,9 +61,9 @@ def create_former_member(
     return member_id
 
 
-def erase(database: Database, member_id: UUID) -> tuple[Member, bool]:
+def erase(database: Database, vault: Vault, member_id: UUID) -> tuple[Member, bool]:
     with database.transaction() as session:
-        return erase_member(session, locked(session, Member, member_id), reaches_all)
+        return erase_member(session, vault, locked(session, Member, member_id), reaches_all)
 
 
 def become(database: Database, member_id: UUID, **changes: Any) -> None:
@@ -88,7 +88,7 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
 ) -> None:
     member_id = create_former_member(any_database, vault, request_to_join)
 
-    member, new = erase(any_database, member_id)
+    member, new = erase(any_database, vault, member_id)
 
     assert new
     assert member.status == "erased"
@@ -104,9 +104,9 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
 
 def test_erasure_is_idempotent(any_database: Database, vault: Vault) -> None:
     member_id = create_former_member(any_database, vault)
-    erase(any_database, member_id)
+    erase(any_database, vault, member_id)
 
-    again, new = erase(any_database, member_id)
+    again, new = erase(any_database, vault, member_id)
 
     assert (again.status, new) == ("erased", False)
     assert erasures(any_database, member_id) == [str(member_id)]
@@ -116,22 +116,22 @@ def test_current_member_cannot_be_erased(database: Database, vault: Vault) -> No
     member_id = register_member(database, vault, join_request())[0].id
 
     with pytest.raises(Conflict):
-        erase(database, member_id)
+        erase(database, vault, member_id)
 
     assert decrypt_member(vault, stored_member(database, member_id))["name"] is not None
     assert erasures(database, member_id) == []
 
 
-def test_erasing_unknown_member_raises_not_found(database: Database) -> None:
+def test_erasing_unknown_member_raises_not_found(database: Database, vault: Vault) -> None:
     with pytest.raises(NotFound):
-        erase(database, uuid4())
+        erase(database, vault, uuid4())
 
 
 def test_replayed_registration_does_not_restore_erased_member(
     database: Database, vault: Vault, request_to_join: MemberRequest
 ) -> None:
     member_id = create_former_member(database, vault, request_to_join)
-    erase(database, member_id)
+    erase(database, vault, member_id)
     before = published_events(database)
 
     with pytest.raises(Conflict):
@@ -143,7 +143,7 @@ def test_replayed_registration_does_not_restore_erased_member(
 
 def test_erased_member_cannot_leave_or_transfer(database: Database, vault: Vault) -> None:
     member_id = create_former_member(database, vault)
-    erase(database, member_id)
+    erase(database, vault, member_id)
 
     with database.transaction() as session:
         assert end_membership(session, locked(session, Member, member_id), LEFT)[1] is False
@@ -163,7 +163,7 @@ def test_erasure_keeps_transfers_for_statistics(database: Database, vault: Vault
         transfer_member(session, lock_tree(session), locked(session, Member, member_id), move)
         end_membership(session, locked(session, Member, member_id), LEFT)
 
-    erase(database, member_id)
+    erase(database, vault, member_id)
 
     with database.read_only() as session:
         (row,) = session.scalars(select(Transfer).where(Transfer.member_id == member_id))
@@ -177,7 +177,7 @@ def test_merged_duplicates_are_erased_together_with_member(
     become(any_database, mistake, status="merged", merged_into=member_id)
     become(any_database, older, status="merged", merged_into=mistake)
 
-    erase(any_database, member_id)
+    erase(any_database, vault, member_id)
 
     for merged in (mistake, older):
         row = stored_member(any_database, merged)
@@ -196,7 +196,7 @@ def test_erasing_merged_duplicate_leaves_target_member_intact(
     )
     become(database, mistake, status="merged", merged_into=member_id)
 
-    first, second = erase(database, mistake), erase(database, mistake)
+    first, second = erase(database, vault, mistake), erase(database, vault, mistake)
 
     assert (first[1], second[1]) == (True, False)
     assert stored_member(database, mistake).status == "merged"
@@ -215,11 +215,11 @@ def test_erasure_clears_request_digest_of_merged_duplicate(
         merge_members(session, vault, mistake, member_id, lambda _: None)
     assert stored_member(database, mistake).digest is not None
 
-    erase(database, member_id)
+    erase(database, vault, member_id)
 
     assert stored_member(database, mistake).digest is None
     assert set(erasures(database, member_id, mistake)) == {str(member_id), str(mistake)}
-    assert erase(database, member_id)[1] is False
+    assert erase(database, vault, member_id)[1] is False
 
 
 def test_erasure_hooks_are_called_before_member_row_is_cleared(
@@ -236,7 +236,7 @@ def test_erasure_hooks_are_called_before_member_row_is_cleared(
     monkeypatch.setattr("services.membership.privacy.erasure.ERASE_FUNCTIONS", (forget,))
     member_id = create_former_member(database, vault, request_to_join)
     for _ in range(2):
-        erase(database, member_id)
+        erase(database, vault, member_id)
 
     assert seen == [(member_id, request_to_join.recruited_by)]
 
@@ -245,7 +245,7 @@ def test_concurrent_erasures_publish_one_event(postgresql: Database, vault: Vaul
     member_id = create_former_member(postgresql, vault)
 
     def work(session: Session) -> tuple[Member, bool]:
-        return erase_member(session, locked(session, Member, member_id), reaches_all)
+        return erase_member(session, vault, locked(session, Member, member_id), reaches_all)
 
     _, new = during(postgresql, work, work).result()
 
@@ -261,7 +261,7 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
         member.status, member.left_on, member.departure_reason = "member", None, None
 
     def work(session: Session) -> tuple[Member, bool]:
-        return erase_member(session, locked(session, Member, member_id), reaches_all)
+        return erase_member(session, vault, locked(session, Member, member_id), reaches_all)
 
     assert isinstance(during(postgresql, come_back, work).exception(), Conflict)
     assert decrypt_member(vault, stored_member(postgresql, member_id))["name"] is not None

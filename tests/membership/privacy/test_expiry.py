@@ -11,6 +11,7 @@ from sqlalchemy.exc import DBAPIError
 
 from infra import clock
 from infra.database import Database
+from infra.domain.organisation.units import load_tree
 from infra.domain.retention import RETENTION
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.member_details.access_log import Access, log_access
@@ -19,6 +20,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.privacy import expiry
 from services.membership.privacy.harassment import erase_expired_reports
 from services.membership.privacy.references import ERASED_CALLER, anonymise_expired_calls
+from services.membership.register.lapses import endings
 from services.membership.welcome.calls import MemberCall
 from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.changes import LATER, LEFT, Changes
@@ -34,7 +36,9 @@ from tests.membership.factories.prospects import (
     stored_prospect,
 )
 from tests.membership.factories.uploads import Upload, line
+from tests.membership.organisation import test_contact_addresses as contacts
 from tests.membership.privacy.test_harassment import name, readable, report, report_request
+from tests.membership.roles.test_nominees import nominate, stored
 
 DAY = timedelta(days=1)
 LONG_AFTER = LATER + RETENTION.former_members + DAY
@@ -119,6 +123,7 @@ def test_erasure_waits_while_a_merge_can_be_undone(do: Changes, set_day: SetDay)
 
 def test_erasure_waits_for_a_running_import(do: Changes, set_day: SetDay) -> None:
     former = former_member(do, set_day)
+    set_day(LEFT + RETENTION.former_members + DAY)
     upload = Upload(do.database, do.vault, line("1"))
     assert not is_erased_by_job(do, former)
     upload.preview()
@@ -131,6 +136,57 @@ def test_erasure_waits_for_a_running_import(do: Changes, set_day: SetDay) -> Non
 
     assert is_erased_by_job(do, former)
     assert upload.statuses == ["created"]
+
+
+@pytest.mark.parametrize("is_previewed", [False, True])
+def test_unfinished_imports_postpone_erasure_for_a_limited_time_and_still_work(
+    do: Changes, set_day: SetDay, is_previewed: bool
+) -> None:
+    former = former_member(do, set_day, member_number="1", name="Åsa Ek")
+    last_day = LEFT + RETENTION.former_members + 30 * DAY
+    set_day(last_day)
+    upload = Upload(do.database, do.vault, line("1", left=str(LEFT)), line("2", "Bo Ek"))
+    if is_previewed:
+        upload.preview()
+    assert not is_erased_by_job(do, former)
+
+    set_day(last_day + DAY)
+    assert is_erased_by_job(do, former)
+
+    if not is_previewed:
+        upload.preview()
+    assert upload.apply().statuses == ["rejected", "created"]
+
+
+def test_automatic_erasure_keeps_what_may_be_somebody_elses(do: Changes, set_day: SetDay) -> None:
+    former = former_member(do, set_day, name="Nora Norén", email="familjen@example.se")
+    spouse = do.join(email="familjen@example.se")
+    nomination = nominate(do, spouse, name="Nora Norén")
+    for unit in ("1280", "1281"):
+        contacts.store(do.database, do.vault, unit, "familjen@example.se")
+
+    assert is_erased_by_job(do, former)
+
+    assert list(stored(do)) == [nomination]
+    addresses = [contacts.find(do.database, do.vault, unit)[0] for unit in ("1280", "1281")]
+    assert addresses == ["familjen@example.se", None]
+
+
+def test_lapse_from_years_ago_is_erased_90_days_after_it_was_ended(
+    do: Changes, set_day: SetDay
+) -> None:
+    set_day(LEFT)
+    member_id = do.join(paid_until=LEFT)
+    set_day(LONG_AFTER)
+    with do.database.transaction() as session:
+        tree = load_tree(session)
+        endings.start_ending(session, tree, endings.EndingRequest(unit="SE", count=1))
+        endings.advance_endings(session, tree)
+    assert stored_member(do.database, member_id).left_on == LEFT
+
+    for days, is_erased in ((90, False), (91, True)):
+        set_day(LONG_AFTER + days * DAY)
+        assert is_erased_by_job(do, member_id) is is_erased
 
 
 def test_members_are_erased_in_batches(

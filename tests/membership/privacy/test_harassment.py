@@ -162,7 +162,7 @@ def test_contact_who_leaves_permanently_loses_access_to_reports(
 
     with database.transaction() as session:
         if then == "erase":
-            erase_member(session, locked(session, Member, one), lambda _: True)
+            erase_member(session, vault, locked(session, Member, one), lambda _: True)
         else:
             rejoin = RejoinRequest(unit="1280", joined_on=date(2025, 1, 1), source="digital")
             rejoin_member(session, load_tree(session), locked(session, Member, one), rejoin)

@@ -133,7 +133,7 @@ def test_earlier_upload_can_still_be_filtered_and_erased(database: Database, old
         query = schemas.ImportRowsQuery(finding=finding.id)
         assert queries.list_rows(session, new, upload.caller, stored, query, "Test").items
     with database.transaction() as session:
-        erase_member(session, session.get_one(Member, member.id), reaches_all)
+        erase_member(session, new, session.get_one(Member, member.id), reaches_all)
         assert session.scalars(select(ImportRow.content)).all() == [b""]
 
 
@@ -141,7 +141,7 @@ def test_erased_person_stays_erased(database: Database, old: Vault) -> None:
     request = join_request(member_number="7002", **LEFT)
     member, _ = register_member(database, old, request)
     with database.transaction() as session:
-        erase_member(session, session.get_one(Member, member.id), reaches_all)
+        erase_member(session, old, session.get_one(Member, member.id), reaches_all)
     new = rotate(database)
     with pytest.raises(Erased):
         register_member(database, new, replace(request, id=None))

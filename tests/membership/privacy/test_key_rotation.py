@@ -187,7 +187,7 @@ def test_erased_person_stays_erased_after_rotation(database: Database) -> None:
     vault = Vaults(Cipher([OLD])).open(database)
     with database.transaction() as session:
         member, _ = join(session, lock_tree(session), request, vault)
-        erase_member(session, locked(session, Member, member.id), reaches_all)
+        erase_member(session, vault, locked(session, Member, member.id), reaches_all)
 
     list(rotate_rows(database, KEYS))
 

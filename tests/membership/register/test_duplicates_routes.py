@@ -117,6 +117,16 @@ def test_first_page_counts_all_pairs_and_purpose_adds_names(membership: Client) 
     assert [membership.get(path + each)["total"] for each in ("false", "true")] == [3, 0]
 
 
+def test_higher_unit_cannot_compare_unseen_within_one_branch(membership: Client) -> None:
+    same = {"email": "sambo@example.se", "personal_number": None, "unit": "0882"}
+    first, second = sorted(post_person(membership, **same)["id"] for _ in range(2))
+
+    membership.get(f"/duplicates?first={first}&second={second}&unit=SE", purpose="Jämföra")
+
+    logs = (membership.access_log(each) for each in (first, second))
+    assert [entry["is_withheld"] for log in logs for entry in log] == [False, False]
+
+
 def test_comparing_across_branches_is_withheld_from_both_members(membership: Client) -> None:
     same = {"email": "granne@example.se", "personal_number": None}
     first, second = sorted(post_person(membership, unit=u, **same)["id"] for u in ("0880", "0881"))

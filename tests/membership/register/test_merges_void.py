@@ -202,7 +202,7 @@ def test_merge_cannot_be_voided_after_target_is_erased(database: Database, vault
     leave(database, bo, clock.today())
 
     with database.transaction() as session:
-        erase_member(session, locked(session, Member, bo), lambda _: True)
+        erase_member(session, vault, locked(session, Member, bo), lambda _: True)
         assert session.get(MergeDetails, anna) is None
     with pytest.raises(Conflict):
         void(database, vault, anna)

@@ -109,6 +109,7 @@ def test_erasure_finds_matched_and_unmatched_nominations(do: Changes) -> None:
     nominate(do, nominee, name="Bo Ek")
     others = [
         nominate(do, nominator, name="Nora Berg"),
+        nominate(do, nominator, name="Norah Norell"),
         nominate(do, do.join(unit="1281"), unit="1281"),
     ]
 

@@ -122,7 +122,7 @@ def test_backdated_rejoin_is_welcomed_and_survives_erasure(
             locked(session, Member, member),
             DepartureRequest(left_on=ago(0), reason="own_request"),
         )
-        erase_member(session, locked(session, Member, member), reaches_all)
+        erase_member(session, vault, locked(session, Member, member), reaches_all)
 
     assert welcomes(database) == [(member, "1281", ago(2))]
 

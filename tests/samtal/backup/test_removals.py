@@ -81,7 +81,7 @@ def samtal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Installation:
         end_membership(
             session, member, DepartureRequest(left_on=clock.today(), reason="own_request")
         )
-        erase_member(session, member, reaches_all)
+        erase_member(session, VAULT, member, reaches_all)
     with transaction(samtal, "access") as session:
         remove_passkeys(session, Passkey.member_id == RESET)
         session.get_one(CanvassLink, RESET).until = clock.now()

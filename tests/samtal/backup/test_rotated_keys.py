@@ -48,7 +48,7 @@ def test_backup_from_before_the_rotation_gets_the_new_key(
         new = Vaults(Cipher(KEYS)).open(database)
         later = create_member(database, new, member_number="2", **LEFT)
         with database.transaction() as session:
-            erase_member(session, session.get_one(Member, later.id), reaches_all)
+            erase_member(session, new, session.get_one(Member, later.id), reaches_all)
 
     assert "missing" not in samtal.samtal("restore", "--replace", tmp_path / "night")
     with membership() as database:

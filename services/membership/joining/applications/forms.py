@@ -32,8 +32,6 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.formats import check_minimum_age
 from services.membership.member_details.identities import (
-    NameWord,
-    ProspectNameWord,
     blind_index_of_first_name,
     caller_unit,
 )
@@ -138,25 +136,24 @@ def delete_expired(session: Session) -> None:
 
 
 def has_sender(
-    person: Member | Prospect, form: type[Application | Signature] = Application
+    vault: Vault, person: Member | Prospect, form: type[Application | Signature] = Application
 ) -> ColumnElement[bool]:
     """SQL condition: the form has the person's e-mail address and first name."""
     if person.email_index is None:
         return false()
-    names = select(NameWord.blind_index).filter_by(member_id=person.id)
-    if isinstance(person, Prospect):
-        names = select(ProspectNameWord.blind_index).filter_by(prospect_id=person.id)
-    return (form.email_index == person.email_index) & form.first_name_index.in_(names)
+    name = vault.decrypt(person.personal or b"").get("name") or ""
+    has_name = form.first_name_index == blind_index_of_first_name(vault, name)
+    return (form.email_index == person.email_index) & has_name
 
 
-def erase_applications(session: Session, person: Member | Prospect) -> None:
+def erase_applications(session: Session, vault: Vault, person: Member | Prospect) -> None:
     """Erase the personal data in the joining forms that have the person's e-mail and first name.
 
     The name must match because relatives share e-mail addresses. Forms outside the caller's units
     are kept. An officer could otherwise cancel anybody's application by registering a fake member
     with the applicant's details, and then erasing that member.
     """
-    forms = update(Application).where(has_sender(person))
+    forms = update(Application).where(has_sender(vault, person))
     if top := caller_unit():
         forms = forms.where(is_within(Application.unit, load_tree(session), top))
     session.execute(

@@ -105,7 +105,7 @@ def export_applications(
     """
     tree, top = load_tree(session), None if is_own else caller_unit()
     author = person.identified_by if isinstance(person, Member) else None
-    forms = select(Application).where((Application.id == person.id) | has_sender(person))
+    forms = select(Application).where((Application.id == person.id) | has_sender(vault, person))
     rows: list[Mapping[str, object]] = []
     for form in session.scalars(forms.order_by(Application.id)):
         is_trusted = form.id == person.id or is_trusted_in(tree, author, form.unit)

@@ -101,7 +101,7 @@ IS_SIGNED = Signature.signed_on.is_not(None)
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
-    """Somebody signed a petition, but has not yet confirmed it. Do not count it in statistics."""
+    """Somebody who filled in a petition's form needs a mail. Do not count it in statistics."""
 
     signature_id: UUID
 

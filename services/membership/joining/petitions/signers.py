@@ -89,14 +89,14 @@ def delete_expired_signatures(session: Session) -> bool:
     return len(ids) == DELETE_BATCH_SIZE
 
 
-def erase_signatures(session: Session, person: Member | Prospect) -> None:
+def erase_signatures(session: Session, vault: Vault, person: Member | Prospect) -> None:
     """Delete a person's signatures on the petitions of the caller's units.
 
     Signature counts are not reduced. Otherwise an officer could register a fake member with
     someone's name and e-mail address, erase it, and see from the count whether that person signed.
     """
     is_reached = is_within(Petition.unit, load_tree(session), caller_unit() or ROOT)
-    is_theirs = has_sender(person, Signature)
+    is_theirs = has_sender(vault, person, Signature)
     petitions = select(Petition.id).where(is_reached)
     session.execute(delete(Signature).where(is_theirs, Signature.petition_id.in_(petitions)))
 
@@ -108,7 +108,7 @@ def export_signatures(
     tree, top = load_tree(session), None if is_own else caller_unit()
     author = person.identified_by if isinstance(person, Member) else None
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
-    query = query.where(has_sender(person, Signature), IS_SIGNED).order_by(Signature.id)
+    query = query.where(has_sender(vault, person, Signature), IS_SIGNED).order_by(Signature.id)
     return [
         {"title": petition.title, "unit": petition.unit, **vars(describe_own(session, vault, each))}
         for each, petition in session.execute(query).all()

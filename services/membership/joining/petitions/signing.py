@@ -162,6 +162,9 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None
         _check_mailbox_has_room(session, form)
         form.signed_on, form.counted_in = clock.today(), petition.unit
         count_signature(session, petition, form, 1)
+        if not form.is_mailed:
+            # The code came in the mail for another form, whose link may be another signer's.
+            outbox.append(session, SignatureSubmitted(signature_id=form.id))
     signature.token_digest, signature.email_index = form.token_digest, form.email_index
     signature.personal = vault.encrypt(details)
     session.flush()

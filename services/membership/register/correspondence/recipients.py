@@ -43,7 +43,7 @@ from services.membership.member_details.contact_flags import (
     CallChoice,
     has_bounced,
     mail_opt_out_times,
-    remove_bounces,
+    remove_bounces_of_address,
 )
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
@@ -306,7 +306,7 @@ def apply_bounces(session: Session, bounces: Iterable[BounceData]) -> None:
 def apply_confirmations(session: Session, confirmations: Iterable[ConfirmedData]) -> None:
     for each in sorted(confirmations, key=lambda each: each.member_id):
         if owner := _lock_owner(session, each.member_id, each.address_id):
-            remove_bounces(session, email_index=owner.email_index)
+            remove_bounces_of_address(session, owner.email_index, owner.unit)
 
 
 def apply_withdrawals(

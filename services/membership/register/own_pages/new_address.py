@@ -19,7 +19,7 @@ from infra.errors import NotFound, TooManyRequests, invalid
 from infra.events import outbox
 from infra.ids import new_id
 from services.membership.member_details.attempts import mailbox_of, use_attempt
-from services.membership.member_details.contact_flags import is_flagged, remove_bounces
+from services.membership.member_details.contact_flags import is_flagged, remove_bounces_of_address
 from services.membership.member_details.formats import PastedEmail
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import MemberPatch
@@ -76,7 +76,7 @@ def confirm_address(session: Session, vault: Vault, member: Member, code: str) -
     email, request.wanted = vault.decrypt_as(EmailData, request.wanted or b"")["email"], None
     if not _is_present(vault, member, email):
         update_member(session, member, MemberPatch(email=email), vault)
-    remove_bounces(session, email_index=vault.index("email", email.casefold()))
+    remove_bounces_of_address(session, vault.index("email", email.casefold()), member.unit)
     return True
 
 

@@ -89,7 +89,7 @@ def test_people_who_are_gone_are_not_members(any_database: Database, vault: Vaul
         leave(database, member_id, clock.today())
     leave(database, dead, clock.today(), "deceased")
     with database.transaction() as session:
-        erase_member(session, locked(session, Member, erased), lambda _: True)
+        erase_member(session, vault, locked(session, Member, erased), lambda _: True)
         merge_members(session, vault, merged, target, lambda _: None)
         withdraw_prospect(session, withdrawn)
         delete_old_prospects(session, date.max)

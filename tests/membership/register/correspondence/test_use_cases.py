@@ -118,6 +118,20 @@ def test_code_removes_the_flags_of_its_address_only(database: Database, vault: V
     assert (page.reachable, page.bounced_before) == (sorted(couple), [moved])
 
 
+def test_code_leaves_the_flag_of_a_member_in_another_unit(database: Database, vault: Vault) -> None:
+    real, invented = (
+        seed_member(database, vault, email="delad@example.se", unit=unit)
+        for unit in ("0180", "1280")
+    )
+    proof = bounce_of(database, vault, real)
+    bounce(database, vault, invented)
+
+    with database.transaction() as session:
+        apply_confirmations(session, [ConfirmedData(member_id=real, address_id=proof.address_id)])
+
+    assert flags(database, invented) == {"email_bounced"}
+
+
 def test_bounce_follows_join_and_merge_in_either_order(database: Database, vault: Vault) -> None:
     for is_late in (False, True):
         email = f"{uuid4()}@example.se"
@@ -175,7 +189,7 @@ def test_flags_are_exported_and_stay_erased(database: Database, vault: Vault) ->
     leave(database, member_id, clock.today())
     with database.transaction() as session:
         exported = export_member(session, vault, member_id)["contact_flags"]
-        erase_member(session, locked(session, Member, member_id), lambda _: True)
+        erase_member(session, vault, locked(session, Member, member_id), lambda _: True)
         withdraw_prospect(session, prospect_id)
     report()
 

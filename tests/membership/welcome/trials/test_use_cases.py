@@ -118,7 +118,7 @@ class Party:
     def erase(self, member_id: UUID) -> None:
         leave(self.database, member_id, self.today)
         with self.database.transaction() as session:
-            erase_member(session, locked(session, Member, member_id), reaches_all)
+            erase_member(session, self.vault, locked(session, Member, member_id), reaches_all)
 
     def rejoin(self, member_id: UUID) -> None:
         request = RejoinRequest(unit="1280", joined_on=self.today, source="digital")

@@ -1,0 +1,41 @@
+"""The mail to somebody who has filled in a petition's form."""
+
+from unittest.mock import Mock
+from uuid import uuid4
+
+import pytest
+
+from infra.domain.correspondence.languages import LANGUAGES, Language
+from infra.domain.correspondence.recipients import Recipient, SignerLetter
+from services.mail.sending.screening import _screen_signers
+from services.mail.texts.templates import BUILT_IN
+from tests.mail.office import Office
+from tests.mail.sending.test_composing import compose
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("code", ["0123 4567 8901", None])
+def test_signer_gets_the_link_with_or_without_a_code(
+    office: Office, language: Language, code: str | None
+) -> None:
+    signer = uuid4()
+    recipient = Recipient(
+        person_id=signer,
+        unit="1280",
+        first_name=None,
+        email="asa@example.se",
+        address_id=signer,
+        language=language,
+    )
+    letter = SignerLetter(
+        recipient=recipient, title="Bussen", path="/p#s=ab", code=code, outcome=None
+    )
+    reader = Mock(site="https://party.example", party="Partiet", tree={})
+    reader.lookups.signer_letters.return_value = [letter]
+
+    _, content = _screen_signers(reader, "signature_code", [signer]).letters[signer]
+
+    message = compose(office, "signature_code", content, BUILT_IN[language]["signature_code"])
+    assert message.text.count("https://party.example/p#s=ab") == 1
+    assert ("0123 4567 8901" in message.text, "30 min" in message.text) == (bool(code),) * 2
+    assert "{" not in message.subject

@@ -268,7 +268,12 @@ EVENTS: dict[str, Body] = {
         "registered_on": "day",
         "asked_on?": "day",
     },
-    "membership.lapses_counted.v1": {"unit": "unit", "year": int, "unrenewed": int, "lapsed": int},
+    "membership.lapses_counted.v1": {
+        "unit": "unit",
+        "month": "day",
+        "unrenewed": int,
+        "lapsed": int,
+    },
     "membership.segment_counted.v1": {
         "unit": "unit",
         "on": "day",

@@ -30,7 +30,8 @@ def lapsed_before() -> date:
 
 def has_joined_here() -> ColumnElement[bool]:
     """SQL condition: the member joined through Samtal, which therefore knows of every payment."""
-    return Member.imported_on.is_(None) & (Member.source != "import")
+    is_after_import = Member.imported_on.is_(None) | (Member.joined_on > Member.imported_on)
+    return is_after_import & (Member.source != "import")
 
 
 # Cached, because building the expression takes longer than most queries that use it.
@@ -43,7 +44,9 @@ def last_paid_day() -> ColumnElement[date]:
     NULL for former members, for unknown fees, and where nobody records payments in the unit.
     """
     payer = aliased(Member)
-    units_with_fees = select(payer.unit).where(payer.fee_recorded_on.is_not(None)).distinct()
+    # A payment that a member brings from another unit does not show that this unit records fees.
+    has_paid_here = payer.fee_recorded_on >= func.coalesce(payer.moved_on, payer.joined_on)
+    units_with_fees = select(payer.unit).where(has_paid_here).distinct()
     return case(
         (~Member.is_current() | Member.has_code_name, null()),
         (Member.paid_until.is_not(None), _not_before(Member.paid_until, Member.joined_on)),

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -28,10 +28,10 @@ MAX_MONTHS_AHEAD = 24
 BATCH_SIZE = 100
 
 IS_OPEN_ROLE = HeldRole.ended_on.is_(None) & HeldRole.role.not_in(TASK_ROLES)
-NEEDS_CHAIR = receives_reports(Member.id) | exists().where(
-    HeldRole.member_id == Member.id, IS_OPEN_ROLE
+HOLDS_OFFICE = Member.id.in_(select(HeldRole.member_id).where(IS_OPEN_ROLE)) | receives_reports(
+    Member.id
 )
-"""SQL condition: the member holds a role that is more than a volunteer task."""
+"""SQL condition: the member has a role other than a task, or receives harassment reports."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -78,7 +78,7 @@ def end_due_memberships(session: Session) -> int:
 
     Each departure is dated to its scheduled day, however late the job runs.
     """
-    query = select(Member).where(_is_due(), ~NEEDS_CHAIR).order_by(Member.id).limit(BATCH_SIZE)
+    query = select(Member).where(_is_due(), ~HOLDS_OFFICE).order_by(Member.id).limit(BATCH_SIZE)
     locked = session.scalars(query.with_for_update(skip_locked=True, of=Member)).all()
     # Ask again, because an appointment may have been committed just before the lock was taken.
     members = session.scalars(query.where(Member.id.in_([each.id for each in locked]))).all()
@@ -95,7 +95,7 @@ def departures_to_confirm(session: Session, tree: Tree) -> dict[str, list[Member
 
     That is the unit of the member's highest role, because a lower chair may not decide.
     """
-    query = select(Member, receives_reports(Member.id)).where(_is_due(), NEEDS_CHAIR)
+    query = select(Member, receives_reports(Member.id)).where(_is_due(), HOLDS_OFFICE)
     waiting: dict[str, list[Member]] = {}
     for member, is_recipient in session.execute(query.order_by(Member.leaves_on, Member.id)).all():
         held = select(HeldRole.unit).where(HeldRole.member_id == member.id, IS_OPEN_ROLE)

@@ -1,7 +1,6 @@
 """Stateless counting rules for statistics that are not tied to a goal."""
 
 from collections.abc import Callable, Iterator, Sequence
-from datetime import date
 from typing import Any
 
 from infra.events.event import Event
@@ -52,8 +51,8 @@ def signatures_counted(event: Event[SignaturesData]) -> Iterator[Increment]:
 
 
 def lapses_counted(event: Event[LapsesData]) -> Iterator[Increment]:
-    """Count lapsed and unrenewed members from 1 January of the year that they last paid for."""
-    data, day = event.data, date(event.data.year, 1, 1)
+    """Count lapsed and unrenewed members from the month in which they would leave."""
+    data, day = event.data, event.data.month
     yield Increment(data.unit, LAPSED, day, data.lapsed)
     yield Increment(data.unit, LAPSED_IN_YEAR, day, data.lapsed)
     yield Increment(data.unit, UNRENEWED, day, data.unrenewed)

@@ -145,7 +145,7 @@ class SignaturesData(UnitFact):
 
 @dataclass(frozen=True, kw_only=True)
 class LapsesData(UnitFact):
-    year: Annotated[int, Count(1, 9999)]
+    month: date
     unrenewed: Annotated[int, Count(-1_000_000, 1_000_000)]
     lapsed: Annotated[int, Count(-1_000_000, 1_000_000)]
 

@@ -56,7 +56,7 @@ from services.metrics.trends.forecasts import forecast_goal
 
 EXPORTED_GOAL = (
     *("key", "value", "target", "local_target", "status", "expected", "baseline"),
-    "carried_from",
+    *("carried_from", "lapsed", "provisional"),
 )
 EXPORTED_COLUMNS = ("unit", "name", "kind", "parent", "year", *EXPORTED_GOAL)
 UNITS_PER_EXPORT_PAGE = 20

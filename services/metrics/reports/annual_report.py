@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime
 
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
@@ -92,7 +92,7 @@ def year_to_freeze(session: Session, tree: Tree, unit: str, today: date) -> int 
     year = today.year - 1
     if today.month > 1 or not _has_data(GoalReader(session, tree, Period(year, today)), unit):
         return None
-    is_final = FrozenReport.frozen_at >= clock.start_of(date(today.year, 1, 1))
+    is_final = FrozenReport.frozen_at >= datetime(today.year, 1, 1, tzinfo=clock.TIME_ZONE)
     is_frozen = exists().where(FrozenReport.unit == unit, FrozenReport.year == year, is_final)
     return None if session.scalar(select(is_frozen)) else year
 

@@ -85,7 +85,8 @@ class SeriesResponse:
 class WeakUnitResponse(schemas.UnitResponse):
     """A unit that is behind its target, or behind its peers if it has no target.
 
-    `behind_by` is the shortfall as a fraction of the expected value.
+    `behind_by` is the shortfall as a fraction of the expected value. Against a target, lapsed
+    members count as having left.
     """
 
     value: schemas.Number

@@ -110,7 +110,8 @@ def _compare(
     expected = unit_goal.expected if has_target else expected_by_peers
     if value is None or expected is None:
         return None
-    behind_by = _behind_by(goal, value, expected)
+    lapsed = unit_goal.lapsed if goal.kind is Kind.CEILING else -unit_goal.lapsed
+    behind_by = _behind_by(goal, value + lapsed if has_target else value, expected)
     is_behind = unit_goal.status in ("behind", "missed") if has_target else behind_by > 0
     if not is_behind:
         return None

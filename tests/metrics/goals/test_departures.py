@@ -51,6 +51,7 @@ def test_reading_departures_needs_membership_scope_or_party_wide_token(
     lines = csv.DictReader(
         get(system, "/goals.csv?unit=skane", scopes, token_unit).text.splitlines()
     )
+    assert {"lapsed", "provisional"} <= set(lines.fieldnames or ())
     exported = {line["unit"] for line in lines if line["key"] == "members_left"}
     assert exported & set(units) == read - {"SE"}
 

@@ -12,6 +12,8 @@ from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.annual_report import write_annual_report
+from services.metrics.trends.schemas import WeakUnitsQuery
+from services.metrics.trends.units_behind import units_behind_target
 from tests.metrics.factories import TODAY, board, deliver, increment
 from tests.metrics.feeds import Metrics
 
@@ -19,7 +21,7 @@ MEMBERS, LEFT, LAST_YEAR = GOALS["members_total"], GOALS["members_left"], TODAY.
 
 
 def count(metrics: Metrics, year: int, unrenewed: int, lapsed: int) -> None:
-    changes = {"unit": "1001", "year": year, "unrenewed": unrenewed, "lapsed": lapsed}
+    changes = {"unit": "1001", "month": f"{year}-01-01", "unrenewed": unrenewed, "lapsed": lapsed}
     deliver(metrics, ("lapses_counted", changes))
 
 
@@ -63,6 +65,30 @@ def test_departures_are_provisional_until_the_year_is_settled(metrics: Metrics) 
     assert provisional() == [False, True, True]
     count(metrics, LAST_YEAR, -5, -5)
     assert provisional() == [False, False, False]
+
+
+def test_past_day_is_judged_without_those_who_had_paid_for_it(metrics: Metrics) -> None:
+    changes = {"unit": "1001", "month": f"{LAST_YEAR}-12-01", "unrenewed": 10, "lapsed": 10}
+    deliver(metrics, ("lapses_counted", changes))
+    with metrics.database.read_only() as session:
+        lapsed = [
+            GoalReader(session, load_tree(session), Period(LAST_YEAR, day, past=True))
+            .board("north")
+            .lapsed
+            for day in (date(LAST_YEAR, 11, 30), date(LAST_YEAR, 12, 31))
+        ]
+
+    assert lapsed == [0, 10]
+
+
+def test_unit_that_is_behind_because_of_lapses_has_a_shortfall(metrics: Metrics) -> None:
+    count(metrics, LAST_YEAR, 19, 19)
+    with metrics.database.read_only() as session:
+        reader = GoalReader(session, load_tree(session), Period(TODAY.year, date(TODAY.year, 6, 1)))
+        query = WeakUnitsQuery(goal=MEMBERS.key, level="district")
+        [north] = units_behind_target(reader, MEMBERS, query).units
+
+    assert (north.unit, north.behind_by) == ("north", 0.1)
 
 
 def test_annual_report_keeps_the_marks(metrics: Metrics) -> None:

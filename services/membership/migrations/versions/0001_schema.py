@@ -151,7 +151,7 @@ def upgrade() -> None:
     op.create_index(
         "member_by_fee_recording",
         "member",
-        ["unit", "fee_recorded_on"],
+        ["unit", "fee_recorded_on", "moved_on", "joined_on"],
         **where("fee_recorded_on IS NOT NULL"),
     )
     op.create_index("member_by_status", "member", ["status", "joined_on", "id"])
@@ -302,7 +302,7 @@ def upgrade() -> None:
     op.create_table(
         "published_lapses",
         sa.Column("unit", sa.String(64), primary_key=True),
-        sa.Column("year", sa.Integer, primary_key=True),
+        sa.Column("month", sa.Date, primary_key=True),
         sa.Column("unrenewed", sa.Integer, nullable=False),
         sa.Column("lapsed", sa.Integer, nullable=False),
     )

@@ -1,11 +1,10 @@
 """Publishes how many memberships have lapsed or may yet lapse, so that goals can allow for them."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from sqlalchemy import ColumnElement, Integer, Row, String, extract, func, select, true
+from sqlalchemy import ColumnElement, Integer, String, extract, func, select, true
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -26,45 +25,47 @@ Change = Annotated[int, Count(-1_000_000, 1_000_000)]
 
 @dataclass(frozen=True, kw_only=True)
 class LapsesCounted(MembershipFact, subject="unit/{unit}"):
-    """The number of a unit's own members who have not paid beyond `year` went up or down.
+    """The number of a unit's own members who have not paid beyond `month` went up or down.
 
-    `unrenewed` is the change in the number of members whose departure will be dated in `year`
-    unless they pay. `lapsed` is the change in how many of those have passed the lapse period. The
-    sum of all events gives the current numbers, which follow the register within minutes.
+    `month` is the first day of a month. `unrenewed` is the change in the number of members whose
+    departure will be dated in that month unless they pay. `lapsed` is the change in how many of
+    those have passed the lapse period. The sum of all events gives the current numbers, which
+    follow the register within minutes.
     """
 
     unit: UnitCode
-    year: Annotated[int, Count(1, 9999)]
+    month: date
     unrenewed: Change
     lapsed: Change
 
 
 class PublishedLapses(Base):
-    """The sums of the `LapsesCounted` events that have been published for a unit and year."""
+    """The sums of the `LapsesCounted` events that have been published for a unit and month."""
 
     __tablename__ = "published_lapses"
 
     unit: Mapped[str] = mapped_column(String(64), primary_key=True)
-    year: Mapped[int] = mapped_column(primary_key=True)
+    month: Mapped[date] = mapped_column(primary_key=True)
     unrenewed: Mapped[int]
     lapsed: Mapped[int]
 
 
-def count_by_year(
+def count_by_month(
     session: Session, condition: ColumnElement[bool]
-) -> Sequence[Row[str, int, int, int]]:
+) -> dict[tuple[str, date], tuple[int, int]]:
     """Count the matching members who have not paid beyond this year.
 
-    Returns rows of (unit, year of the departure, members, lapsed members).
+    Maps (unit, first day of the departure's month) to (members, lapsed members).
     """
     next_year = date(clock.today().year + 1, 1, 1)
     members = select(Member.unit, Member.moved_on, last_paid_day().label("last_paid"))
     members = members.where(condition, has_not_paid_for(next_year))
     each = members.cte().prefix_with("MATERIALIZED").c
-    year = extract("year", departure_day(each.last_paid, each.moved_on)).cast(Integer)
+    day = departure_day(each.last_paid, each.moved_on)
+    groups = (each.unit, extract("year", day).cast(Integer), extract("month", day).cast(Integer))
     lapsed = func.count().filter(each.last_paid < lapsed_before())
-    query = select(each.unit, year, func.count(), lapsed).group_by(each.unit, year)
-    return session.execute(query).all()
+    rows = session.execute(select(*groups, func.count(), lapsed).group_by(*groups))
+    return {(row[0], date(row[1], row[2], 1)): (row[3], row[4]) for row in rows}
 
 
 def publish_lapses(session: Session) -> None:
@@ -72,13 +73,13 @@ def publish_lapses(session: Session) -> None:
     advisory_lock(session, AdvisoryLock.LAPSE_COUNTS)
     stored = session.execute(select(*PublishedLapses.__table__.c))
     published = {(row[0], row[1]): (row[2], row[3]) for row in stored}
-    current = {(row[0], row[1]): (row[2], row[3]) for row in count_by_year(session, true())}
+    current = count_by_month(session, true())
     rows, events = [], []
-    for unit, year in sorted(published.keys() | current.keys()):
-        old, new = published.get((unit, year), (0, 0)), current.get((unit, year), (0, 0))
+    for unit, month in sorted(published.keys() | current.keys()):
+        old, new = published.get((unit, month), (0, 0)), current.get((unit, month), (0, 0))
         if old != new:
-            rows.append(PublishedLapses(unit=unit, year=year, unrenewed=new[0], lapsed=new[1]))
+            rows.append(PublishedLapses(unit=unit, month=month, unrenewed=new[0], lapsed=new[1]))
             unrenewed, lapsed = new[0] - old[0], new[1] - old[1]
-            events.append(LapsesCounted(unit=unit, year=year, unrenewed=unrenewed, lapsed=lapsed))
+            events.append(LapsesCounted(unit=unit, month=month, unrenewed=unrenewed, lapsed=lapsed))
     upsert_all(session, PublishedLapses, rows, "unrenewed", "lapsed")
     outbox.append(session, *events)

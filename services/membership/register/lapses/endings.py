@@ -35,9 +35,10 @@ from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.corrections import void_departure
-from services.membership.register.lapses.counts import count_by_year
-from services.membership.register.lists.fees import count_fees, holds_office
+from services.membership.register.lapses.counts import count_by_month
+from services.membership.register.lists.fees import count_fees
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.scheduled_departures import HOLDS_OFFICE
 
 BATCH_MEMBERS = 25
 UNDO_PERIOD = timedelta(days=30)
@@ -134,13 +135,13 @@ class LapsesPreview:
 
 
 def _may_end(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return is_within(Member.unit, tree, unit) & has_lapsed() & ~holds_office()
+    return is_within(Member.unit, tree, unit) & has_lapsed() & ~HOLDS_OFFICE
 
 
 def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[int]:
     years = Counter[int]()
-    for _, year, _, lapsed in count_by_year(session, condition):
-        years[year] += lapsed
+    for (_, month), (_, lapsed) in count_by_month(session, condition).items():
+        years[month.year] += lapsed
     return years
 
 

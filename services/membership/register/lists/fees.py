@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import is_within
-from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.validation.fields import UnitCode
@@ -26,9 +25,8 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import count_lacking
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
+from services.membership.register.scheduled_departures import HOLDS_OFFICE
 from services.membership.register.updates import update_member
-from services.membership.roles.models import HeldRole
-from services.membership.roles.report_recipients import receives_reports
 
 FEES_SCOPE = "membership:fees"
 
@@ -80,19 +78,13 @@ class ListedFee(Fee):
     missing_since: date | None
 
 
-def holds_office() -> ColumnElement[bool]:
-    """SQL condition: the member has a role other than a task, or receives harassment reports."""
-    is_office = HeldRole.role.not_in(TASK_ROLES) & HeldRole.ended_on.is_(None) & ~HeldRole.voided
-    return Member.id.in_(select(HeldRole.member_id).where(is_office)) | receives_reports(Member.id)
-
-
 def _lists() -> dict[str, ColumnElement[bool]]:
     today = clock.today()
     is_known = has_joined_here() | Member.filed_on.is_not(None)
     return {
         "unpaid": Member.has_expired_fee(),
         "lapsed": has_lapsed(),
-        "lapsed_officers": has_lapsed() & holds_office(),
+        "lapsed_officers": has_lapsed() & HOLDS_OFFICE,
         "never_paid": Member.paid_until.is_(None) & is_known,
         "unknown": Member.paid_until.is_(None) & ~is_known,
         "paid": Member.paid_until >= today,

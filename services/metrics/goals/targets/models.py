@@ -225,8 +225,11 @@ def effective_targets(
     for goal in goals:
         # A unit's yearly sums stay with it when it closes, so it keeps that year's target too.
         day = date(year, 1, 1) if goal.kind in SUMS else max(period.as_of, date(year, 1, 1))
+        earlier_merges = [merge for merge in merges if merge.merged_on <= day]
         if goal.is_divisible:
-            _hand_over(targets, goal, [merge for merge in merges if merge.merged_on <= day])
+            _hand_over(targets, goal, earlier_merges)
+        elif goal.must_grow:
+            _drop_outgrown(targets, goal, earlier_merges)
         for key in product([goal.key], units, (False, True)):
             if key in targets and targets[key].year < year and _is_closed(tree, key[1], day):
                 del targets[key]
@@ -288,6 +291,14 @@ def _hand_over(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit])
             if own.set_at <= merge.merged_at:
                 total = (own.value or 0) + part.value
                 targets[key] = StoredTarget(total, max(own.year, part.year), own.set_at)
+
+
+def _drop_outgrown(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit]) -> None:
+    """Drop a successor's target from before a merge, so that both units' results set the target."""
+    for merge in merges:
+        key = (goal.key, merge.successor, False)
+        if key in targets and targets[key].set_at <= merge.merged_at:
+            del targets[key]
 
 
 def _is_closed(tree: Tree, unit: str, day: date) -> bool:

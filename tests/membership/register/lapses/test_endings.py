@@ -128,6 +128,27 @@ def test_nobody_lapses_where_no_fees_are_recorded(do: Register) -> None:
     assert do.preview().to_end == 0
 
 
+def test_payer_who_moves_in_makes_nobody_lapse(do: Register) -> None:
+    do.add(None, unit="1281")
+    payer = do.add(TODAY)
+    do.set(payer, fee_recorded_on=JOINED)
+    do.transfer(payer)
+    assert do.preview().to_end == 0
+
+    do.edit(payer, paid_until=TODAY + timedelta(days=1))
+    assert do.preview().to_end == 1
+
+
+def test_imported_member_who_rejoins_and_never_pays_lapses(do: Register) -> None:
+    do.add(TODAY)
+    returned = do.add(None, source="import")
+    do.set(returned, imported_on=JOINED)
+    leave(do.database, returned, LAST_PAID)
+    do.rejoin(returned)
+
+    assert (do.preview().never_paid, do.preview().unknown) == (1, 0)
+
+
 def test_payment_before_or_during_the_ending_keeps_the_member(do: Register) -> None:
     before, during, lapsed = (do.add(LAST_PAID) for _ in range(3))
     request = EndingRequest(unit="SE", count=do.preview().to_end)
@@ -222,7 +243,7 @@ def test_preview_warns_after_sixty_days_without_a_new_payment(do: Register) -> N
 
 
 def test_published_changes_add_up_to_the_register(any_database: Database, vault: Vault) -> None:
-    do, sums = Register(any_database, vault), Counter[tuple[int, str]]()
+    do, sums = Register(any_database, vault), Counter[tuple[str, str]]()
 
     def publish() -> int:
         clear_outbox(any_database)
@@ -230,14 +251,18 @@ def test_published_changes_add_up_to_the_register(any_database: Database, vault:
             publish_lapses(session)
         events = [data for _, data in published_events(any_database)]
         for data in events:
-            sums.update({(data["year"], name): data[name] for name in ("unrenewed", "lapsed")})
+            sums.update({(data["month"], name): data[name] for name in ("unrenewed", "lapsed")})
         return len(events)
 
     lapsed, _, late = do.add(LAST_PAID), do.add(LAST_PAID), do.add(date(2026, 12, 31))
     assert [publish(), publish()] == [2, 0]
-    assert +sums == {(2024, "unrenewed"): 2, (2024, "lapsed"): 2, (2026, "unrenewed"): 1}
+    assert +sums == {
+        ("2024-12-01", "unrenewed"): 2,
+        ("2024-12-01", "lapsed"): 2,
+        ("2026-12-01", "unrenewed"): 1,
+    }
 
     do.leave(lapsed)
     do.edit(late, paid_until=date(2028, 12, 31))
     publish()
-    assert sums == Counter({(2024, "unrenewed"): 1, (2024, "lapsed"): 1})
+    assert sums == Counter({("2024-12-01", "unrenewed"): 1, ("2024-12-01", "lapsed"): 1})

@@ -1,6 +1,6 @@
 """Targets carry over, follow merged units, and are asked for again when the year turns."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from uuid import uuid4
 
 import pytest
@@ -132,6 +132,15 @@ def test_merged_units_members_are_not_growth(metrics: Metrics) -> None:
         assert target(metrics, MORE_MEMBERS.key, 2027, "north") == (10, None)
 
 
+def test_growth_target_from_before_a_merge_is_not_met_by_the_merge(metrics: Metrics) -> None:
+    count(metrics, "members", date(2020, 1, 1), u1001=5, u1002=5)
+    with added_goals(MORE_MEMBERS):
+        give(metrics, MORE_MEMBERS.key, 2026, "1001", 6)
+        merge(metrics, "1002", "1001", 5)
+        targets = [target(metrics, MORE_MEMBERS.key, year, "1001") for year in (2026, 2027)]
+    assert targets == [(6, None), (10, None)]
+
+
 def test_new_unit_must_exceed_the_three_that_it_replaces(metrics: Metrics) -> None:
     deliver(metrics, *(("unit_registered", unit_data(code, "north")) for code in "abcd"))
     count(metrics, "members", date(2020, 1, 1), ua=5, ub=5, uc=5)
@@ -203,9 +212,10 @@ def test_last_years_report_is_due_in_january_until_frozen_after_new_year(
         tree = load_tree(session)
         assert year_to_freeze(session, tree, "1001", date(2027, 2, 1)) is None
         assert year_to_freeze(session, tree, "1002", NEW_YEAR) is None
-        for day, due in ((date(2026, 12, 31), 2026), (NEW_YEAR, None)):
-            monkeypatch.setattr(clock, "now", lambda day=day: clock.start_of(day))
-            report = write_annual_report(session, tree, "1001", Period(2026, day))
+        midnight = datetime(2027, 1, 1, tzinfo=clock.TIME_ZONE)
+        for now, due in ((midnight - timedelta(minutes=1), 2026), (midnight, None)):
+            monkeypatch.setattr(clock, "now", lambda now=now: now)
+            report = write_annual_report(session, tree, "1001", Period(2026, now.date()))
             request = FrozenReportRequest(id=uuid4(), unit="1001", year=2026)
             store_frozen_report(session, request, report, "a")
             assert year_to_freeze(session, tree, "1001", NEW_YEAR) == due

@@ -28,6 +28,7 @@ nav:
       - goals.md
       - screens.md
   - make-it-yours.md
+  - data-protection.md
   - Operators:
       - operating/index.md
       - operating/install.md

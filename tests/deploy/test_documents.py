@@ -13,6 +13,7 @@ from uuid import UUID
 import click
 import pytest
 
+from infra.domain.retention import RETENTION
 from samtal.main import cli
 from tests.support.process import PROJECT
 
@@ -123,3 +124,13 @@ def test_unknown_command_or_option_is_detected() -> None:
     for line in ("repair campaign", "dead-letters list --kind T", "goals atlas"):
         with pytest.raises(click.UsageError):
             parse(line)
+
+
+def test_record_of_processing_states_every_retention_period() -> None:
+    text = (PROJECT / "docs" / "data-protection.md").read_text("utf-8")
+    record = text.partition("\n## Record of processing")[2].partition("\n## ")[0]
+    stated = {
+        (name, int(count) * (365 if unit == "year" else 1))
+        for count, unit, name in re.findall(r"(\d+) (day|year)s?(?: \(`(\w+)`\))?", record)
+    }
+    assert stated == {(name, period.days) for name, period in vars(RETENTION).items()}

@@ -60,4 +60,5 @@ def test_match_with_expelled_member_is_among_the_weeks_things(page: Page, embedd
     expect(page.get_by_role("row", name="Ulf Ek")).to_contain_text("Utesluten")
     page.get_by_role("button", name="Jämför").click()
     expect(page.get_by_role("dialog")).to_contain_text("Den tidigare medlemmen går med igen")
+    expect(page.get_by_role("dialog")).to_contain_text("släpper in den uteslutna medlemmen igen")
     check(page)

@@ -34,6 +34,7 @@ def test_way_from_link_to_report_is_accessible(
         check(page)
         page.goto(f"/start?next=/goals#k={new_link()['token']}")
         expect(page.locator(".primary")).to_be_visible()
+        expect(page.locator("footer a")).to_have_attribute("href", "/integritet")
         check(page)
         page.locator(".primary").click()
         page.locator("form .primary").click()

@@ -319,6 +319,7 @@ def test_next_door_code_and_hints_stay_in_view(phone: Phone) -> None:
     expect(page.locator("dialog")).to_have_count(0)
 
     page.get_by_role("button", name="Meny").click()
+    expect(page.get_by_role("link", name="Integritetspolicy")).to_be_visible()
     page.get_by_role("button", name="Byt telefon eller webbläsare").click()
     expect(page.get_by_text("skriv koden")).to_be_in_viewport(ratio=1)
     page.once("dialog", lambda dialog: dialog.dismiss())

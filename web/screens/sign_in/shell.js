@@ -3,7 +3,7 @@
 import { logoImage, organisation } from "../../canvass/logo.js";
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
-import { programme } from "../../texts/programme.js";
+import { addresses, programme } from "../../texts/programme.js";
 import { t } from "../../texts/start/index.js";
 
 /** @typedef {{text: string, retry?: () => unknown, isGood?: boolean}} Notice */
@@ -20,7 +20,8 @@ export function show(changes) {
       <p><strong>${organisation?.name ?? "Samtal"}</strong></p>
       ${nextLanguage && html`<button class="quiet" lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
     </div></header>
-    <main aria-busy=${isBusy}>${view()}</main>`;
+    <main aria-busy=${isBusy}>${view()}</main>
+    <footer><a href=${addresses.privacy} target="_blank">${t("start.privacy")}</a></footer>`;
   render(page, document.body);
 }
 

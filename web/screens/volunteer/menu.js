@@ -8,6 +8,7 @@ import { deleteAll, readQueue } from "../../canvass/queue.js";
 import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
+import { addresses } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 
 /** @import { Session } from "../../canvass/types.js" */
@@ -43,5 +44,6 @@ export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBa
     ${nextLanguage && html`<button lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
     <button popovertarget="menu" @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
     <button popovertarget="menu" @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
+    <a href=${addresses.privacy} target="_blank">${t("menu.privacy")}</a>
   </div>
 </div></header>`;

@@ -760,7 +760,8 @@ export default {
   "doors.zoom_out": "Zoom out",
 
   "duplicates.about": "Members who may be the same person.",
-  "duplicates.about_expelled": "Members who may be the same person as an expelled member.",
+  "duplicates.about_expelled":
+    "Members who may be the same person as an expelled member. If it is the same person and the expulsion stands, end the new membership on the member's page.",
   "duplicates.address": "Address",
   "duplicates.all": "Show all possible duplicates",
   "duplicates.and": "and",
@@ -888,6 +889,8 @@ export default {
   "duplicates.personal_number": "Personal number",
   "duplicates.phone": "Telephone",
   "duplicates.question": "Is this the same person?",
+  "duplicates.readmits":
+    "Merging the records readmits the expelled member. If this is the same person and the expulsion stands, end the new membership on the member's page instead.",
   "duplicates.rejoins":
     "The former member rejoins with the new contact details, and whoever reads that e-mail address can sign in. Anybody can type another person's name, so first check by the former telephone number or postal address.",
   "duplicates.same_record": "This is the same record twice. Choose another member.",

@@ -751,7 +751,8 @@ export default {
   "doors.zoom_out": "Längre bort",
 
   "duplicates.about": "Medlemmar som kan vara samma person.",
-  "duplicates.about_expelled": "Medlemmar som kan vara samma person som en utesluten medlem.",
+  "duplicates.about_expelled":
+    "Medlemmar som kan vara samma person som en utesluten medlem. Om det är samma person och uteslutningen gäller avslutar du det nya medlemskapet på medlemmens sida.",
   "duplicates.address": "Adress",
   "duplicates.all": "Visa alla möjliga dubbletter",
   "duplicates.and": "och",
@@ -884,6 +885,8 @@ export default {
   "duplicates.personal_number": "Personnummer",
   "duplicates.phone": "Telefon",
   "duplicates.question": "Är det samma person?",
+  "duplicates.readmits":
+    "Att slå ihop posterna släpper in den uteslutna medlemmen igen. Om det är samma person och uteslutningen gäller ska du i stället avsluta det nya medlemskapet på medlemmens sida.",
   "duplicates.rejoins":
     "Den tidigare medlemmen går med igen med de nya kontaktuppgifterna, och den som läser den e-postadressen kan logga in. Vem som helst kan skriva någon annans namn, så kontrollera först via det tidigare telefonnumret eller postadressen.",
   "duplicates.same_record": "Det är samma post två gånger. Välj en annan medlem.",

@@ -75,9 +75,9 @@ export default {
   "join.street": "Street address",
   "join.to_own_page": "Go to My page",
   "join.union": "Trade union",
-  "join.check_birth_date": "You must be {age} to join by yourself. Is the date right?",
-  "join.too_young":
-    "We are glad that you want to join! You can do it here once you are {age}. We have not stored your details.",
+  "join.back_to_form": "Back to the form",
+  "join.too_young": "You can join here once you are {age}. We have not stored your details.",
+  "join.too_young_title": "We are glad that you want to join!",
   "join.too_young_write": "To take part before then, ask a parent or guardian to write to",
   "join.too_young_meet": "To take part before then, ask a parent or guardian to contact us here.",
   "join.union_consent": "{Party.the} may store which union I belong to.",
@@ -171,7 +171,7 @@ export default {
   "petition.closed": "The petition is closed.",
   "petition.confirm": "Confirm your signature",
   "petition.contact_about":
-    "If you tick the box, we keep your name and address until a year after we last spoke, or until you tell us.",
+    "If you tick the box, we keep your name and e-mail address to contact you, for as long as the privacy notice says or until you tell us to stop.",
   "petition.few_mails": "An address gets only a few codes a day.",
   "petition.kept_until": "Kept until",
   "petition.language": "Language",
@@ -190,6 +190,7 @@ export default {
   "privacy.current": "Read the current version",
   "privacy.outdated": "This is an earlier version.",
   "privacy.previous": "Read the previous version",
+  "privacy.published": "Published",
   "privacy.version": "Version",
   "petition.privacy":
     "Your name is not shown on this page. It is handed to {recipient}. Your address is used for a code, and to tell you what came of it. Everything is deleted 90 days after the petition closes.",

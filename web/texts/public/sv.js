@@ -75,9 +75,9 @@ export default {
   "join.street": "Gatuadress",
   "join.to_own_page": "Till Min sida",
   "join.union": "Fackförbund",
-  "join.check_birth_date": "Du måste ha fyllt {age} år för att gå med själv. Stämmer datumet?",
-  "join.too_young":
-    "Vad roligt att du vill vara med! Du kan gå med här när du har fyllt {age} år. Vi har inte sparat dina uppgifter.",
+  "join.back_to_form": "Tillbaka till formuläret",
+  "join.too_young": "Du kan gå med här när du har fyllt {age} år. Vi har inte sparat dina uppgifter.",
+  "join.too_young_title": "Vad roligt att du vill vara med!",
   "join.too_young_write": "Om du vill vara med redan nu kan du be en vårdnadshavare att skriva till",
   "join.too_young_meet": "Om du vill vara med redan nu kan du be en vårdnadshavare att kontakta oss här.",
   "join.union_consent": "{Party.the} får spara vilket fackförbund jag är med i.",
@@ -171,7 +171,7 @@ export default {
   "petition.closed": "Uppropet är stängt.",
   "petition.confirm": "Bekräfta underskriften",
   "petition.contact_about":
-    "Kryssar du i rutan sparar vi namn och e-post till ett år efter att vi senast hördes, eller tills du säger till.",
+    "Kryssar du i rutan sparar vi namn och e-post för att höra av oss, så länge som integritetspolicyn anger eller tills du säger till.",
   "petition.few_mails": "En adress får bara några koder om dagen.",
   "petition.kept_until": "Sparas till",
   "petition.language": "Språk",
@@ -190,6 +190,7 @@ export default {
   "privacy.current": "Läs den som gäller nu",
   "privacy.outdated": "Det här är en tidigare version.",
   "privacy.previous": "Läs den föregående versionen",
+  "privacy.published": "Publicerad",
   "privacy.version": "Version",
   "petition.privacy":
     "Ditt namn visas inte på sidan. Det lämnas till {recipient}. Din e-post används för en kod och ett besked om hur det gick. Allt raderas 90 dagar efter att uppropet har stängt.",

@@ -1,7 +1,6 @@
 export default {
   "start.headline": "More conversations, more\u00a0members",
   "start.about": "Welcome new members, plan activities, knock on doors and follow the goals.",
-  "start.privacy": "Privacy notice",
   "start.curious": "I am curious about {party.the}",
   "start.sign_in": "Sign in",
   "start.with_role": "If you hold a role in {party.the}.",

@@ -1,7 +1,6 @@
 export default {
   "start.headline": "Fler samtal, fler\u00a0medlemmar",
   "start.about": "Ta hand om nya medlemmar, planera möten, knacka dörr och följ målen.",
-  "start.privacy": "Integritetspolicy",
   "start.curious": "Jag är nyfiken på {party.the}",
   "start.sign_in": "Logga in",
   "start.with_role": "För dig som har ett uppdrag i {party.the}.",

@@ -1,6 +1,7 @@
 export default {
   "start.title": "Sign in",
   "start.party": "the whole {party.one}",
+  "start.privacy": "Privacy notice",
   "start.again": "Try again",
   "link.welcome": "Welcome",
   "link.gives": "You can report conversations in {unit} until {end}.",

@@ -1,6 +1,7 @@
 export default {
   "start.title": "Logga in",
   "start.party": "hela {party.the}",
+  "start.privacy": "Integritetspolicy",
   "start.again": "Försök igen",
   "link.welcome": "Välkommen",
   "link.gives": "Du får rapportera samtal i {unit} till {end}.",

@@ -13,6 +13,7 @@ export default {
   "menu.title": "Menu",
   "menu.phone": "You are Phone {code}",
   "menu.switch_role": "Switch role",
+  "menu.privacy": "Privacy notice",
   "menu.other_device": "Change phone or browser",
   "menu.code": "Open {address} where you want to go on, and type the code {code} within ten minutes.",
   "menu.sign_out": "Sign out",

@@ -13,6 +13,7 @@ export default {
   "menu.title": "Meny",
   "menu.phone": "Du är Telefon {code}",
   "menu.switch_role": "Byt roll",
+  "menu.privacy": "Integritetspolicy",
   "menu.other_device": "Byt telefon eller webbläsare",
   "menu.code": "Öppna {address} där du vill fortsätta, och skriv koden {code} inom tio minuter.",
   "menu.sign_out": "Logga ut",

@@ -69,9 +69,10 @@ function takeUp({ id }) {
 }
 
 /** @param {Input} input */
-function deleteInput({ id }) {
-  const title = t("inputs.delete");
-  return askAndAct({ title, consequence: t("inputs.delete_about"), action: title }, async () => {
+function deleteInput({ id, text }) {
+  const action = t("inputs.delete");
+  const title = `${action}: ${text.length > 60 ? `${text.slice(0, 60)}…` : text}`;
+  return askAndAct({ title, consequence: t("inputs.delete_about"), action }, async () => {
     await remove("/campaign/policy-inputs/{input_id}", { path: { input_id: id } });
     return { done: t("inputs.deleted") };
   });

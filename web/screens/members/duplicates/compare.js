@@ -85,7 +85,9 @@ function suggest(first, second) {
 function warnings(kept, dropped) {
   const rejoins = isRejoin(kept, dropped);
   const numbers = new Set([kept, dropped].map((each) => each.personal?.personal_number).filter(Boolean));
+  const isReadmission = kept.status === "member" || rejoins;
   const sentences = [
+    isReadmission && [kept.reason, dropped.reason].includes("exclusion") && t("duplicates.readmits"),
     numbers.size > 1 && t("duplicates.other_numbers"),
     rejoins && t("duplicates.rejoins"),
     !rejoins && kept.status === "left" && dropped.status === "member" && t("duplicates.ends_membership"),

@@ -2,9 +2,9 @@
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 /** @import { Resource } from "../../../parts/loading.js" */
-/** @import { Content } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
 import { hasCode, newId } from "../../../api/requests.js";
+import { openDialog } from "../../../parts/dialog.js";
 import { Invalid } from "../../../parts/errors.js";
 import { Form } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -28,8 +28,12 @@ async function explainMinimumAge(code) {
   const way = contact?.email
     ? html`${t("join.too_young_write")} ${mailLink(contact.email)}`
     : html`<a href=${`${addresses.meet}/${code}`}>${t("join.too_young_meet")}</a>`;
-  return html`<p class="ds-alert anywhere" data-color="info" role="status">
-    ${t("join.too_young", { age: programme.minimum_age })} ${way}</p>`;
+  await openDialog(
+    t("join.too_young_title"),
+    (close) => html`<p>${t("join.too_young", { age: programme.minimum_age })}</p>
+      <p class="anywhere">${way}</p>
+      <div class="buttons">${button(t("join.back_to_form"), () => close())}</div>`,
+  );
 }
 
 export class Details {
@@ -38,8 +42,6 @@ export class Details {
   /** A form that got no response is sent with the same token again. @type {{token: string, content: string} | null} */
   #unanswered = null;
   #privacy = shownNotice();
-  /** The explanation for somebody who is too young to join. @type {Content} */
-  #tooYoung = nothing;
 
   /**
    * @param {Resource<Access["Branch"][]>} branches
@@ -74,7 +76,6 @@ export class Details {
       this.unit = unit;
     };
     return html`
-      ${this.#tooYoung}
       ${fields.input("name", t("join.name"), { value: known.name, maxLength: 100, autocomplete: "name", invalid: t("meet.name_invalid") })}
       ${fields.input("email", t("meet.email"), { value: known.email, ...PASTED_ADDRESS, invalid: t("form.email") })}
       ${fields.input("phone", t("meet.phone"), { value: known.phone, type: "tel", autocomplete: "tel", isOptional: true, invalid: t("meet.phone_invalid", { example: programme.phones.example }) })}
@@ -111,7 +112,6 @@ export class Details {
 
   /** @param {Values} values */
   async #send(values) {
-    this.#tooYoung = nothing;
     if (values.text("union") && !values.isTicked("union_consent"))
       throw new Invalid({ union_consent: t("join.no_union_consent") });
     if (!values.isTicked("consent")) throw new Invalid({ consent: t("join.no_consent") });
@@ -139,16 +139,13 @@ export class Details {
     if (this.#unanswered?.content !== content) this.#unanswered = { token: newId(), content };
     const body = { ...request, token: this.#unanswered.token };
     const requestId = newId();
-    const { is_over_limit } = await post("/membership/joining", { body, token: null, requestId }).catch(
-      async (error) => {
-        if (!hasCode(error, "too_young")) return explainLimit(error);
-        this.#tooYoung = await explainMinimumAge(body.unit);
-        throw new Invalid({ birth_date: t("join.check_birth_date", { age: programme.minimum_age }) });
-      },
+    const answer = await post("/membership/joining", { body, token: null, requestId }).catch((error) =>
+      hasCode(error, "too_young") ? null : explainLimit(error),
     );
+    if (!answer) return explainMinimumAge(body.unit);
     this.#unanswered = null;
     this.sent = body;
-    this.onSent(body, is_over_limit, requestId);
+    this.onSent(body, answer.is_over_limit, requestId);
   }
 
   async #askForCall() {

@@ -20,7 +20,8 @@ function view({ version, current_version, published_on, texts }, email) {
   const about = facts([
     [t("privacy.controller"), organisation.name ?? t("frame.party")],
     [t("privacy.contact"), email ? mailLink(email) : html`<a href=${addresses.meet}>${t("privacy.ask_branch")}</a>`],
-    [t("privacy.version"), `${version}, ${formatDay(published_on)}`],
+    [t("privacy.version"), String(version)],
+    [t("privacy.published"), formatDay(published_on)],
   ]);
   // An earlier version lacks a language that the programme has added since.
   const text = texts[language] ?? Object.values(texts)[0] ?? "";

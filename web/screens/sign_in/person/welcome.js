@@ -32,7 +32,6 @@ export function welcome(offer, way = nothing) {
     <div class="others">
       <button class="quiet" @click=${() => showStep(() => canvassCode(canvass, back))}>${t("canvass.have_code")}</button>
       <a href=${addresses.meet}>${t("start.curious")}</a>
-      <a href=${addresses.privacy}>${t("start.privacy")}</a>
       ${way}
     </div>
   </div>`;

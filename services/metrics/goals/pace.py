@@ -135,4 +135,6 @@ def _status(goal: Goal, value: float, target: float, expected: float, *, is_over
     # Round the expected value, because members and activities are whole numbers. Otherwise every
     # unit would be behind on 1 January.
     due = 0 if expected < min(1, target / 2) else round(expected)
-    return "on_pace" if goal.kind is Kind.FLOW and value >= due else "behind"
+    if goal.kind is not Kind.FLOW or value < due:
+        return "behind"
+    return "on_pace" if value else "too_early"

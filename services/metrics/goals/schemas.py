@@ -74,9 +74,10 @@ class GoalResponse:
     """How the value compares with the target and with what is expected by now.
 
     It is `not_started` if the goal would have a target, but the unit has no members or result yet.
-    In the year's first four weeks, `too_early` replaces `behind`. A survey goal is `not_measured`
-    in a year without a wave. If chance can explain its distance from the target, it is
-    `no_clear_change` (the target is the baseline) or `too_close` (any other target).
+    In the year's first four weeks, `too_early` replaces `behind`. A count of zero is also
+    `too_early` while nothing is due. A survey goal is `not_measured` in a year without a wave. If
+    chance can explain its distance from the target, it is `no_clear_change` (the target is the
+    baseline) or `too_close` (any other target).
     """
     expected: Number
     """How much of the target should be reached by now."""

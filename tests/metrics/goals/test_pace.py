@@ -64,8 +64,10 @@ def test_goal_with_upper_limit_cannot_be_met_before_year_ends(
     assert pace_of_goal(LEFT, value, 800, 2025, today).status == status
 
 
-def test_small_target_is_on_pace_early_in_year() -> None:
-    assert pace_of_goal(RECRUITED, 0, 150, 2025, date(2025, 1, 2)).status == "on_pace"
+def test_count_of_zero_is_not_judged_until_something_is_due() -> None:
+    assert pace_of_goal(RECRUITED, 0, 150, 2025, date(2025, 1, 2)).status == "too_early"
+    assert pace_of_goal(RECRUITED, 1, 150, 2025, date(2025, 1, 2)).status == "on_pace"
+    assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 4, 1)).status == "too_early"
     assert pace_of_goal(RECRUITED, 0, 1, 2025, date(2025, 12, 1)).status == "behind"
 
 

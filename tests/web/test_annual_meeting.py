@@ -1,5 +1,6 @@
 """The voting roll before an annual meeting, the new board after it, and a scheduled departure."""
 
+import re
 from datetime import timedelta
 
 from playwright.sync_api import Page, expect
@@ -35,16 +36,22 @@ def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) ->
     old.appoint("secretary", unit)
     chair = sign_in(page, embedded, "chair", unit)
     page.goto("/roles/new-board")
-    chairs = page.get_by_role("group", name="Beslut om Ordförande")
+    chairs = page.get_by_role("group", name="Beslut om ordförande")
     chairs.get_by_label("Vakant").check()
-    page.get_by_role("group", name="Beslut om Sekreterare").get_by_label("Byt ut").check()
+    page.get_by_role("group", name="Beslut om sekreterare").get_by_label("Byt ut").check()
     page.get_by_role("button", name="Välj en medlem").click()
     choose(page, new.name, new.name)
     press(page, "Spara den nya styrelsen")
     expect(chairs).to_contain_text("En styrelse måste ha")
 
     chairs.get_by_label("Omvald").check()
-    expect(page.locator("form")).to_contain_text(f"följde med platsen: {old.name}.")
+    term = page.get_by_label("Mandattidens sista dag för sekreterare")
+    term.fill(str(today() - timedelta(days=1)))
+    press(page, "Spara den nya styrelsen")
+    expect(term).to_have_accessible_description(re.compile("kan inte sluta innan den börjar"))
+
+    term.fill(str(today() + timedelta(days=365)))
+    expect(page.locator("form")).to_contain_text(f"{old.name} förlorar behörigheten")
     check(page)
     press(page, "Spara den nya styrelsen")
 
@@ -60,7 +67,7 @@ def test_registrar_schedules_and_cancels_a_departure(page: Page, embedded: Syste
     page.goto(f"/members/{member.member_id}")
     manage(page, "Avsluta medlemskapet")
     page.get_by_role("dialog").get_by_role("radio").first.check()
-    page.get_by_label("Sista dag").fill(str(today() + timedelta(days=9)))
+    page.get_by_label("Utträdesdag").fill(str(today() + timedelta(days=9)))
     submit(page, "Avsluta medlemskapet", "Utträdet är planerat")
     expect(page.locator(".banner")).to_contain_text("Medlemskapet upphör")
 

@@ -22,14 +22,15 @@ def test_registrar_ends_lapsed_memberships_and_undoes_it(page: Page, embedded: S
     page.get_by_role("link", name="3 medlemskap har förfallit").click()
 
     click(page, "Avsluta förfallna medlemskap")
-    expect(dialog).to_contain_text(f"Utträden per år: {year}: 2.")
+    expect(dialog).to_contain_text(f"2 under {year}.")
     expect(dialog).to_contain_text("En förtroendevald hoppas över: Kim Öst")
     check(page)
     click(dialog, "Avsluta medlemskapen")
-    expect(main).not_to_contain_text("Mona Malm", timeout=15_000)
+    expect(main).not_to_contain_text("Mona Malm")
+    expect(main).to_contain_text("De som står kvar har ett uppdrag")
     check(page)
 
     click(page, "Ångra avslutet")
     click(dialog, "Återställ medlemskapen")
-    expect(main).to_contain_text("Återställda medlemskap: 2 av 2", timeout=15_000)
+    expect(main).to_contain_text("Återställda medlemskap: 2 av 2")
     expect(main).to_contain_text("Mona Malm")

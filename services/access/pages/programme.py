@@ -15,6 +15,7 @@ BASICS = ("languages", "country", "features", "levels", "topics")
 DETAILS = (
     "minimum_age",
     "elections",
+    "fees",
     "term",
     "obligations",
     "goals",

@@ -11,6 +11,7 @@ import { loadStyles, redraw } from "../../parts/drawing.js";
 import { Invalid } from "../../parts/errors.js";
 import { Form, openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
 import { button, card, page } from "../../parts/layout.js";
 import { loadOnce, part } from "../../parts/loading.js";
 import { leaveFor } from "../../parts/notice.js";
@@ -20,7 +21,7 @@ import { nameOf, PURPOSE, readOwnSeats } from "../../subjects/roles/holders.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
-import { FIRST_LEADER, ROLES, responsibilitiesOf, roleTitle } from "../../texts/roles.js";
+import { FIRST_LEADER, ROLES, responsibilitiesOf, roleInSentence, roleTitle } from "../../texts/roles.js";
 import { chooseMember } from "./held_roles.js";
 
 await loadStyles(new URL("roles.css", import.meta.url));
@@ -44,6 +45,8 @@ const SPHERES = /** @type {const} */ (["party", "off_board"]);
 
 /** @param {Row} row */
 const titleOf = ({ role, title }) => title ?? roleTitle(role);
+/** @param {Row} row */
+const roleWords = ({ role, title }) => ({ role: title ?? roleInSentence(role) });
 /** @param {Row} row */
 const givesRights = ({ role }) => responsibilitiesOf(role).length > 0;
 /** @param {Row} row */
@@ -77,7 +80,7 @@ function suggestedEnd({ decision, holder }) {
 
 /** @type {(fields: Fields, row: Row, unit: Place) => Content} */
 function successorField(fields, row, unit) {
-  const label = t("board.successor", { role: titleOf(row) });
+  const label = t("board.successor", roleWords(row));
   const field = fields.declare(`member_id-${row.key}`, label, {});
   const choose = async () => {
     const member = await chooseMember(label, unit, PURPOSE);
@@ -88,8 +91,8 @@ function successorField(fields, row, unit) {
   };
   const { name = t("board.choose"), address } = row.successor ?? {};
   return html`<div class="successor stack">
-    <div class="buttons"><button class="ds-button" type="button" data-variant="secondary" id=${field.id}
-      aria-label="${name}: ${titleOf(row)}" aria-describedby=${field.describedBy} @click=${choose}>${name}</button></div>
+    <div class="buttons"><span class="soft">${label}</span><button class="ds-button" type="button" data-variant="secondary" id=${field.id}
+      aria-label="${name}: ${titleOf(row)}" aria-describedby=${field.describedBy} @click=${choose}>${icon("search")}${name}</button></div>
     ${field.error}${address ? part(address, addressFacts) : nothing}</div>`;
 }
 
@@ -105,14 +108,14 @@ function seatView(fields, row, unit) {
     row.decision = value;
     redraw();
   };
-  const words = { role: titleOf(row) };
+  const words = roleWords(row);
   const term = () =>
     fields.input(`mandate_until-${key}`, t("board.until_of", words), { type: "date", value: suggestedEnd(row) });
   return html`<li>
-    <div><b>${titleOf(row)}</b><small class="detail">${holder ? nameOf(holder) : t("roles.vacant")}</small></div>
+    <div><b>${titleOf(row)}</b>${holder ? html`<small class="detail">${nameOf(holder)}</small>` : nothing}</div>
     ${fields.choices(`decision-${key}`, t("board.decision_of", words), choices, { value: decision, onChange })}
-    <div class="term">${decision === "vacant" ? html`<span class="soft">${t("board.nobody")}</span>` : term()}</div>
     ${decision === "new" ? successorField(fields, row, unit) : nothing}
+    ${decision === "vacant" ? nothing : html`<div class="term">${term()}</div>`}
   </li>`;
 }
 
@@ -160,7 +163,7 @@ function summary(rows, electedOn) {
   );
   const leaving = officers.flatMap(({ holder }) => (holder && !staying.has(holder.member_id) ? nameOf(holder) : []));
   /** @param {string[]} names */
-  const listed = (names) => ({ names: [...new Set(names)].join(", ") });
+  const listed = (names) => ({ names: new Intl.ListFormat(document.documentElement.lang).format(new Set(names)) });
   const isRecent = electedOn >= addDays(today(), -INVITATION_DAYS);
   return html`<div aria-live="polite">
     <p><b>${t("board.counts", { same: count("same"), fresh: count("new"), vacant: count("vacant") })}</b></p>

@@ -62,8 +62,8 @@ function courseReason({ kind, day, seats }) {
 }
 
 /** The reason for a thing that the chair is asked to confirm. @param {Thing} thing */
-function confirmationReason({ kind, day, branches = [] }) {
-  if (day) return t(kind === "confirm_board" ? "week.why.expired" : "week.why.leaving", { day: dayText(day) });
+function confirmationReason({ kind, day, count = 0, branches = [] }) {
+  if (day) return t(kind === "confirm_board" ? "week.why.expired" : "week.why.leaving", { count, day: dayText(day) });
   const names = branches.slice(0, MAX_NAMED_UNITS).map((code) => unitName(code));
   return t("week.why.expired_below", {
     units: [...names, ...(branches.length > names.length ? ["…"] : [])].join(", "),

@@ -120,7 +120,8 @@ export default {
     "Nobody is waiting in this list. New members, prospects and members whose fee has run out appear here.",
   "calls.empty.newcomers": "Nobody is waiting in this list. New members stay here until somebody has talked to them.",
   "calls.empty.offers": "Nobody is waiting in this list. New members stay here until they have been offered training.",
-  "calls.empty.fees": "Nobody is waiting in this list. Members appear here when their fee has run out.",
+  "calls.empty.fees":
+    "Nobody is waiting in this list. Members appear here when their fee has been unpaid for some time.",
   "calls.empty.leaving": "Nobody has said that they want to leave {party.the}.",
   "calls.empty.done": "People who got a call or an offer in the last 30 days appear here.",
   "calls.about.leaving": "Ask the keeper of the register to end the membership. The row then disappears.",
@@ -813,6 +814,10 @@ export default {
   "fees.end.refused": "Not ended: {names}. Try on the person’s page, which says why.",
   "fees.end.submit": { one: "End the membership", other: "End {count} memberships" },
   "fees.find": "Find a member",
+  "fees.grace": {
+    one: "Nobody is called about the fee until it has been unpaid for a day.",
+    other: "Nobody is called about the fee until it has been unpaid for {count} days.",
+  },
   "fees.mark_paid": "Mark as paid",
   "fees.joined": "Joined",
   "fees.list.lapsed": "Lapsed",
@@ -860,7 +865,10 @@ export default {
   "lapses.will_end": { one: "One membership will end.", other: "{count} memberships will end." },
   "lapses.never_paid": "For {count} of them, no payment was ever recorded.",
   "lapses.dated":
-    "Each departure is dated to the last day that was paid for, or to the joining day or latest transfer if that is later. Departures by year: {years}.",
+    "Each departure is dated to the last day that was paid for, or to the joining day or latest transfer if that is later. The departures are counted as follows: {years}.",
+  "lapses.in_year": "{count} in {year}",
+  "lapses.only_officers":
+    "Those who remain hold a role, so they are skipped. Ask them to pay, or ask the {role.leadership} to end the role first.",
   "lapses.stale":
     "No payment has been recorded since {day}, so some of these members may have paid. Record the latest payments first.",
   "lapses.none_recorded":
@@ -1137,12 +1145,13 @@ export default {
   "goals.so_far": "{status} so far",
   "goals.provisional": "Provisional: members who do not renew their fee are added when their memberships are ended.",
   "goals.lapsed.included": {
-    one: "One of the memberships has lapsed, and does not count towards the status.",
-    other: "{count} of the memberships have lapsed, and do not count towards the status.",
+    one: "One of the memberships has lapsed, and is subtracted when the number is compared with the target.",
+    other: "{count} of the memberships have lapsed, and are subtracted when the number is compared with the target.",
   },
   "goals.lapsed.missing": {
-    one: "One lapsed membership is not included yet, but counts in the status.",
-    other: "{count} lapsed memberships are not included yet, but count in the status.",
+    one: "One lapsed membership is not included yet, but is added when the number is compared with the target.",
+    other:
+      "{count} lapsed memberships are not included yet, but are added when the number is compared with the target.",
   },
   "goals.not_yet_late": "Can still be called in time",
   "guides.about": "What the roles involve, and how to run a campaign",
@@ -1654,7 +1663,7 @@ export default {
   "roll.about":
     "The roll lists the members on the day that you choose, and marks those whose fee covers that day. Your statutes decide who may vote.",
   "roll.is_export":
-    "The roll counts as an export. It is logged, the members can see it, and the {role.leadership} gets an e-mail.",
+    "The roll counts as an export. It is logged, the members can see that you made it, and the {role.leadership} gets an e-mail.",
   "roll.day": "Day of the meeting",
   "roll.day_invalid": "Choose a day within a year of today.",
   "roll.too_large": "The unit has too many members for one roll. Choose a smaller unit.",
@@ -2722,9 +2731,9 @@ export default {
   "person.about.end": "Own request, unpaid fee, death or exclusion",
   "person.end_of": "End the membership of {name}",
   "person.reason": "Reason",
-  "person.left_on": "Last day",
+  "person.left_on": "Day of departure",
   "person.schedule_hint":
-    "With a later day, the membership ends when that day begins. If the member then holds a role, the {role.leadership} is asked first.",
+    "Choose a future day to schedule the departure. The membership then ends when that day begins. If the member holds a role, the {role.leadership} must confirm first.",
   "person.schedule_invalid": "Choose a day after the member joined or last moved, and at most two years ahead.",
   "person.scheduled": "The departure is scheduled for {day}.",
   "person.leaves": "The membership will end on {day}.",
@@ -2887,7 +2896,6 @@ export default {
   "board.reelected": "Re-elected",
   "board.replace": "Replace",
   "board.fill": "Elected",
-  "board.nobody": "Nobody elected",
   "board.successor": "Elected as {role}",
   "board.choose": "Choose a member",
   "board.add": "Add a seat",
@@ -2897,17 +2905,17 @@ export default {
   "board.title.off_board": "Another title outside the board",
   "board.title_hint": "Each title has one holder, so number them: Board member 1, Board member 2.",
   "board.counts": "{same} re-elected, {fresh} new, {vacant} vacant",
-  "board.invited": "When you save, these get access, with an invitation if they need one: {names}.",
+  "board.invited": "When you save, {names} will get access. Anybody who needs an invitation gets it by e-mail.",
   "board.invite_later":
-    "The meeting was over 30 days ago, so invite these under The board after you have saved: {names}.",
-  "board.lose_access": "These lose the access that came with their seats: {names}.",
+    "The meeting was over 30 days ago, so you need to invite {names} yourself, under “Board”, after you have saved.",
+  "board.lose_access": "{names} will lose the access that came with the role.",
   "board.save": "Save the new board",
   "board.saved": "The new board is saved.",
   "board.refused.no_chair": "A board must have a {role.leadership}. Choose who was elected.",
   "board.refused.unchosen": "Choose the member who was elected.",
   "board.refused.term": "The term cannot end before it starts. Choose a later day.",
   "board.refused.member":
-    "Choose somebody who is a member of the unit, was one on the day of the meeting, and is listed only once for this role.",
+    "The person must be a member here, both now and on the day of the meeting, and can be elected only once to the same role.",
   "roles.appoint": "Appoint",
   "roles.appoint_somebody": "Appoint somebody",
   "roles.appoint_title": "Appoint {name}",
@@ -3146,6 +3154,7 @@ export default {
   "annual_report.too_few": "Too few, or not ready",
   "annual_report.unfinished":
     "The year was not over. The results run until {day}, but the targets are for the whole year.",
+  "annual_report.provisional": "provisional",
   "annual_report.period": "Period",
   "annual_report.only_year": "Only {year}",
   "annual_report.whole_period": "The whole period, {years}",
@@ -3862,7 +3871,11 @@ export default {
   "week.why.lapsed": "They count as members until they pay or their memberships are ended.",
   "week.why.unplanned": "Nothing is planned for the next 30 days.",
   "week.why.last": "Nothing is planned for the next 30 days. The last one was on {day}.",
-  "week.why.expired": "A term ended on {day}. Its holder still has access, but no longer counts as elected.",
+  "week.why.expired": {
+    one: "A term ended on {day}. Its holder still has access, but no longer counts as elected.",
+    other:
+      "{count} terms have ended, the first on {day}. Their holders still have access, but no longer count as elected.",
+  },
   "week.why.expired_below": "Terms have expired in {units}.",
   "week.why.leaving": "A membership was to end on {day}, but the member holds a role.",
   "week.why.quiet": "Nothing in the last week, and nothing in the next 30 days.",

@@ -116,7 +116,7 @@ export default {
     "Ingen väntar i den här listan. Hit kommer nya medlemmar, intresserade och de vars avgift har gått ut.",
   "calls.empty.newcomers": "Ingen väntar i den här listan. Nya medlemmar står här tills någon har pratat med dem.",
   "calls.empty.offers": "Ingen väntar i den här listan. Nya medlemmar står här tills de har erbjudits utbildning.",
-  "calls.empty.fees": "Ingen väntar i den här listan. Medlemmar hamnar här när avgiften har gått ut.",
+  "calls.empty.fees": "Ingen väntar i den här listan. Medlemmar hamnar här när avgiften har varit obetald en tid.",
   "calls.empty.leaving": "Ingen har sagt att de vill lämna {party.the}.",
   "calls.empty.done": "Här står de som har blivit uppringda eller fått ett erbjudande de senaste 30 dagarna.",
   "calls.about.leaving": "Be den som sköter medlemsregistret att avsluta medlemskapet. Sedan försvinner raden.",
@@ -804,6 +804,10 @@ export default {
   "fees.end.refused": "Inte avslutade: {names}. Försök på personens sida, som säger varför.",
   "fees.end.submit": { one: "Avsluta medlemskapet", other: "Avsluta {count} medlemskap" },
   "fees.find": "Sök medlem",
+  "fees.grace": {
+    one: "Ingen rings upp om avgiften förrän den har varit obetald i en dag.",
+    other: "Ingen rings upp om avgiften förrän den har varit obetald i {count} dagar.",
+  },
   "fees.mark_paid": "Markera betald",
   "fees.joined": "Gick med",
   "fees.list.lapsed": "Förfallna",
@@ -853,7 +857,10 @@ export default {
   "lapses.will_end": { one: "Ett medlemskap avslutas.", other: "{count} medlemskap avslutas." },
   "lapses.never_paid": "För {count} av dem har ingen betalning någonsin registrerats.",
   "lapses.dated":
-    "Varje utträde dateras till den sista betalda dagen, eller till inträdet eller den senaste flytten om det är senare. Utträden per år: {years}.",
+    "Varje utträde dateras till den sista betalda dagen, eller till inträdet eller den senaste flytten om det är senare. Utträdena räknas så här: {years}.",
+  "lapses.in_year": "{count} under {year}",
+  "lapses.only_officers":
+    "De som står kvar har ett uppdrag och hoppas därför över. Be dem att betala, eller be {role.leadership} att först avsluta uppdraget.",
   "lapses.stale":
     "Ingen betalning har registrerats sedan {day}, så några av medlemmarna kan ha betalat. Registrera de senaste betalningarna först.",
   "lapses.none_recorded":
@@ -1133,12 +1140,12 @@ export default {
   "goals.so_far": "{status} hittills",
   "goals.provisional": "Preliminärt: de som inte förnyar sin avgift läggs till när deras medlemskap avslutas.",
   "goals.lapsed.included": {
-    one: "Ett av medlemskapen har förfallit och räknas inte i läget.",
-    other: "{count} av medlemskapen har förfallit och räknas inte i läget.",
+    one: "Ett av medlemskapen har förfallit, och dras av när antalet jämförs med målet.",
+    other: "{count} av medlemskapen har förfallit, och dras av när antalet jämförs med målet.",
   },
   "goals.lapsed.missing": {
-    one: "Ett förfallet medlemskap ingår inte än, men räknas i läget.",
-    other: "{count} förfallna medlemskap ingår inte än, men räknas i läget.",
+    one: "Ett förfallet medlemskap ingår inte än, men läggs till när antalet jämförs med målet.",
+    other: "{count} förfallna medlemskap ingår inte än, men läggs till när antalet jämförs med målet.",
   },
   "goals.not_yet_late": "Kan ännu ringas i tid",
   "guides.about": "Vad uppdragen innebär, och hur man gör en kampanj",
@@ -1647,7 +1654,7 @@ export default {
   "roll.about":
     "Röstlängden visar medlemmarna den dag du väljer, och markerar dem vars avgift täcker den dagen. Era stadgar avgör vem som får rösta.",
   "roll.is_export":
-    "Röstlängden räknas som en export. Den loggas, medlemmarna kan se den, och {role.leadership} får ett mejl.",
+    "Röstlängden räknas som en export. Den loggas, medlemmarna kan se att du har tagit fram den, och {role.leadership} får ett mejl.",
   "roll.day": "Mötets dag",
   "roll.day_invalid": "Välj en dag högst ett år från i dag.",
   "roll.too_large": "Enheten har för många medlemmar för en röstlängd. Välj en mindre enhet.",
@@ -2513,7 +2520,7 @@ export default {
   "retention.waits_for_year": "Importerade medlemmar räknas när de har följts i ett helt år, tidigast {day}.",
   "retention.waits_for_fees":
     "Inget efter {day} räknas än, eftersom några utgångna avgifter varken har betalats eller förfallit.",
-  "retention.fees_recorded": "En avgift registrerades senast {day}.",
+  "retention.fees_recorded": "Den senaste betalningen registrerades {day}.",
   "retention.counting.method":
     "Kurvorna är Kaplan–Meier-skattningar. Avgifter går ofta ut vid nyår, så efter en import omfattar kurvorna hela år sedan importen. Den vars medlemskap har förfallit räknas som utträdd sin sista betalda dag. Den som saknar inträdesdag räknas inte. Dödsfall och flytt är inga utträden. Den som går med igen börjar om från noll.",
   "retention.counting.privacy":
@@ -2706,9 +2713,9 @@ export default {
   "person.about.end": "Utträde, obetald avgift, dödsfall eller uteslutning",
   "person.end_of": "Avsluta medlemskapet för {name}",
   "person.reason": "Orsak",
-  "person.left_on": "Sista dag",
+  "person.left_on": "Utträdesdag",
   "person.schedule_hint":
-    "Med en senare dag upphör medlemskapet när den dagen börjar. Har medlemmen ett uppdrag då får {role.leadership} frågan först.",
+    "Välj en dag framåt i tiden för att planera utträdet. Medlemskapet upphör då när den dagen börjar. Om medlemmen har ett uppdrag måste {role.leadership} bekräfta först.",
   "person.schedule_invalid": "Välj en dag efter inträdet och den senaste flytten, och högst två år fram.",
   "person.scheduled": "Utträdet är planerat till {day}.",
   "person.leaves": "Medlemskapet upphör {day}.",
@@ -2869,7 +2876,6 @@ export default {
   "board.reelected": "Omvald",
   "board.replace": "Byt ut",
   "board.fill": "Nyvald",
-  "board.nobody": "Ingen vald",
   "board.successor": "Vald till {role}",
   "board.choose": "Välj en medlem",
   "board.add": "Lägg till en plats",
@@ -2879,17 +2885,17 @@ export default {
   "board.title.off_board": "En annan titel utanför styrelsen",
   "board.title_hint": "Varje titel har en innehavare, så numrera dem: Ledamot 1, Ledamot 2.",
   "board.counts": "Omvalda: {same}. Nya: {fresh}. Vakanta: {vacant}.",
-  "board.invited": "När du sparar får de här behörighet, med en inbjudan om de behöver en: {names}.",
+  "board.invited": "När du sparar får {names} behörighet. Den som behöver en inbjudan får den med mejl.",
   "board.invite_later":
-    "Mötet var för mer än 30 dagar sedan, så bjud in de här under Styrelsen när du har sparat: {names}.",
-  "board.lose_access": "De här förlorar behörigheten som följde med platsen: {names}.",
+    "Mötet var för mer än 30 dagar sedan, så du behöver själv bjuda in {names} under ”Styrelse” när du har sparat.",
+  "board.lose_access": "{names} förlorar behörigheten som följde med uppdraget.",
   "board.save": "Spara den nya styrelsen",
   "board.saved": "Den nya styrelsen är sparad.",
   "board.refused.no_chair": "En styrelse måste ha {role.leadership}. Ange vem som valdes.",
   "board.refused.unchosen": "Välj medlemmen som valdes.",
   "board.refused.term": "Mandattiden kan inte sluta innan den börjar. Välj en senare dag.",
   "board.refused.member":
-    "Välj någon som är medlem i enheten, var det på mötets dag och bara står med en gång för det här uppdraget.",
+    "Personen måste vara medlem här, både nu och på mötets dag, och kan bara väljas en gång till samma uppdrag.",
   "roles.appoint": "Utse",
   "roles.appoint_somebody": "Utse någon",
   "roles.appoint_title": "Utse {name}",
@@ -3126,6 +3132,7 @@ export default {
   "annual_report.source": "Rapporten finns på",
   "annual_report.too_few": "För få, eller inte klart",
   "annual_report.unfinished": "Året var inte slut. Utfallet gäller till och med {day}, men målen gäller hela året.",
+  "annual_report.provisional": "preliminärt",
   "annual_report.period": "Omfattning",
   "annual_report.only_year": "Bara {year}",
   "annual_report.whole_period": "Hela perioden, {years}",
@@ -3840,7 +3847,11 @@ export default {
   "week.why.lapsed": "De räknas som medlemmar tills de betalar eller medlemskapen avslutas.",
   "week.why.unplanned": "Inget är planerat de närmaste 30 dagarna.",
   "week.why.last": "Inget är planerat de närmaste 30 dagarna. Det senaste var {day}.",
-  "week.why.expired": "En mandattid gick ut {day}. Personen har kvar sin behörighet, men räknas inte längre som vald.",
+  "week.why.expired": {
+    one: "En mandattid gick ut {day}. Personen har kvar sin behörighet, men räknas inte längre som vald.",
+    other:
+      "{count} mandattider har gått ut, den första {day}. Personerna har kvar sin behörighet, men räknas inte längre som valda.",
+  },
   "week.why.expired_below": "Mandattider har gått ut i {units}.",
   "week.why.leaving": "Ett medlemskap skulle ha upphört {day}, men medlemmen har ett uppdrag.",
   "week.why.quiet": "Inget den senaste veckan, och inget de närmaste 30 dagarna.",

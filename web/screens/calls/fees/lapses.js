@@ -44,7 +44,7 @@ function skipped(unit, list, count) {
 /** @param {Preview} preview */
 function describe({ to_end, never_paid, years, are_fees_stale, fees_recorded_on: day }) {
   const stale = day ? t("lapses.stale", { day: formatDay(day) }) : t("lapses.none_recorded");
-  const byYear = years.map(({ year, count }) => `${year}: ${formatNumber(count)}`).join(" · ");
+  const byYear = years.map(({ year, count }) => t("lapses.in_year", { count, year: String(year) })).join(", ");
   return html`${are_fees_stale ? html`<p class="ds-alert" data-color="warning">${stale}</p>` : nothing}
     <p><b>${t("lapses.will_end", { count: to_end })}</b>
       ${never_paid ? t("lapses.never_paid", { count: never_paid }) : nothing}</p>
@@ -102,16 +102,20 @@ function progress(ending) {
  */
 export function lapsesBar(unit) {
   const preview = load(() => get("/membership/lapses", { query: { unit: unit.code } }));
+  let earlier = "";
   poll(async () => {
-    if (!preview.value?.endings.some(isRunning)) return;
-    await preview.reload();
-    if (!preview.value?.endings.some(isRunning)) await reloadAll();
+    if (preview.value?.endings.some(isRunning)) await preview.reload();
+    // An ending can finish between the requests for the list and for the preview, so it may never be seen running.
+    const statuses = preview.value?.endings.map(({ status }) => status).join() ?? "";
+    if (statuses !== earlier) await reloadAll();
+    earlier = statuses;
   }, PROGRESS_INTERVAL_MS);
   return () =>
     part(preview, (value) => {
       const open = () => openEnding(unit, value, () => preview.value ?? value);
       const action = html`<div class="buttons"><span class="soft">${t("lapses.about", { count: value.lapse_months })}</span>
         ${value.to_end && !value.endings.some(isRunning) ? button(t("lapses.open"), open) : nothing}</div>`;
-      return html`${action}${value.endings.map(progress)}`;
+      const rest = value.officers && !value.to_end ? html`<p>${t("lapses.only_officers")}</p>` : nothing;
+      return html`${action}${value.endings.map(progress)}${rest}`;
     });
 }

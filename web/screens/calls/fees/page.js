@@ -16,6 +16,7 @@ import { Table } from "../../../parts/table.js";
 import { dayCell, withUnit } from "../../../subjects/roles/cells.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
+import { programme } from "../../../texts/programme.js";
 import { storedText } from "../../../texts/stored/index.js";
 import { readCounts } from "./count.js";
 import { endMemberships, feeSystemButtons } from "./fee_system.js";
@@ -176,7 +177,10 @@ export default function fees({ session, unit, query }) {
     if (!items.length || name === "paid") return nothing;
     const ticked = items.filter(({ id }) => table.selected.has(id));
     if (name === "missing") return missingBar(ticked, mayEnd ? table.selected : null);
-    return html`${name === "never_paid" ? html`<p class="soft">${t("fees.never_paid_about")}</p>` : nothing}${dayField()}`;
+    const count = programme.fees.grace_days;
+    const about =
+      name === "never_paid" ? t("fees.never_paid_about") : name === "unpaid" && count && t("fees.grace", { count });
+    return html`${about ? html`<p class="soft">${about}</p>` : nothing}${dayField()}`;
   };
   const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
     ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;

@@ -100,8 +100,8 @@ export const goalTable = (goals) =>
   table(
     [t("annual_report.measure"), t("goals.value"), t("goals.target"), t("annual_report.baseline"), t("goals.status")],
     goals.map((goal) => [
-      defined(textOf(goal.name), textOf(goal.meaning)),
-      html`${result(goal)}${base(goal)}${lapseNote(goal)}`,
+      html`${defined(textOf(goal.name), textOf(goal.meaning))}${lapseNote(goal)}`,
+      html`${result(goal)}${goal.provisional ? html`<small>${t("annual_report.provisional")}</small>` : nothing}${base(goal)}`,
       target(goal),
       formatValue(goal, goal.baseline),
       status(goal),

@@ -42,7 +42,10 @@ function targetCell(goal) {
 }
 
 /** @param {Target} goal */
-const localCell = (goal) => html`${amount(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}`;
+const localCell = (goal) =>
+  goal.local_target === null
+    ? nothing
+    : html`${amount(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}`;
 
 /** @param {Target} goal */
 function dividedCell({ target, broken_down, remainder, parts_carried_from }) {

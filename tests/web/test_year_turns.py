@@ -1,0 +1,190 @@
+"""Story 18: New Year, the annual meeting, the lapsed memberships, and their erasure."""
+
+import re
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from datetime import date, datetime, time
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+import time_machine
+from playwright.sync_api import Browser, Page, expect
+
+from infra import clock
+from infra.config import SERVICES
+from tests.access.client import Member, ok, signed_in
+from tests.conftest import System
+from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
+from tests.support import fork_server
+from tests.support.process import eventually
+from tests.support.secret_mail import invitation_sent_to
+from tests.web.conftest import expect_on_board, new_page, share_cookies
+from tests.web.menus import choose_more, open_place, open_tab
+from tests.web.test_doors import click, row_of
+from tests.web.test_person import choose
+
+OLD_YEAR = clock.today().year
+NEW_YEAR = OLD_YEAR + 1
+BRANCH = "1280"
+
+
+@dataclass
+class Branch:
+    """The story's people. Everybody has paid for the old year, and `leavers` never pay again."""
+
+    system: System
+    chair: Member
+    registrar: Member
+    old_secretary: Member
+    new_secretary: Member
+    leavers: list[Member]
+
+
+def set_scene(system: System) -> Branch:
+    """Make six members, of whom two joined in the old year, and give the branch a target."""
+    paid = {"paid_until": f"{OLD_YEAR}-12-31"}
+    recruit = {**paid, "joined_on": f"{OLD_YEAR}-01-01"}
+    branch = Branch(
+        system,
+        chair=signed_in(system, "chair", BRANCH, None, name="Karin Kommunsson", **paid),
+        registrar=signed_in(system, "registrar", BRANCH, None, name="Rut Register", **paid),
+        old_secretary=Member(system, BRANCH, name="Bo Ekman", **paid),
+        new_secretary=Member(system, BRANCH, name="Amina Warsame", **recruit),
+        leavers=[
+            Member(system, BRANCH, name="Lars Lind", **paid),
+            Member(system, BRANCH, name="Mona Malm", **recruit),
+        ],
+    )
+    branch.old_secretary.appoint("secretary", BRANCH)
+    for unit, target in {"skane": 100, BRANCH: 12}.items():
+        path = f"/targets/members_recruited/{OLD_YEAR}/{unit}"
+        ok(system.call("PUT", "metrics", path, {"target": target}))
+    # A year has an annual report only if some work was reported in it.
+    report = {"unit": BRANCH, "arena": "door", "count": 40, "held_on": str(clock.today())}
+    ok(system.call("POST", "campaign", "/conversations", {**report, "id": str(uuid4())}))
+    system.settle()
+    return branch
+
+
+@contextmanager
+def on_day(browser: Browser, system: System, day: date) -> Iterator[Page]:
+    """Start the stopped installation again at noon on `day`, and open a page with that clock."""
+    noon, stopped = datetime.combine(day, time(12), clock.TIME_ZONE), system.running["access"]
+    offset = offset_seconds() + round((noon - clock.now()).total_seconds())
+    with pytest.MonkeyPatch.context() as patch, time_machine.travel(noon.timestamp()):
+        patch.setenv(OFFSET_VARIABLE, str(offset))
+        home = Path(stopped.env["SAMTAL_HOME"])
+        with closing(fork_server.start(SERVICES, home, ports=stopped.ports)) as running:
+            system.running = dict.fromkeys(SERVICES, running)
+            system.settle()
+            with new_page(browser, system, reuse=False) as page:
+                yield page
+            system.settle()
+
+
+def sign_in_again(page: Page, officer: Member) -> None:
+    ok(officer.use_passkey())
+    share_cookies(page, officer)
+
+
+def begin_year(page: Page, branch: Branch) -> None:
+    departures = f"/goals/members_left?unit={BRANCH}&year={OLD_YEAR}"
+    eventually(
+        lambda: ok(branch.system.call("GET", "metrics", departures))["provisional"],
+        "the job has counted the expired fees",
+    )
+    sign_in_again(page, branch.chair)
+    page.goto("/calls?list=fees")
+    expect(page.get_by_role("main")).to_contain_text("när avgiften har varit obetald en tid")
+    open_tab(page, "Avgifter")
+    expect(page.get_by_role("button", name="Lista: Utgången avgift (6)")).to_be_visible()
+    expect(page.get_by_role("main")).to_contain_text("Ingen rings upp om avgiften förrän")
+    open_place(page, "Översikt")
+    recruited = page.locator("[data-goal=members_recruited]")
+    expect(recruited).to_contain_text(f"mål 12Gäller vidare från {OLD_YEAR}")
+    expect(recruited).to_contain_text("För tidigt att säga")
+
+    page.get_by_role("link", name=f"Frys rapporten för {OLD_YEAR}").click()
+    click(page, "Frys rapporten")
+    click(page.get_by_role("dialog"), "Frys rapporten")
+    expect(page.get_by_text("Siffrorna ändras inte.")).to_be_visible()
+    expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {OLD_YEAR}")
+    expect(page.locator(".report")).to_contain_text("Preliminärt")
+
+
+def print_voting_roll(page: Page, branch: Branch) -> None:
+    for payer in (branch.chair, branch.registrar, branch.old_secretary, branch.new_secretary):
+        fee = {"paid_until": f"{NEW_YEAR}-12-31"}
+        ok(branch.system.call("PATCH", "membership", f"/members/{payer.member_id}", fee))
+    sign_in_again(page, branch.chair)
+    page.goto("/roles")
+    choose_more(page, "Röstlängd")
+    click(page, "Ta fram röstlängden")
+    expect(page.locator(".sheet")).to_contain_text("Medlemmar: 6. Av dem har 4 betalat.")
+    expect(page.get_by_role("row", name="Lars Lind")).to_contain_text("Gick ut")
+    page.evaluate("addEventListener('beforeprint', () => (document.body.dataset.printed = ''))")
+    click(page, "Skriv ut")
+    expect(page.locator("body[data-printed]")).to_have_count(1)
+    assert len(re.findall(rb"/MediaBox", page.pdf(prefer_css_page_size=True))) == 1
+
+
+def enter_new_board(page: Page, branch: Branch) -> None:
+    successor = branch.new_secretary
+    open_place(page, "Styrelse")
+    page.get_by_role("link", name="Ny styrelse").click()
+    page.get_by_role("group", name="Beslut om sekreterare").get_by_label("Byt ut").check()
+    click(page, "Välj en medlem")
+    choose(page, successor.name, successor.name)
+    click(page, "Spara den nya styrelsen")
+    expect(row_of(page, "Styrelsen", successor.name)).to_contain_text("Sekreterare")
+    expect(row_of(page, "Styrelsen", branch.chair.name)).to_contain_text("Mandattid till")
+    expect(page.get_by_text(branch.old_secretary.name)).to_have_count(0)
+    invitation_sent_to(branch.system, successor.email)
+
+
+def end_lapsed_memberships(page: Page, branch: Branch) -> None:
+    sign_in_again(page, branch.registrar)
+    page.goto("/")
+    page.get_by_role("link", name="2 medlemskap har förfallit").click()
+    click(page, "Avsluta förfallna medlemskap")
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text(f"2 under {OLD_YEAR}")
+    click(dialog, "Avsluta medlemskapen")
+    expect(page.get_by_text("Inget medlemskap har förfallit.")).to_be_visible()
+    page.goto("/members?list=left")
+    for leaver in branch.leavers:
+        expect(page.get_by_role("link", name=leaver.name)).to_be_visible()
+
+
+def find_only_counts(page: Page, branch: Branch) -> None:
+    def count_former_members() -> int:
+        path = f"/member-list/counts?unit={BRANCH}"
+        return int(ok(branch.system.call("GET", "membership", path))["left"])
+
+    eventually(lambda: count_former_members() == 0, "the former members are erased")
+    sign_in_again(page, branch.chair)
+    leaver = branch.leavers[0]
+    page.goto(f"/members/{leaver.member_id}")
+    expect(page.locator("h1")).to_have_text("Personen finns inte i registret")
+    assert leaver.name not in page.content()
+    expect_on_board(page, branch.system, members_total=4)
+    expect_on_board(page, branch.system, f"year={OLD_YEAR}", members_recruited=2, members_left=2)
+    expect(page.locator("[data-goal=members_left]")).not_to_contain_text("Preliminärt")
+
+
+@pytest.mark.story(18)
+def test_year_turns(browser: Browser, tmp_path: Path) -> None:
+    with closing(fork_server.start(SERVICES, tmp_path)) as running:
+        system = System(dict.fromkeys(SERVICES, running), "embedded")
+        branch = set_scene(system)
+    with on_day(browser, system, date(NEW_YEAR, 1, 2)) as page:
+        begin_year(page, branch)
+    with on_day(browser, system, date(NEW_YEAR, 3, 18)) as page:
+        print_voting_roll(page, branch)
+        enter_new_board(page, branch)
+    with on_day(browser, system, date(NEW_YEAR + 1, 2, 1)) as page:
+        end_lapsed_memberships(page, branch)
+    with on_day(browser, system, date(NEW_YEAR + 3, 2, 1)) as page:
+        find_only_counts(page, branch)

@@ -253,3 +253,16 @@ def test_registrar_fills_in_what_is_unknown_of_veteran(page: Page, embedded: Sys
     page.get_by_label("Gick med").fill("1987")
     press(page.get_by_role("dialog"), "Spara")
     expect(page.locator("main")).to_contain_text("Medlem i Laxå sedan 1987")
+
+
+def test_officer_records_an_opt_out_given_by_telephone(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "registrar", BRANCH)
+    page.goto(f"/members/{Member(embedded, BRANCH).member_id}")
+    manage(page, "Notera nej till kontakt")
+    dialog = page.get_by_role("dialog")
+    press(dialog, "Notera nej till kontakt")
+    expect(dialog).to_contain_text("Kryssa i minst ett val.")
+    check(page)
+    dialog.get_by_label("Att bli uppringd").check()
+    submit(page, "Notera nej till kontakt", "Medlemmens nej är noterat.")
+    expect(page.get_by_role("main")).to_contain_text("Ring inte")

@@ -74,7 +74,8 @@ function aboutQuestion(upload, finding) {
 
 /** Says what the answer means for one person in the file, or what the likeliest answers would. @param {Finding} finding */
 function consequences({ choices, answer, is_open: isOpen }) {
-  const shown = isOpen ? choices.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
+  const distinct = choices.filter((each, n) => each.consequence !== choices[n - 1]?.consequence);
+  const shown = isOpen ? distinct.slice(0, EXPLAINED_CHOICES) : choices.filter(({ value }) => value === answer);
   return shown.map(({ label, consequence }) =>
     consequence ? html`<br>${isOpen ? html`<b>${label}:</b> ` : nothing}${consequence}` : nothing,
   );

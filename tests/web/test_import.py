@@ -2,11 +2,13 @@
 
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
+from tests.membership.factories.exports import EXAMPLES, Export
 from tests.support.process import PROJECT
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
@@ -108,3 +110,19 @@ def test_open_question_is_answered_before_importing(
     with page.expect_response(lambda each: "personal_number" in (each.request.post_data or "")):
         page.get_by_role("searchbox").press("Enter")
     expect(page.get_by_role("link", name="Dag Betalsson")).to_be_visible()
+
+
+@pytest.mark.parametrize("export", EXAMPLES, ids=lambda export: export.name)
+def test_other_systems_export_gives_its_result(
+    page: Page, embedded: System, tmp_path: Path, export: Export
+) -> None:
+    sign_in(page, embedded, "registrar", export.unit)
+    page.goto("/members/import")
+    upload(page, export.write(tmp_path))
+    click(page, "Granska resultatet")
+    for answer in export.answers.values():
+        page.get_by_role("combobox").filter(has_text="Välj ett svar").select_option(answer)
+    page.get_by_role("button", name="Läs in").click()
+    click(page.get_by_role("dialog"), "Läs in")
+    expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
+    export.check(embedded.running["membership"])

@@ -26,10 +26,12 @@ from services.membership.importing.comparison import Comparison, count_absent
 from services.membership.importing.erasure import index_row
 from services.membership.importing.files.findings import SKIP, Finding, Rejected
 from services.membership.importing.files.items import PURPOSE
+from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.findings import add_row, id_of, without_cells
 from services.membership.importing.member_numbers import MemberNumbers
 from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
+from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.fees_only import FeesImport
 from services.membership.importing.rows.matching import Ambiguous
 from services.membership.importing.rows.roles import ROLE_QUESTIONS
@@ -52,6 +54,12 @@ READINGS = ("similar_unit", "related_unit", "paid_year", "capitals")
 """Questions to the uploader about what a cell means. Rows that change nothing skip them."""
 
 WRONG_FEES = ("older_fee", "distant_fee")
+
+MEMBERS_ONLY = (
+    *("id", "member_number", "personal_number", "joined_on", "left_on", "paid_until"),
+    *("unit", "association", "roles"),
+)
+"""A file with e-mail addresses, but none of these fields, may be a mailing list's subscribers."""
 
 OUTDATED = "The register changed after the preview. Check the member, and import the row again."
 
@@ -255,7 +263,8 @@ class Chunk:
         reaches = partial(caller.reaches, self.tree)
         answers = (self._details["choices"] or {})["answers"]
         kind = FeesImport if self.upload.is_fees_only else RegisterImport
-        register = kind(self.session, self.tree, self.vault, reaches, preview, answers)
+        doubt = self._doubt_about_new_members()
+        register = kind(self.session, self.tree, self.vault, reaches, preview, answers, doubt)
         results = [self._find_refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])
@@ -265,6 +274,15 @@ class Chunk:
                 matched |= outcome.problem.member_ids
         stored = (_result_of(register, n, outcome) for n, outcome in enumerate(outcomes))
         return [result or next(stored) for result in results], matched
+
+    def _doubt_about_new_members(self) -> Finding | None:
+        """Return the question to ask before adding anybody, if the file may be a mailing list."""
+        fields = set(chosen_columns(self._details).values())
+        if "email" not in fields or not fields.isdisjoint(MEMBERS_ONLY):
+            return None
+        # Such a file is probably read for its opt-outs, unless it is the unit's first.
+        is_open = self.upload.members > 0 and not fields.isdisjoint(MEANING_FIELDS)
+        return Finding("subscribers", "email", choices=["add", SKIP], is_open=is_open)
 
     def _find_refusal(self, content: RowContent) -> Result | None:
         if content["problem"]:
@@ -338,7 +356,10 @@ def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Re
         cause = problem.cause if isinstance(problem, Rejected) else CAUSES.get(type(problem))
         text = describe_errors(problem.detail, problem.errors)
         result = _rejected(cause or "refused", member_id, list(problem.errors), text)
-        return result._replace(is_erased=isinstance(problem, Erased))
+        questions = problem.questions if isinstance(problem, Rejected) else ()
+        return result._replace(
+            is_erased=isinstance(problem, Erased), findings=[*result.findings, *questions]
+        )
     result = Result(
         "unchanged",
         member_id,

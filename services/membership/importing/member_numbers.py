@@ -3,10 +3,11 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, select, true
+from sqlalchemy import select, true
 from sqlalchemy.orm import Session
 
 from infra.database.queries import is_among, is_within
@@ -52,13 +53,12 @@ class MemberNumbers:
             return
         known = self._find_holders([row["member_number"] for row in numbered])
         unknown = [row for row in numbered if row["member_number"] not in known]
-        holders = self._find_holders(
-            [each for row in unknown for each in other_paddings(row["member_number"])]
-        )
-        for row in unknown:
+        paddings = [other_paddings(row["member_number"]) for row in unknown]
+        holders = self._find_holders([*chain(*paddings)]) if unknown else {}
+        for row, numbers in zip(unknown, paddings, strict=True) if holders else ():
             spellings = [
                 number
-                for number in other_paddings(row["member_number"])
+                for number in numbers
                 if any(self._may_be(row, personal) for personal in holders.get(number, ()))
             ]
             if len(spellings) == 1:
@@ -69,14 +69,16 @@ class MemberNumbers:
         by_index = {self.vault.index("member_number", each): each for each in numbers}
         holders = defaultdict(list)
         members = select(Member.member_number_index, Member.personal, Member.unit).where(
-            is_among(self.session, Member.member_number_index, by_index), self._is_visible()
+            is_among(self.session, Member.member_number_index, by_index),
+            Member.is_current() if self.upload.is_fees_only else true(),
         )
         for blind_index, personal, unit in self.session.execute(members):
             if self._reaches(unit):
                 holders[by_index[blind_index or b""]].append(personal)
         # Without this, a file that has lost its zeros would bring back a person who was erased.
-        if not self.upload.is_fees_only:
-            is_erased = is_among(self.session, ErasedIndex.blind_index, by_index)
+        unused = [index for index, number in by_index.items() if number not in holders]
+        if unused and not self.upload.is_fees_only:
+            is_erased = is_among(self.session, ErasedIndex.blind_index, unused)
             for erased in self.session.scalars(select(ErasedIndex).where(is_erased)):
                 if self._reaches(erased.unit):
                     holders[by_index[erased.blind_index]].append(b"")
@@ -84,9 +86,6 @@ class MemberNumbers:
 
     def _reaches(self, unit: str) -> bool:
         return self.upload.uploader.reaches(self.tree, unit)
-
-    def _is_visible(self) -> ColumnElement[bool]:
-        return Member.is_current() if self.upload.is_fees_only else true()
 
     def _may_be(self, row: dict[str, Any], personal: bytes) -> bool:
         if not (personal and "name" in row):

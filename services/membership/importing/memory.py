@@ -13,7 +13,7 @@ from services.membership.member_details.vault import Vault
 
 ASKED_EACH_TIME = (
     *("more_roles", "doubtful_roles", "departures", "paid_mark", "union"),
-    *("remark", "namesakes", "unpaid_period", "date_order", "short_date_order"),
+    *("remark", "namesakes", "subscribers", "unpaid_period", "date_order", "short_date_order"),
 )
 """Questions to the uploader that are never remembered, as they grant roles or concern one file."""
 
@@ -53,7 +53,7 @@ def remember(
     memory["answers"] |= {
         key: answer
         for key, answer in answers.items()
-        if key.partition(":")[0] not in ASKED_EACH_TIME and answer != "invite"
+        if key.partition(":")[0] not in ASKED_EACH_TIME and answer not in ("invite", "paid")
     }
     memory["answers"] = {
         key: answer for key, answer in memory["answers"].items() if answer != SKIP or ":" not in key

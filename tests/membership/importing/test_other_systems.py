@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from datetime import UTC, date, datetime
-from pathlib import Path
 
 import pytest
 from sqlalchemy import select
@@ -25,12 +24,13 @@ from services.membership.privacy.export import export_member
 from services.membership.register.correspondence.letters import address_letters
 from services.membership.register.lists.search import SearchRequest, search_members
 from tests.membership.factories.changes import Changes
+from tests.membership.factories.exports import EXPORTS
 from tests.membership.factories.fee_files import listed
 from tests.membership.factories.mail import recipients
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.uploads import OPERATOR, Upload
 
-EXPORTS = Path(__file__).with_name("exports")
+LAYOUTS = (EXPORTS / "layouts.txt").read_text("utf-8").split("\n\n# ")[1:]
 BRANCH = replace(OPERATOR, unit="1280")
 
 
@@ -65,6 +65,61 @@ def mailed(database: Database, vault: Vault) -> set[str]:
 
 def open_questions(upload: Upload) -> list[str]:
     return [key for key, each in upload.findings.items() if each.is_open]
+
+
+def standings(database: Database, vault: Vault) -> list[set[str]]:
+    """Describe each current member as `layouts.txt` does, in the order of their first names."""
+    with database.read_only() as session:
+        opt_outs = session.execute(select(OptOut.member_id, OptOut.channel)).all()
+        bounced = session.scalars(select(BouncedAddress.person_id)).all()
+    return [
+        {"member"}
+        | {f"no {channel}" for member_id, channel in opt_outs if member_id == member.id}
+        | ({f"paid {member.paid_until}"} if member.paid_until else set())
+        | ({"bounced"} if member.id in bounced else set())
+        for _, member in sorted(members(database, vault).items())
+        if member.status == "member"
+    ]
+
+
+@pytest.mark.usefixtures("export")
+@pytest.mark.parametrize("layout", LAYOUTS, ids=lambda layout: layout.partition("\n")[0])
+def test_layout_is_read_rightly_with_only_the_needed_questions(
+    database: Database, vault: Vault, upload, layout: str
+) -> None:
+    lines = layout.splitlines()[1:]
+    answers = dict(line[2:].split(" = ") for line in lines if line.startswith("?"))
+    header, *rows = (line.split(" => ") for line in lines if not line.startswith("?"))
+    file = upload(*header, *(cells for cells, _ in rows))
+
+    given: dict[str, str] = {}
+    while asked := open_questions(file.preview(given)):
+        assert set(asked) <= answers.keys() - given.keys()
+        given |= {key: answers[key] for key in asked}
+    file.apply()
+
+    assert given == answers
+    assert standings(database, vault) == [
+        set(truth.split(", ")) for _, truth in rows if truth != "gone"
+    ]
+
+
+def test_mailing_list_adds_no_members_unasked(database: Database, vault: Vault, upload) -> None:
+    seed_member(database, vault, name="Al Ek", email="al@example.org")
+    rows = "al@example.org,Al,Ek,2024-02-03 09:00:00", "bo@example.org,Bo,Ek,2024-02-03 09:00:00"
+    file = upload("Email Address,First Name,Last Name,UNSUB_TIME", *rows).preview()
+    assert open_questions(file) == ["subscribers"]
+    assert file.findings["subscribers"].choices[0].consequence == "Bo Ek will be a member."
+
+    assert file.preview({"subscribers": "skip"}).findings["subscribers"].answer == "skip"
+    assert file.apply().statuses == ["changed", "rejected"]
+    assert standings(database, vault) == [{"member", "no mail"}]
+
+
+def test_answer_that_a_status_means_paid_this_year_is_not_remembered(upload) -> None:
+    lines = "Medlemsnr;Namn;Status", "1;Bo Ek;Betald"
+    upload(*lines).preview({"meaning:Status: betald": "paid"}).apply()
+    assert open_questions(upload(*lines).preview()) == ["meaning:Status: betald"]
 
 
 def test_civicrm_export_keeps_statuses_and_opt_outs(

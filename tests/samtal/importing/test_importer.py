@@ -11,6 +11,7 @@ from stdnum.luhn import calc_check_digit
 from infra import clock
 from samtal.importing.upload import Upload
 from tests.infra.spreadsheets.spreadsheets import SAVED
+from tests.membership.factories.exports import EXAMPLES, Export
 from tests.membership.factories.uploads import REGISTER
 from tests.samtal.in_process import operate
 from tests.support.process import Running, eventually
@@ -253,6 +254,18 @@ def test_script_stops_at_open_question_and_prints_its_flag(
 
     run_import(running, "members", path, "--answer", "paid_day:Inbetald=year_end")
     assert fees() == [f"{year}-12-31"]
+
+
+@pytest.mark.parametrize("export", EXAMPLES, ids=lambda export: export.name)
+def test_other_systems_export_gives_its_result(
+    running: Running, tmp_path: Path, export: Export
+) -> None:
+    answers = [f"--answer={key}={answer}" for key, answer in export.answers.items()]
+    arguments = ("members", export.write(tmp_path), "--unit", export.unit, *answers)
+    # The member who joins later is a rejected row, which gives the exit status 1.
+    lines = run_import(running, *arguments, ok=export.name != "future.csv")
+    assert any("left for a later file" in line for line in lines) == (export.name == "future.csv")
+    export.check(running)
 
 
 def test_unreadable_file_names_the_option_that_helps(running: Running) -> None:

@@ -9,12 +9,14 @@ from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
 from infra.spreadsheets.cells import ISO_DAY
-from services.membership.importing.files.columns import OTHER_PERSON, Columns, propose_columns
-from services.membership.importing.files.meanings import (
-    MEANING_FIELDS,
-    WISHES,
-    read_header,
+from services.membership.importing.files.columns import (
+    OTHER_PERSON,
+    Columns,
+    is_free,
+    propose_columns,
+    with_name_parts,
 )
+from services.membership.importing.files.meanings import MEANING_FIELDS, find_wish, read_header
 from services.membership.importing.files.spellings import (
     LANGUAGES,
     WORDS,
@@ -28,6 +30,8 @@ Samples = Mapping[str, Sequence[str]]
 
 Test = Callable[[str], object]
 
+DATE_OR_NUMBER = re.compile(r"\d{4}|\d\D\d|\d$")
+
 FITS: dict[str, Test] = {
     **dict.fromkeys(("id", "prospect_id"), re.compile(r"(?i)^[0-9a-f-]{32,36}$").search),
     **dict.fromkeys(("member_number", "postal_code"), re.compile(r"\d").search),
@@ -38,7 +42,9 @@ FITS: dict[str, Test] = {
     "personal_number": lambda text: sum(map(str.isdigit, text)) >= len("YYMMDD"),
     "email": lambda text: "@" in text,
     "phone": lambda text: re.search(r"(\d\D{0,3}){5}", text) and not ISO_DAY.match(text),
-    "paid_until": lambda text: re.search(r"\d", text) or _is_fee_mark(text),
+    "paid_until": lambda text: (
+        DATE_OR_NUMBER.search(text) or WORDS["yes"].fullmatch(text) or WORDS["no"].fullmatch(text)
+    ),
     "gender": lambda text: any(WORDS[each].fullmatch(text) for each in ("woman", "man", "other")),
     "country": find_country,
     "language": lambda text: fold_words(text) in LANGUAGES,
@@ -62,16 +68,27 @@ def judge_columns(
     """
 
     def fits(header: str, field: str, is_known: bool) -> bool:
+        # A header that only resembles another field's must not hide a decisive column.
+        is_other = not is_known and field not in (*TOPICS, "left_on")
+        if is_other and _guess_topic(header, samples[header], fields)[0]:
+            return False
         # "No" is a placeholder beside other values, but shows what a column is if it is alone.
         values = [*filter(_is_filled, samples[header])] or [*filter(_is_mark, samples[header])]
         return _most(values, lambda text: _may_be(field, text)) if values else is_known
 
     proposed = dict(propose_columns(list(samples), fields, remembered, fits))
     for field, header_test, value_test in SECOND_GUESSES:
-        for header, values in samples.items():
-            is_free = field in fields and field not in proposed.values() and header not in proposed
-            if is_free and values and header_test(header) and _most(values, value_test):
-                proposed[header] = field
+        likely = (
+            header
+            for header, values in samples.items()
+            if header not in proposed
+            and values
+            and header_test(header)
+            and _most(values, value_test)
+        )
+        is_wanted = field in with_name_parts(fields) and field not in proposed.values()
+        if is_wanted and is_free(field, proposed) and (found := next(likely, None)):
+            proposed[found] = field
     decisive = {}
     for header, values in samples.items():
         if field := proposed.get(header, ""):
@@ -105,7 +122,7 @@ def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) ->
         return field if mark else "", bool(mark)
     if all(_is_mark(each) or not _is_filled(each) for each in values):
         return field, mark is not None
-    if any(WORDS[wish].fullmatch(fold_words(each)) for each in values for wish in WISHES):
+    if any(find_wish(fold_words(each)) for each in values):
         return field, True
     return field if mark is not None or WORDS["status"].search(words) else "", False
 
@@ -129,10 +146,6 @@ def _is_filled(text: str) -> bool:
     return bool(WORDS["marked"].fullmatch(text)) or not WORDS["nothing"].fullmatch(text)
 
 
-def _is_fee_mark(text: str) -> bool:
-    return bool(WORDS["yes"].fullmatch(text) or WORDS["no"].fullmatch(text))
-
-
 def _most(values: Sequence[str], test: Test) -> bool:
     return sum(bool(test(each)) for each in values) * 2 >= len(values)
 
@@ -149,6 +162,7 @@ def _is_own(header: str) -> bool:
 SECOND_GUESSES: tuple[tuple[str, Test, Test], ...] = (
     ("email", _is_own, FITS["email"]),
     ("personal_number", _is_own, PERSONAL_NUMBERS.is_in),
+    ("first_name", WORDS["some_name"].fullmatch, lambda text: " " not in text),
     ("member_number", WORDS["some_number"].fullmatch, re.compile(r"^\D{0,4}\d{1,12}$").search),
     ("unit", WORDS["some_unit"].fullmatch, lambda text: stem_of(text) in _branch_stems()),
     ("association", WORDS["some_unit"].fullmatch, names_association),

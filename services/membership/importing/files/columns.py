@@ -15,7 +15,7 @@ from infra.spreadsheets.rejects import PROBLEM_COLUMN
 from infra.spreadsheets.sheets import IsHeader
 from infra.spreadsheets.tables import Row
 from services.membership.importing.files.meanings import MEANING_FIELDS
-from services.membership.importing.files.spellings import WORDS, expand, fold_words
+from services.membership.importing.files.spellings import WORDS, expand, fold_header, fold_words
 
 NAME_PARTS = ("first_name", "last_name")
 """Columns that are joined into the `name` field."""
@@ -79,7 +79,7 @@ def propose_columns(
         guesses, key=lambda name: (guesses[name][1] not in NAME_PARTS, guesses[name])
     ):
         field = guesses[name][1]
-        if not any(_collide(field, other) for other in columns.values()):
+        if is_free(field, columns):
             columns.setdefault(name, field)
     return {name: columns[name] for name in headers if name in columns}
 
@@ -111,7 +111,7 @@ def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
 
 def _field_in(header: str, known: Mapping[str, str]) -> str | None:
     """Return the field whose name occurs within a longer column header, or None."""
-    words = header.replace("/", " ").replace("_", " ").split()
+    words = fold_header(header).split()
     phrases = [*map("".join, pairwise(words)), *words]
     allowed = ("email", "phone", *(ASKED_FOR if WORDS["question"].search(header) else ()))
     fields = (known.get(_normalise(phrase)) for phrase in phrases)
@@ -150,6 +150,11 @@ def _fields_by_header(fields: Collection[str]) -> dict[str, str]:
 
 def with_name_parts(fields: Collection[str]) -> list[str]:
     return sorted([*fields, *(NAME_PARTS if "name" in fields else ())])
+
+
+def is_free(field: str, columns: Columns) -> bool:
+    """Return whether one more column can be mapped to the field."""
+    return not any(_collide(field, other) for other in columns.values())
 
 
 def _collide(field: str, other: str) -> bool:

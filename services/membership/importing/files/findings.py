@@ -51,3 +51,10 @@ class Rejected(Invalid):
         self.cause, self.example = cause, example
         self.questions: Sequence[Finding] = ()
         """The questions whose answers led to the rejection."""
+
+    @classmethod
+    def as_no_member(cls, questions: Sequence[Finding]) -> "Rejected":
+        """Return the rejection of a person who is no member, by the answers to `questions`."""
+        rejection = cls("not_member", "reason", "The person is no member. Remove the row.")
+        rejection.questions = questions
+        return rejection

@@ -39,7 +39,8 @@ MEANING_FIELDS = {
 """The fields whose cells this module interprets, each with the meaning that it usually records."""
 
 REMARK = re.compile(
-    r"\b(?:{})\b".format(
+    # The lookahead spares a large file from trying every phrase at each digit and word's end.
+    r"\b(?=[^\W\d])(?:{})\b".format(
         "|".join(
             f"(?P<{name.removeprefix('remark_')}>{pattern.pattern})"
             for name, pattern in WORDS.items()
@@ -77,7 +78,7 @@ def read_header(field: str, header: str) -> tuple[str, bool | None]:
     The mark is True for "Do Not Email", False for "Newsletter", and None if it is unclear.
     """
     words, meaning = fold_header(header), MEANING_FIELDS[field]
-    if WORDS["double_negative"].search(words):
+    if WORDS["unclear_header"].search(words):
         return meaning, None
     if field == "reason":
         if WORDS["death_header"].search(words):
@@ -88,7 +89,7 @@ def read_header(field: str, header: str) -> tuple[str, bool | None]:
         return meaning, False if is_member else None
     if field == "has_bounced":
         return meaning, True if WORDS["about_has_bounced"].search(words) else None
-    if WORDS["any_contact"].fullmatch(words):
+    if WORDS["any_contact"].search(words):
         meaning = "no_contact"
     if WORDS["refusal_header"].search(words):
         return meaning, True
@@ -100,7 +101,7 @@ def interpret(field: str, header: str, text: str) -> Reading:
     """Return the likeliest meaning of a cell in a column that is mapped to `field`."""
     meaning, mark = read_header(field, header)
     words = fold_words(text)[:MAX_VALUE_CHARACTERS]
-    if wish := next((each for each in WISHES if WORDS[each].fullmatch(words)), None):
+    if wish := find_wish(words):
         return Reading(words, wish, "obvious")
     is_date = bool(WORDS["date"].fullmatch(text))
     is_set = is_date or bool(WORDS["marked"].fullmatch(text))
@@ -116,17 +117,16 @@ def interpret(field: str, header: str, text: str) -> Reading:
         # Where a mark means yes, an empty cell may mean either no or unknown.
         may_deny = mark is False or (mark is None and field in ("refuses_mail", "refuses_calls"))
         return Reading(EMPTY, NOTHING, "doubtful") if may_deny else HARMLESS
+    is_in_good_standing = WORDS["member"].fullmatch(text) or WORDS["subscribed"].fullmatch(words)
+    if is_in_good_standing and (field == "reason" or not mark):
+        return HARMLESS
     if field == "reason":
         return _interpret_status(text, words, is_reason=mark is True)
-    if not mark and (WORDS["member"].fullmatch(text) or WORDS["subscribed"].fullmatch(words)):
-        return HARMLESS
     return Reading(words, meaning, "doubtful")
 
 
 def _interpret_status(text: str, words: str, *, is_reason: bool) -> Reading:
     """Interpret a word in a column of statuses or, if `is_reason`, of reasons for leaving."""
-    if WORDS["member"].fullmatch(text) or WORDS["subscribed"].fullmatch(words):
-        return HARMLESS
     # The status "unpaid" means that the fee is late, and "lapsed" may mean no more than that.
     if not is_reason and WORDS["no"].fullmatch(text):
         return HARMLESS
@@ -142,6 +142,12 @@ def _interpret_status(text: str, words: str, *, is_reason: bool) -> Reading:
     if WORDS["denial"].search(text):
         return Reading(words, "left", "doubtful")
     return Reading(words, "paid" if WORDS["paid"].fullmatch(words) else NOTHING, "doubtful")
+
+
+def find_wish(words: str) -> str | None:
+    """Return the one of WISHES that a whole cell states, such as "unsubscribed", or None."""
+    match = REMARK.fullmatch(words)
+    return match.lastgroup if match and match.lastgroup in WISHES else None
 
 
 @lru_cache(maxsize=4096)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from datetime import date
+from functools import lru_cache
 from typing import Any
 
 from marshmallow import ValidationError
@@ -51,6 +52,14 @@ EPOCH = date(1970, 1, 1)
 """The date that many programs write in place of an unknown date."""
 
 
+@lru_cache(maxsize=8192)
+def _parse_plain(field: str, text: str) -> object:
+    """Validate a cell. The cache saves time, since names, postcodes and towns recur in a file."""
+    if FIELD_TYPES.get(field) != "boolean" and WORDS["nothing"].fullmatch(text):
+        raise ValueError("a placeholder")
+    return FIELDS[field].deserialize(convert(text, FIELD_TYPES.get(field, "string"), None))
+
+
 class Cells:
     """Parses one imported row's cells into member fields (`values`) and warnings (`findings`)."""
 
@@ -59,6 +68,8 @@ class Cells:
         self.findings: list[Finding] = []
         self._days, self._answers = days, answers
         self._has_fee_end = self._is_unpaid = False
+        self._consents: dict[str, Reading] = {}
+        """The cells, by header, in which a mark means that the person wants mail."""
 
     def read(self, field: str, text: str, header: str) -> None:
         # A mark in place of a leaving date says only that the person has left.
@@ -115,13 +126,7 @@ class Cells:
         # A departure before the joining date means that the person has since rejoined.
         if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
             self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
-        if self._is_unpaid and values.get("paid_until", date.min) >= clock.today():
-            day = str(values["paid_until"])
-            question = Finding(
-                "unpaid_period", "paid_until", day, choices=[SKIP, "until"], is_open=True
-            )
-            if self._ask(question) == SKIP:
-                del values["paid_until"]
+        self._ask_about_contradictions()
         if care_of := values.pop("care_of", None):
             street = values.pop("street", "")
             care_of = WORDS["care_of"].sub("", care_of).strip()
@@ -134,8 +139,27 @@ class Cells:
         if {"organisation", "consent_at"} <= union.keys():
             values["union"] = union
 
+    def _ask_about_contradictions(self) -> None:
+        """Ask if the row's cells disagree about mail, or about whether the fee is paid."""
+        # A no beside a yes may concern only one kind of mail, and an opt-out is hard to undo.
+        is_disputed = meanings.HARMLESS in self._consents.values()
+        for header, reading in self._consents.items():
+            if reading != meanings.HARMLESS:
+                doubted = reading._replace(certainty="doubtful") if is_disputed else reading
+                self._settle("meaning", "refuses_mail", header, doubted)
+        if self._is_unpaid and self.values.get("paid_until", date.min) >= clock.today():
+            day = str(self.values["paid_until"])
+            question = Finding(
+                "unpaid_period", "paid_until", day, choices=[SKIP, "until"], is_open=True
+            )
+            if self._ask(question) == SKIP:
+                del self.values["paid_until"]
+
     def _read_meaning(self, field: str, text: str, header: str) -> None:
         reading = meanings.interpret(field, header, text)
+        if field == "refuses_mail" and meanings.read_header(field, header)[1] is False:
+            self._consents[header] = reading
+            return
         if reading == meanings.HARMLESS:
             self._is_unpaid |= bool(text and WORDS["unpaid"].fullmatch(text))
             return
@@ -181,9 +205,7 @@ class Cells:
         self.values[field] = FIELDS[field].deserialize(value)
 
     def read_plain(self, field: str, text: str) -> None:
-        if FIELD_TYPES.get(field) != "boolean" and WORDS["nothing"].fullmatch(text):
-            raise ValueError("a placeholder")
-        self._store(field, convert(text, FIELD_TYPES.get(field, "string"), None))
+        self.values[field] = _parse_plain(field, text)
 
     def read_name(self, field: str, text: str) -> None:
         name, *care_of = WORDS["care_of"].split(text, maxsplit=1)
@@ -248,6 +270,9 @@ class Cells:
         A mark or a day of payment is ignored if an earlier cell has said when the period ends.
         """
         years, this_year = YEARS.findall(header), clock.today().year
+        if WORDS["opposite"].search(fold_header(header)):
+            owes_nothing = WORDS["no"].fullmatch(text) and not WORDS["unpaid"].fullmatch(text)
+            text = "paid" if owes_nothing else "unpaid"
         if WORDS["no"].fullmatch(text):
             self._is_unpaid |= not years and any(map(str.isalpha, text))
             return
@@ -290,7 +315,7 @@ class Cells:
         """Return the last day that is paid, for a date whose header does not say that it is so."""
         is_payment = WORDS["payment"].search(fold_header(header))
         # Nobody has paid on a future day, and 31 December ends the period in either reading.
-        if day > clock.today() or (is_payment and (day.month, day.day) == (12, 31)):
+        if is_payment and (day > clock.today() or (day.month, day.day) == (12, 31)):
             return day
         choices = [*fee_days.READINGS, SKIP] if is_payment else ["until", "left", SKIP]
         answer = str(

@@ -182,9 +182,7 @@ class MemberRows:
             raise Rejected(cause, "body", row.problem)
         cells = self._read_cells(row)
         if "is_outsider" in cells.values:
-            rejection = Rejected("not_member", "reason", "The person is no member. Remove the row.")
-            rejection.questions = [each for each in cells.findings if each.answer == "not_member"]
-            raise rejection
+            raise Rejected.as_no_member([q for q in cells.findings if q.answer == "not_member"])
         values, place = cells.values, self._places.of(*self._unit_cells(row))
         details = values.keys() - {"name", "is_name_partial"}
         is_person = "name" in values and (details or any(self._unit_cells(row)))

@@ -71,6 +71,8 @@ class RegisterImport:
     reaches: Reaches
     preview: bool = False
     answers: Mapping[str, str] = field(default_factory=dict)
+    doubt: Finding | None = None
+    """A question that the uploader is asked about each person who would be added."""
     findings: dict[int, list[Finding]] = field(default_factory=lambda: defaultdict(list))
     """The questions and warnings about each imported row, by the row's index."""
     changed_fields: dict[UUID, list[str]] = field(default_factory=dict)
@@ -159,6 +161,8 @@ class RegisterImport:
         requests = {}
         for n, row in rows.items():
             try:
+                if self.doubt and row.name and self._ask(n, self.doubt) == SKIP:
+                    raise Rejected.as_no_member(self.findings[n])
                 requests[n] = self._with_departure(
                     n, self._with_token(row), None
                 ).as_member_request()

@@ -19,6 +19,7 @@ def outcome(header: str, text: str, *others: str) -> str:
         cells.read(field, text, header)
     else:
         cells.read_left_out(decisive.get(header), text, header)
+    cells.combine()
     return "asked" if any(each.is_open for each in cells.findings) else " ".join(cells.values)
 
 
@@ -48,7 +49,7 @@ CELLS = {
         *(("Betaldatum", "2024-02-14"), ("Last payment date", DAY), ("Betalstatus", "Betald")),
         *(("Medlem t.o.m.", "2023-12-31"), ("Membership End Date", "2024-01-31"), ("Fee", "25")),
         *(("Anteckning", "Avliden i maj"), ("Notes", "do not call"), ("Typ", "Ej medlem")),
-        ("Namn", "Bo Ek (avliden)"),
+        *(("Namn", "Bo Ek (avliden)"), ("Obetald 2024", "x"), ("Payment due", "2099-01-31")),
         *(("TAGS", "volunteer, opt-out"), ("Utträde", "okänt när", "2020-01-01", "2021-01-01")),
         *(
             ("Ej utskick", "enligt brev"),
@@ -61,7 +62,7 @@ CELLS = {
         *(("email2_is_bad", "true"), ("Email Greeting", "Dear Bo"), ("Status", "subscribed")),
         *(
             ("Deceased", "0"),
-            ("Obetald 2024", "x"),
+            ("Betalningsvillkor", "30 dagar"),
             ("Anteckning", "Ring ej efter 19"),
             ("ID", "17"),
         ),

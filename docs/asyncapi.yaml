@@ -3450,7 +3450,7 @@ operations:
     - $ref: '#/channels/membership.lapses_counted.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `year`, `unrenewed`, `lapsed`.
+    description: Reads `unit`, `month`, `unrenewed`, `lapsed`.
   mail.report_exports.membership.list_exported.v1:
     action: receive
     channel:
@@ -6041,7 +6041,7 @@ components:
     membership.lapses_counted.v1:
       name: membership.lapses_counted.v1
       title: lapses_counted
-      summary: The number of a unit's own members who have not paid beyond `year` went up or down.
+      summary: The number of a unit's own members who have not paid beyond `month` went up or down.
       contentType: application/json
       payload:
         allOf:
@@ -6071,7 +6071,7 @@ components:
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
             unit: '1280'
-            year: 1
+            month: '2026-05-01'
             unrenewed: -1000000
             lapsed: -1000000
           position: 9007199254740991
@@ -7412,7 +7412,7 @@ components:
     membership.signature_submitted.v1:
       name: membership.signature_submitted.v1
       title: signature_submitted
-      summary: Somebody signed a petition, but has not yet confirmed it. Do not count it in statistics.
+      summary: Somebody who filled in a petition's form needs a mail. Do not count it in statistics.
       contentType: application/json
       payload:
         allOf:
@@ -9792,10 +9792,11 @@ components:
       - reopened_on
     membership.lapses_counted.v1:
       title: membership.lapses_counted.v1
-      description: The number of a unit's own members who have not paid beyond `year` went up or down.
-        `unrenewed` is the change in the number of members whose departure will be dated in `year` unless
-        they pay. `lapsed` is the change in how many of those have passed the lapse period. The sum of
-        all events gives the current numbers, which follow the register within minutes.
+      description: The number of a unit's own members who have not paid beyond `month` went up or down.
+        `month` is the first day of a month. `unrenewed` is the change in the number of members whose
+        departure will be dated in that month unless they pay. `lapsed` is the change in how many of those
+        have passed the lapse period. The sum of all events gives the current numbers, which follow the
+        register within minutes.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -9810,10 +9811,9 @@ components:
           - SE
           - stockholms-lan
           - 1280-rosengard
-        year:
-          type: integer
-          minimum: 1
-          maximum: 9999
+        month:
+          type: string
+          format: date
         unrenewed:
           type: integer
           minimum: -1000000
@@ -9824,7 +9824,7 @@ components:
           maximum: 1000000
       required:
       - unit
-      - year
+      - month
       - unrenewed
       - lapsed
     membership.list_exported.v1:
@@ -11096,7 +11096,7 @@ components:
       - count
     membership.signature_submitted.v1:
       title: membership.signature_submitted.v1
-      description: Somebody signed a petition, but has not yet confirmed it. Do not count it in statistics.
+      description: Somebody who filled in a petition's form needs a mail. Do not count it in statistics.
       x-subject: signature/{signature_id}
       type: object
       properties:

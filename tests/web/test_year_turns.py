@@ -6,7 +6,6 @@ from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime, time
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 import time_machine
@@ -61,9 +60,6 @@ def set_scene(system: System) -> Branch:
     for unit, target in {"skane": 100, BRANCH: 12}.items():
         path = f"/targets/members_recruited/{OLD_YEAR}/{unit}"
         ok(system.call("PUT", "metrics", path, {"target": target}))
-    # A year has an annual report only if some work was reported in it.
-    report = {"unit": BRANCH, "arena": "door", "count": 40, "held_on": str(clock.today())}
-    ok(system.call("POST", "campaign", "/conversations", {**report, "id": str(uuid4())}))
     system.settle()
     return branch
 

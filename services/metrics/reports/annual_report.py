@@ -77,11 +77,15 @@ def first_year(session: Session) -> int:
     """
     measures = [*subtree.REPORTED_MEASURES.values(), f"{WELCOME_CALL}.due"]
     years = [
-        clock.day_of(session.scalars(select(FeedHead.created_at)).one()).year,
+        _year_of_installation(session),
         first_year_with(session, ROOT, measures),
         session.scalar(select(func.min(Target.year))),
     ]
     return max(FIRST_YEAR, min(year for year in years if year))
+
+
+def _year_of_installation(session: Session) -> int:
+    return clock.day_of(session.scalars(select(FeedHead.created_at)).one()).year
 
 
 def year_to_freeze(session: Session, tree: Tree, unit: str, today: date) -> int | None:
@@ -100,15 +104,16 @@ def year_to_freeze(session: Session, tree: Tree, unit: str, today: date) -> int 
 def _has_data(reader: GoalReader, unit: str) -> bool:
     """Return whether the party used Samtal in the report's year, and the unit has any figures.
 
-    A past year counts only if it has conversations, activities or courses. Members and roles do not
-    show that Samtal was in use, because an import adds them to earlier years too.
+    A year before the installation counts only if it has conversations, activities or courses.
+    Members and roles do not show that, because an import adds them to earlier years too.
     """
     year, this_year = reader.period.year, reader.period.day.year
     if year > this_year:
         return False
     flows = values_in_year(reader.session, [ROOT], year, stocks=())[ROOT]
     reported = tuple(subtree.REPORTED_MEASURES.values())
-    was_used = year == this_year or any(flows[name] for name in flows if matches(name, reported))
+    was_installed = year >= min(this_year, _year_of_installation(reader.session))
+    was_used = was_installed or any(flows[name] for name in flows if matches(name, reported))
     return was_used and any(reader.measures([unit])[unit].values())
 
 

@@ -28,6 +28,7 @@ PERSONAL = {
 }
 LESSONS = {
     "curves_as_of": str(RECENT),
+    "fees_recorded_on": str(RECENT),
     "curves": [
         {"by": "all", "name": "Malmö", "members": 40, "points": [{"months": 3, "percent": 85}]}
     ],

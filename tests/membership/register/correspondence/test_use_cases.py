@@ -10,6 +10,7 @@ from sqlalchemy import func, select
 from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
+from infra.domain.programme.current import PROGRAMME
 from infra.errors import Invalid
 from services.membership.joining.prospects.retention import withdraw_prospect
 from services.membership.member_details.contact_flags import (
@@ -162,7 +163,8 @@ def test_do_not_call_leaves_the_lists_to_call(database: Database, vault: Vault) 
     yesterday = clock.today() - timedelta(days=1)
     member_id = seed_member(database, vault, joined_on=yesterday, paid_until=yesterday)
     prospect_id = create_prospect(database, vault).id
-    veteran_id = seed_member(database, vault, joined_on=date(2020, 1, 1), paid_until=yesterday)
+    overdue = yesterday - timedelta(days=PROGRAMME.fees.grace_days)
+    veteran_id = seed_member(database, vault, joined_on=date(2020, 1, 1), paid_until=overdue)
     before = {"prospects": [prospect_id], "newcomers": [member_id], "fees": [veteran_id]}
     assert lists(database) == before
 

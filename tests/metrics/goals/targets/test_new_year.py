@@ -219,3 +219,9 @@ def test_last_years_report_is_due_in_january_until_frozen_after_new_year(
             request = FrozenReportRequest(id=uuid4(), unit="1001", year=2026)
             store_frozen_report(session, request, report, "a")
             assert year_to_freeze(session, tree, "1001", NEW_YEAR) == due
+
+
+def test_year_of_installation_is_frozen_even_if_only_members_joined(metrics: Metrics) -> None:
+    count(metrics, "members_recruited", date(2026, 3, 1), u1001=1)
+    with metrics.database.read_only() as session:
+        assert year_to_freeze(session, load_tree(session), "1001", NEW_YEAR) == 2026

@@ -89,10 +89,10 @@ def take_picture(page: Page, name: str) -> None:
         page.screenshot(path=PICTURES / f"{name}.png")
 
 
-def expect_steps_done(page: Page, system: System, count: int) -> None:
+def expect_steps_done(page: Page, system: System, count: int, *, total: int = 8) -> None:
     system.settle()
     follow(page, "Översikt")
-    expect(page.locator(".first-day")).to_contain_text(f"{count} av 8 steg klara")
+    expect(page.locator(".first-day")).to_contain_text(f"{count} av {total} steg klara")
 
 
 def set_up_party(page: Page, system: System, home: Path) -> None:

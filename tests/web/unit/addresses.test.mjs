@@ -52,7 +52,12 @@ test("addresses within the border are listed by street and number", async () => 
   ];
   const lines = ["Ågatan 2B; ?", "ÅGATAN 4–8; ?", "Ågatan 10; ?", "Närgatan 1; 1; 1", "Närgatan 2; ?"];
   lines.push("Fjärrgatan 1; ?", "Fjärrgatan 3; ?");
-  assert.deepEqual(await readMap(features, WITH_HOLE), { list: lines.join("\n"), streetless: 1, duplicates: 1 });
+  assert.deepEqual(await readMap(features, WITH_HOLE), {
+    list: lines.join("\n"),
+    streetless: 1,
+    duplicates: 1,
+    differing: [],
+  });
 });
 
 test("unusable files of addresses are refused with the reason", async () => {
@@ -84,7 +89,7 @@ test("an uncounted address does not share an area that is reported door by door"
 test("two villages with the same street keep all their addresses", async () => {
   const content = readFileSync(new URL("../real_districts/osm-two-villages.geojson", import.meta.url));
   const lines = ["Västby", "Östby"].flatMap((town) => [1, 2, 3].map((number) => `Skolvägen ${number}, ${town}; 1; 1`));
-  assert.deepEqual(await readList(content), { list: lines.join("\n"), streetless: 0, duplicates: 0 });
+  assert.deepEqual(await readList(content), { list: lines.join("\n"), streetless: 0, duplicates: 0, differing: [] });
 });
 
 test("postcodes, villages and distant points tell homes apart", async () => {
@@ -109,7 +114,7 @@ test("tables of addresses are read by their headers", async () => {
     "Al;Ås;Ågatan;4;B;",
   ];
   const list = "Ågatan 4B, Ryd lgh 1101\nÅgatan 4B, Ås";
-  assert.deepEqual(await readList(rows.join("\r\n")), { list, streetless: 0, duplicates: 1 });
+  assert.deepEqual(await readList(rows.join("\r\n")), { list, streetless: 0, duplicates: 1, differing: ["Namn"] });
   assert.equal((await readList('LON,NUMBER,STREET,CITY\n1.5,7,"Quay Road",Cork\n')).list, "Quay Road 7");
 });
 
@@ -126,4 +131,21 @@ test("unknown headers are named, and read once they are remembered", async () =>
     { header: "Plats", field: "number" },
   ];
   assert.equal((await readList(content, [], remembered)).list, "Ågatan 4");
+});
+
+test("stairs, floors, municipalities and coordinates in a table tell homes apart", async () => {
+  for (const [content, list] of [
+    ["Gata;Nr;Uppgång\nÅgatan;4;1\nÅgatan;41;", "Ågatan 4 1\nÅgatan 41"],
+    ["Gata;Nr;Trapphus\nÅgatan;4;A\nÅgatan;4;B", "Ågatan 4, A\nÅgatan 4, B"],
+    ["Adress;Våning\nÅgatan 4;1 tr\nÅgatan 4;2 tr", "Ågatan 4, 1 tr\nÅgatan 4, 2 tr"],
+    ["Adress;Kommun\nÅgatan 4;Hylte\nÅgatan 4;Laholm\nÅgatan 6;Hylte", "Ågatan 4, Hylte\nÅgatan 4, Laholm\nÅgatan 6"],
+    ["Adress;Lat;Lon\nÅgatan 4;57,0;13\nÅgatan 4;57,0001;13\nÅgatan 4;57,1;13", "Ågatan 4\nÅgatan 4 (II)"],
+    ["Adress;Lgh\nÅgatan 4;Lgh 1101\nÅgatan 4;1101", "Ågatan 4 lgh 1101"],
+  ])
+    assert.equal((await readList(content)).list, list);
+});
+
+test("an unread column is named if it tells duplicates apart", async () => {
+  const rows = ["Adress;Lgh;Flygel;Hyra", "Ågatan 4;1101;Norra;5", "Ågatan 4;1101;Södra;5", "Ågatan 4;1102;Norra;6"];
+  assert.deepEqual((await readList(rows.join("\n"))).differing, ["Flygel"]);
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 import "./browser.mjs";
 
 // lit-html needs these while it loads.
@@ -35,7 +35,11 @@ test("the election authority's files of 2022 and 2026 need no mapping", async ()
 
 test("repeated rows and votes outside districts are counted", async () => {
   const others = ["13150101;Provby;Moderaterna;500;1 000", "131500;Uppsamlingsdistrikt;Valdeltagande;25;"];
-  assert.deepEqual(await readRows(OURS, OURS, ...others), { results: [PROVBY], unplaced: 25, duplicates: 1 });
+  assert.deepEqual(await readRows(OURS, OURS, ...others, others[1]), {
+    results: [PROVBY],
+    unplaced: 25,
+    duplicates: 1,
+  });
 });
 
 test("refusals say what was expected and what was found", async () => {
@@ -55,4 +59,20 @@ test("remembered columns are read, and a percentage is not taken for a count", a
   const code = { header: "Nr", field: "code" };
   await assert.rejects(read(content, [code]), refusal(/kolumn för: Avgivna röster/));
   assert.deepEqual((await read(content, [code, { header: "Avgivna", field: "voted" }])).results, [PROVBY]);
+});
+
+test("a district that has not been counted is refused, but one without the party's votes is read", async () => {
+  await assert.rejects(readRows(OURS, "13150102;Ås;S;30;100"), refusal(/saknar ”Avgivna röster” för Ås/));
+  const totals = ["13150102;Ås;Valdeltagande;81.0;100.0", "13150102;Ås;Summa giltiga röster;80.0;100.0"];
+  const { results } = await readRows(OURS, ...totals);
+  assert.deepEqual(results[1].votes, { eligible: 100, voted: 81, valid: 80, party: 0 });
+});
+
+test("a large workbook lets the page be drawn while it is read", async () => {
+  const { zipSync, strToU8 } = await import("../../../web/lib/fflate/browser.js");
+  const sheet = strToU8("<row><c><v>1</v></c></row>".repeat(20_000));
+  const file = new File([zipSync({ "xl/worksheets/sheet1.xml": sheet })], "file");
+  const pauses = mock.method(globalThis, "setTimeout");
+  assert.equal((await openResults(file, [])).rows.length, 19_999);
+  assert.equal(pauses.mock.callCount(), 4);
 });

@@ -14,7 +14,8 @@ export default {
   },
   "addresses.doubtful_hint":
     "If you know the number, write a line for each building, with floors and doors as in the examples.",
-  "addresses.duplicates_hint": "If a column that is left out tells them apart, choose what that column holds.",
+  "addresses.duplicates_hint":
+    "They differ in columns that are not read: {columns}. If such a column tells homes apart, choose what it holds under “Columns”.",
   "addresses.example.unknown": "an unknown number of doors",
   "addresses.export":
     "Choose Export and GeoJSON there, then choose the file here. Only addresses within the border are read. © OpenStreetMap contributors.",
@@ -572,6 +573,7 @@ export default {
   "districts.no_border": "No border",
   "districts.no_districts":
     "The file has no election districts with a code and a name. Use the file from {source} as it is.",
+  "districts.uncounted": "The file has no figure under “{field}” for {name}. Use a file with the final results.",
   "districts.twice": "The file has rows that disagree about {name} ({code}). Use a file that has only one election.",
   "districts.no_count":
     "For {name}, Samtal expected a whole number under “{field}”, but found “{found}”. Choose another column, or correct the file.",
@@ -1331,6 +1333,7 @@ export default {
     one: "{count} row repeats another, and was taken as a duplicate.",
     other: "{count} rows repeat others, and were taken as duplicates.",
   },
+  "columns.opening": "Reading the file. A whole country's file can take half a minute.",
   "columns.unnamed": "Column {number}",
   "columns.code": "Code",
   "columns.name": "Name",
@@ -1346,6 +1349,8 @@ export default {
   "columns.postcode": "Postcode",
   "columns.other": "Other part of the address",
   "columns.village": "Village or farm",
+  "columns.longitude": "Longitude",
+  "columns.latitude": "Latitude",
   "columns.floors": "Floors",
   "columns.doors": "Doors per floor",
   "import.preview": "Preview the result",
@@ -2770,6 +2775,8 @@ export default {
   "person.opt_out_calls": "Calls",
   "person.opt_out_consequence":
     "Only the member can turn these on again, on their own pages. Sign-in codes and confirmations are still sent.",
+  "person.mail_opt_out": "Opt-out from mail",
+  "person.mail_opt_out_recorded": "Recorded on {day}. The member may have turned mail on again since.",
   "person.opt_out_done": "The opt-out is recorded.",
   "person.opt_out_none": "Tick at least one.",
   "person.remove_bounce": "Send mail again",

@@ -13,7 +13,8 @@ export default {
     other: "{count} rader ser ut som flera dörrar. Hur är det?",
   },
   "addresses.doubtful_hint": "Vet du antalet? Skriv en rad per hus, med våningar och dörrar som i exemplen.",
-  "addresses.duplicates_hint": "Om en kolumn som inte läses skiljer dem åt, välj vad den kolumnen innehåller.",
+  "addresses.duplicates_hint":
+    "De skiljer sig i kolumner som inte läses: {columns}. Om en sådan kolumn skiljer bostäder åt, välj vad den innehåller under ”Kolumner”.",
   "addresses.example.unknown": "okänt antal dörrar",
   "addresses.export":
     "Välj Export och GeoJSON där, och välj sedan filen här. Bara adresser innanför gränsen läses in. © OpenStreetMaps bidragsgivare.",
@@ -562,6 +563,7 @@ export default {
   "districts.next": "Med adresser delas distriktet upp i områden för en kväll. Utan dem ser volontären bara gränsen.",
   "districts.no_border": "Gräns saknas",
   "districts.no_districts": "Filen har inga valdistrikt med kod och namn. Använd filen från {source} som den är.",
+  "districts.uncounted": "Filen saknar ”{field}” för {name}. Använd en fil med det slutliga resultatet.",
   "districts.twice": "Filen har rader som säger olika om {name} ({code}). Använd en fil som bara har ett val.",
   "districts.no_count":
     "För {name} väntade sig Samtal ett heltal under ”{field}”, men hittade ”{found}”. Välj en annan kolumn, eller rätta filen.",
@@ -1324,6 +1326,7 @@ export default {
     one: "{count} rad upprepar en annan och räknades som dubblett.",
     other: "{count} rader upprepar andra och räknades som dubbletter.",
   },
+  "columns.opening": "Läser filen. En fil för hela landet kan ta en halv minut.",
   "columns.unnamed": "Kolumn {number}",
   "columns.code": "Kod",
   "columns.name": "Namn",
@@ -1339,6 +1342,8 @@ export default {
   "columns.postcode": "Postnummer",
   "columns.other": "Annan del av adressen",
   "columns.village": "By eller gård",
+  "columns.longitude": "Longitud",
+  "columns.latitude": "Latitud",
   "columns.floors": "Våningar",
   "columns.doors": "Dörrar per våning",
   "import.preview": "Granska resultatet",
@@ -2752,6 +2757,8 @@ export default {
   "person.opt_out_calls": "Att bli uppringd",
   "person.opt_out_consequence":
     "Bara medlemmen kan slå på det igen, på sina egna sidor. Inloggningskoder och bekräftelser skickas fortfarande.",
+  "person.mail_opt_out": "Nej till mejl",
+  "person.mail_opt_out_recorded": "Noterat {day}. Medlemmen kan själv ha slagit på mejl igen sedan dess.",
   "person.opt_out_done": "Medlemmens nej är noterat.",
   "person.opt_out_none": "Kryssa i minst ett val.",
   "person.remove_bounce": "Skicka mejl igen",

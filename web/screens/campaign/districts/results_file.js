@@ -11,8 +11,8 @@ import { BORDERS, elections, pickOwn } from "./borders_file.js";
 /** @typedef {{code: string, name: string, figures: Record<string, number>}} Row */
 
 const FIGURES = /** @type {const} */ (["eligible", "voted", "valid", "party"]);
-/** A whole number, perhaps with separators between its thousands. */
-const COUNT = /^(\d+|\d{1,3}([\s,.]\d{3})+)$/;
+/** A whole number, perhaps with separators between its thousands. Some programs write 810 as `810.0`. */
+const COUNT = /^(\d+(\.0)?|\d{1,3}([\s,.]\d{3})+)$/;
 
 /** @type {Layout} */
 export const RESULTS = {
@@ -57,7 +57,7 @@ function readRows(table, branch) {
       if (!text || text === "-") continue;
       if (!COUNT.test(text))
         throw new Invalid({ file: t("districts.no_count", { name, field: RESULTS[figure].label, found: text }) });
-      figures[figure] = Number(text.replace(/\D/g, ""));
+      figures[figure] = Number(text.replace(/\.0$|\D/g, ""));
     }
     return { code, name, figures };
   });
@@ -65,7 +65,8 @@ function readRows(table, branch) {
 
 /**
  * Returns the results of a branch's districts, the number of its votes that were counted in no district, and the
- * number of rows that repeated an earlier row. Raises Invalid if two rows disagree about a district.
+ * number of rows that repeated an earlier row. Raises Invalid if two rows disagree about a district, or if
+ * a district lacks its totals.
  * @param {Table} table
  * @param {Branch} branch
  */
@@ -77,21 +78,22 @@ export function readResults(table, branch) {
   const seen = new Set();
   let [unplaced, duplicates] = [0, 0];
   for (const { code, name, figures } of rows) {
-    if (!withVoters.has(code)) {
-      unplaced += figures.voted ?? 0;
-      continue;
-    }
     const key = JSON.stringify([code, name, figures]);
+    if (!withVoters.has(code) && !seen.has(key)) unplaced += figures.voted ?? 0;
     // The rows of other parties look alike here, since their votes are not read.
     if (seen.has(key) && "party" in figures) duplicates += 1;
     seen.add(key);
+    if (!withVoters.has(code)) continue;
     const earlier = districts.get(code) ?? { code, name, figures };
     const differs = Object.keys(figures).some((each) => (earlier.figures[each] ?? figures[each]) !== figures[each]);
     if (differs || name !== earlier.name) throw new Invalid({ file: t("districts.twice", { name, code }) });
     districts.set(code, { code, name, figures: { ...earlier.figures, ...figures } });
   }
   const results = [...districts.values()].map(({ code, name, figures }) => {
-    const { eligible, voted = 0, valid = 0, party = 0 } = figures;
+    // A party without votes has no row, but a district without totals has not been counted.
+    const { eligible, voted, valid, party = 0 } = figures;
+    const missing = ["voted", "valid"].find((figure) => !(figure in figures));
+    if (missing) throw new Invalid({ file: t("districts.uncounted", { name, field: RESULTS[missing].label }) });
     return { code, name, votes: { eligible, voted, valid, party } };
   });
   return { results, unplaced, duplicates };

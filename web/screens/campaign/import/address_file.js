@@ -18,7 +18,8 @@ import { readFeatures, readText } from "./text_files.js";
  * @property {string} flat
  * @property {string[]} place The town, the village, other parts of the address and the postcode. Each can be empty.
  * @property {string} doors The floors and doors as the list writes them, or empty if the file does not say.
- * @property {number[]} point Empty unless the file is GeoJSON.
+ * @property {number[]} point The longitude and latitude, or empty if the file has none.
+ * @property {string[]} row All the cells of its row.
  */
 
 const MAX_MEGABYTES = 100;
@@ -37,7 +38,10 @@ const HEADERS = {
   town: "addr:city, postort, ort, stad, town, city",
   postcode: "addr:postcode, postnummer, postnr, postcode, postal code, eircode, zip",
   village: "addr:place, by, gårdsadressområde, village, townland",
-  other: "addr:hamlet, addr:suburb, addr:district, addr:housename, addr:block, addr:entrance, kommundel, hus, trappa",
+  other: `addr:hamlet, addr:suburb, addr:district, addr:housename, addr:block, addr:entrance, kommun, kommundel, hus,
+    port, trappa, trapphus, våning, district, building, block, entrance, stair, staircase, floor`,
+  longitude: "longitud, longitude, lon, lng",
+  latitude: "latitud, latitude, lat",
   floors: "våningar, floors",
   doors: "dörrar, dörrar per våning, doors, doors per floor",
 };
@@ -46,7 +50,7 @@ const HEADERS = {
 export const ADDRESSES = Object.fromEntries(
   /** @type {(keyof typeof HEADERS)[]} */ (Object.keys(HEADERS)).map((field) => [
     field,
-    { label: t(`columns.${field}`), names: HEADERS[field].split(", "), isRepeatable: field === "other" },
+    { label: t(`columns.${field}`), names: HEADERS[field].split(/,\s+/), isRepeatable: field === "other" },
   ]),
 );
 
@@ -89,6 +93,7 @@ export async function openAddresses(file, remembered) {
 
 /**
  * Returns one line for each home, and counts the house numbers that have no street and the rows that repeat another.
+ * `differing` names the columns that are left out, but in which those rows differ.
  * Raises Invalid if the table has no address within the borders, or too many.
  * @param {Table} table
  * @param {Borders} borders Without any, all addresses count.
@@ -103,7 +108,7 @@ export function listAddresses(table, borders) {
         .replaceAll(";", ",")
         .replace(/[\s"]+/g, " ")
         .trim();
-    return table.features ? addressesOfFeature(text, table.features[index]) : [addressOf(text)];
+    return table.features ? addressesOfFeature(addressOf(text, row), table.features[index]) : [addressOf(text, row)];
   });
   if (!all.some(({ street }) => street)) throw new Invalid({ file: t("addresses.no_tags") });
   const near = table.features && borders.length ? all.filter(isWithin(borders)) : all;
@@ -112,32 +117,56 @@ export function listAddresses(table, borders) {
   const entrances = groupEntrances(inside);
   if (entrances.length > MAX_LINES) throw new Invalid({ file: t("addresses.too_many", { count: entrances.length }) });
   const lines = writeLines(entrances, Boolean(table.features));
-  return { list: lines.join("\n"), streetless: near.length - inside.length, duplicates: inside.length - lines.length };
+  const [streetless, duplicates] = [near.length - inside.length, inside.length - lines.length];
+  const differing = table.columns.filter(({ field }, index) => !field && entrances.some((rows) => differ(rows, index)));
+  return { list: lines.join("\n"), streetless, duplicates, differing: differing.map(({ name }) => name) };
 }
 
 /**
- * @param {(field: string) => string} text Returns a field of one row.
+ * Returns whether two rows that count as one home have different values in a column.
+ * @param {Address[]} entrance
+ * @param {number} index
+ */
+function differ(entrance, index) {
+  const filled = entrance.filter(({ row }) => row[index]);
+  return (
+    new Set(filled.map(({ flat, row }) => `${flat};${row[index]}`)).size > new Set(filled.map(({ flat }) => flat)).size
+  );
+}
+
+/**
+ * @param {(field: string) => string} text Returns a field of the row.
+ * @param {string[]} row
  * @returns {Address}
  */
-function addressOf(text) {
+function addressOf(text, row) {
   // A village without street names numbers its houses under its own name.
   const written = text("street") || text("village");
-  const [, street = written, flat = text("flat")] = FLAT.exec(written) ?? [];
+  const [, street = written, flat = text("flat").replace(/^(lgh\.?|flat) ?(?=\d{4}$)/i, "")] = FLAT.exec(written) ?? [];
   const place = [text("town"), text("street") && text("village"), text("other"), text("postcode")];
   const isUnknown = text("floors") === UNKNOWN;
   const doors = text("floors") || text("doors") ? `${text("floors") || 1}; ${text("doors") || 1}` : "";
-  const number = (text("number") + text("letter")).replace(/ (?!\d)|(?<!\d) /g, "");
-  return { street, number, flat, place, doors: isUnknown ? UNKNOWN : doors, point: [] };
+  // Entrance 1 of number 4 is not number 41.
+  const number = `${text("number")} ${text("letter")}`.replace(/ (?!\d)|(?<!\d) /g, "");
+  const point = ["longitude", "latitude"].map((field) => Number.parseFloat(text(field).replace(",", ".")));
+  return {
+    street,
+    number,
+    flat,
+    place,
+    doors: isUnknown ? UNKNOWN : doors,
+    point: point.every(Number.isFinite) ? point : [],
+    row,
+  };
 }
 
 /**
  * Returns an address for each of a feature's house numbers. A building's address lies at its first corner.
- * @param {(field: string) => string} text
+ * @param {Address} address
  * @param {any} feature
  * @returns {Address[]}
  */
-function addressesOfFeature(text, feature) {
-  const address = addressOf(text);
+function addressesOfFeature(address, feature) {
   let point = feature?.geometry?.coordinates;
   while (Array.isArray(point?.[0])) point = point[0];
   if (!Number.isFinite(point?.[0]) || !Number.isFinite(point[1])) return [];

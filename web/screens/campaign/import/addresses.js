@@ -68,6 +68,8 @@ class Draft {
   streetless = 0;
   /** How many of the file's rows repeated another. */
   duplicates = 0;
+  /** The columns that are left out, but in which those rows differ. @type {string[]} */
+  differing = [];
   isByDoor = false;
   /** The id of the text area that holds the list. */
   listId = "";
@@ -132,13 +134,14 @@ class Draft {
       : t("addresses.file_hint");
     const file = { accept: ".xlsx,.csv,.txt,.tsv,.json,.geojson", isOptional: true, hint: search };
     const count = listed.reduce((sum, { flats }) => sum + flats.length - new Set(flats).size, this.duplicates);
+    const columns = this.differing.join(", ");
     this.listId = f.idOf("list");
     return html`
       ${f.input("name", t("doors.name"), name)}
       ${this.file.view(f, t("addresses.file"), file)}
       ${f.textarea("list", t("addresses.list"), { rows: 7, hint: listHint(), onChange: (list) => this.update({ list }) })}
       ${this.streetless ? html`<p class="ds-alert" data-color="warning">${t("addresses.streetless", { count: this.streetless })}</p>` : nothing}
-      ${count ? html`<p class="ds-alert" data-color="info">${t("columns.duplicates", { count })} ${this.duplicates ? t("addresses.duplicates_hint") : nothing}</p>` : nothing}
+      ${count ? html`<p class="ds-alert" data-color=${columns ? "warning" : "info"}>${t("columns.duplicates", { count })} ${columns && t("addresses.duplicates_hint", { columns })}</p>` : nothing}
       ${this.question(f, listed)}
       ${this.sizeFields(f, listed)}
       <p role="status"><b>${this.preview(listed)}</b></p>`;

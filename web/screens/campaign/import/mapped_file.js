@@ -29,6 +29,7 @@ export class MappedFile {
   /** The officer's own choices, by header. @type {Map<string, string>} */
   #answers = new Map();
   #needsMapping = false;
+  #isOpening = false;
 
   /**
    * @param {string} unit
@@ -49,7 +50,10 @@ export class MappedFile {
    */
   view(f, label, options) {
     const input = f.input("file", label, { ...options, type: "file", onChange: () => this.#open(f) });
-    return html`${input}${this.#table ? this.#columns(f, this.#table) : nothing}`;
+    const waiting = this.#isOpening
+      ? html`<p class="ds-alert" data-color="info" role="status">${t("columns.opening")}</p>`
+      : nothing;
+    return html`${input}${waiting}${this.#table ? this.#columns(f, this.#table) : nothing}`;
   }
 
   /** Returns the content of the file, once it is open. Raises Invalid if it is unusable. */
@@ -90,6 +94,7 @@ export class MappedFile {
     const file = /** @type {HTMLInputElement} */ (document.getElementById(f.idOf("file"))).files?.[0];
     const opening = file ? this.#recall().then((remembered) => this.reader.open(file, remembered)) : null;
     this.#opening = opening;
+    this.#isOpening = Boolean(opening);
     this.#table = null;
     this.#needsMapping = false;
     this.#answers.clear();
@@ -97,6 +102,7 @@ export class MappedFile {
     redraw();
     const table = await opening?.catch(() => null);
     if (!opening || opening !== this.#opening) return;
+    this.#isOpening = false;
     this.#table = table ?? null;
     this.#needsMapping = Boolean(table?.lacksHeader && table.columns.length > 1);
     await this.#check(f);

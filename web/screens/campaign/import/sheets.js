@@ -7,6 +7,8 @@ import { readText } from "./text_files.js";
 /** @typedef {string[][]} Sheet Rows of trimmed cells. */
 
 const MAX_PART_BYTES = 450e6;
+/** The page is drawn, and answers the user, after this many rows. */
+const ROWS_AT_A_TIME = 5000;
 const SHEET = /^xl\/worksheets\/[^/]+\.xml$/;
 const STRINGS = "xl/sharedStrings.xml";
 /** @type {Record<string, string>} */
@@ -16,9 +18,12 @@ const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 /** Matches an XML element, and captures its attributes and its content. @param {string} tag */
 const element = (tag) => new RegExp(`<(?:\\w+:)?${tag}(\\s[^>]*?)?(?:/>|>(.*?)</(?:\\w+:)?${tag}>)`, "gs");
 const [STRING, ROW, CELL, VALUE] = ["si", "row", "c", "[tv]"].map(element);
+/** Nearly every cell is a number, or the number of a shared string. */
+const NUMBER = /^<v>(\d+)<\/v>$/;
 
 /** Returns the text of a cell or a shared string. @param {string} xml */
 const textOf = (xml) =>
+  NUMBER.exec(xml)?.[1] ??
   Array.from(xml.matchAll(VALUE), ([, , text]) => text ?? "")
     .join("")
     .replace(/&(#?)(\w+);/g, (all, sign, name) =>
@@ -48,12 +53,18 @@ async function readWorkbook(file) {
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()), {
     filter: (part) => part.originalSize < MAX_PART_BYTES && (part.name === STRINGS || SHEET.test(part.name)),
   });
-  /** @type {(path: string, pattern: RegExp, read: (xml: string) => any) => any[]} */
-  const readAll = (path, pattern, read) =>
-    Array.from(new TextDecoder().decode(parts[path]).matchAll(pattern), ([, , xml]) => read(xml ?? ""));
-  const strings = readAll(STRINGS, STRING, textOf);
+  /** @type {(path: string, pattern: RegExp, read: (xml: string) => any) => Promise<any[]>} */
+  const readAll = async (path, pattern, read) => {
+    const all = [];
+    for (const [, , xml = ""] of new TextDecoder().decode(parts[path]).matchAll(pattern)) {
+      all.push(read(xml));
+      if (all.length % ROWS_AT_A_TIME === 0) await new Promise((resume) => setTimeout(resume));
+    }
+    return all;
+  };
+  const strings = await readAll(STRINGS, STRING, textOf);
   const paths = Object.keys(parts).filter((path) => SHEET.test(path));
-  return paths.map((path) => readAll(path, ROW, (xml) => readRow(xml, strings)));
+  return Promise.all(paths.map((path) => readAll(path, ROW, (xml) => readRow(xml, strings))));
 }
 
 /**

@@ -264,5 +264,7 @@ def test_officer_records_an_opt_out_given_by_telephone(page: Page, embedded: Sys
     expect(dialog).to_contain_text("Kryssa i minst ett val.")
     check(page)
     dialog.get_by_label("Att bli uppringd").check()
+    dialog.get_by_label("Utskick, inbjudningar").check()
     submit(page, "Notera nej till kontakt", "Medlemmens nej är noterat.")
+    expect(details(page)).to_contain_text(re.compile(r"Nej till mejl\s*Noterat \d"))
     expect(page.get_by_role("main")).to_contain_text("Ring inte")

@@ -10,6 +10,7 @@ from marshmallow.validate import Length
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.clock import TIME_ZONE
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
 from infra.validation.fields import UnitCode, Word
@@ -20,6 +21,7 @@ from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Pro
 from services.membership.joining.prospects.queries import decrypt_prospect
 from services.membership.joining.prospects.schemas import ProspectResponse
 from services.membership.joining.prospects.use_cases import prospect_revision
+from services.membership.member_details.contact_flags import mail_opt_out_times
 from services.membership.member_details.events import DEPARTURE_REASONS, Source
 from services.membership.member_details.member import STATUSES, Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches
@@ -86,6 +88,9 @@ class MemberProfile:
     `leaves_on` is the day of a scheduled departure, and `reason` then says why the member leaves.
     `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
     `membership:personal`. `held_roles`, `mentor` and `recruiter` are limited to the caller's units.
+
+    `mail_opt_out_on` also needs `membership:contacts`. It is the last day on which an officer or a
+    file recorded an opt-out from mail, and says nothing about the member's own choices.
     """
 
     id: UUID
@@ -108,6 +113,7 @@ class MemberProfile:
     recruiter: RelatedMember | None
     reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
     paid_until: date | None
+    mail_opt_out_on: date | None
     to_call: PersonToCall | None
     personal: PersonalResponse | None
 
@@ -132,6 +138,8 @@ def describe_member_profile(
     details = decrypt_member(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
     mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
+    may_see_opt_out = has_contacts and not member.has_code_name
+    opt_out = mail_opt_out_times(view.session, [member.id]).get(member.id)
     held_roles = [
         from_attributes(ProfileRole, each)
         for each in _held_roles(view.session, member.id)
@@ -148,6 +156,9 @@ def describe_member_profile(
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
         reason=(member.reason or member.leaving_reason) if has_contacts else None,
         paid_until=member.paid_until if has_contacts else None,
+        mail_opt_out_on=opt_out.astimezone(TIME_ZONE).date()
+        if opt_out and may_see_opt_out
+        else None,
         to_call=_read_contacts(view, tree, caller, member),
         personal=details if view.whole else None,
     )

@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 import requests
 
+from infra.clock import today
 from services.access.roles.scopes import scopes_of
 from tests.membership.client import PURPOSE, Client, token_of, token_of_role
 from tests.membership.factories.members import Row
@@ -61,6 +62,18 @@ def test_older_routes_show_no_more_than_the_profile(
         ("/call-list?list=fees", "do_not_call"),
     ):
         assert (secret in membership.send("GET", path, None, token).text) == sees
+
+
+def test_profile_shows_recorded_opt_out_only_with_contact_details(membership: Client) -> None:
+    path = f"/members/{membership.post_member()['id']}"
+
+    def shown_to(role: str) -> Any:
+        return membership.get(f"{path}/profile", token_of_role(role), PURPOSE)["mail_opt_out_on"]
+
+    assert membership.post(f"{path}/opt-out", {"calls": True})[0] == 200
+    assert shown_to("welcome_officer") is None
+    assert membership.post(f"{path}/opt-out", {"mail": True})[0] == 200
+    assert (shown_to("welcome_officer"), shown_to("study_organiser")) == (str(today()), None)
 
 
 def test_profile_shows_roles_and_mentor(membership: Client) -> None:

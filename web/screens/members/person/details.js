@@ -76,7 +76,7 @@ function fee({ paid_until: day, status }) {
  * @param {string[]} scopes
  */
 export function detailsCard(member, vocabulary, scopes) {
-  const { mentor, recruiter, personal } = member;
+  const { mentor, recruiter, personal, mail_opt_out_on: optedOut } = member;
   const title = t("person.details");
   const change = textButton(t("person.change"), () => changeDetails(member, vocabulary), title);
   const joined = member.joined_on ? formatDay(member.joined_on) : t("person.unknown_day");
@@ -87,6 +87,7 @@ export function detailsCard(member, vocabulary, scopes) {
       recruiter && html`<a href=${addressOf(`/members/${recruiter.id}`)}>${nameOf(recruiter)}</a>`,
     ],
     ...contactFacts(member.to_call),
+    [t("person.mail_opt_out"), optedOut && t("person.mail_opt_out_recorded", { day: formatDay(optedOut) })],
     ...(personal ? personalFacts(personal) : []),
     [t("calls.fee"), fee(member)],
     vocabulary.fact("interests", member.interests),

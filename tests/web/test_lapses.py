@@ -1,6 +1,8 @@
 """The registrar is told of lapsed memberships, ends them in one action, and undoes that."""
 
-from playwright.sync_api import Page, expect
+import re
+
+from playwright.sync_api import Page, Route, expect
 
 from infra.clock import today
 from tests.access.client import Member
@@ -34,3 +36,17 @@ def test_registrar_ends_lapsed_memberships_and_undoes_it(page: Page, embedded: S
     click(dialog, "Återställ medlemskapen")
     expect(main).to_contain_text("Återställda medlemskap: 2 av 2")
     expect(main).to_contain_text("Mona Malm")
+
+
+def test_bar_of_members_leaves_out_the_lapsed(page: Page, embedded: System) -> None:
+    def with_lapsed(route: Route) -> None:
+        board = route.fetch().json()
+        members = next(goal for goal in board["goals"] if goal["key"] == "members_total")
+        members.update(value=100, target=100, lapsed=25, status="behind")
+        route.fulfill(json=board)
+
+    sign_in(page, embedded)
+    page.route(re.compile(r"/metrics/goals\?"), with_lapsed)
+    page.goto("/goals")
+    bar = page.locator("[data-goal=members_total] .bar > span")
+    expect(bar).to_have_attribute("style", "width: 75%;")

@@ -13,7 +13,7 @@ await loadStyles(new URL("goals.css", import.meta.url));
 
 /** @typedef {Metrics["BoardResponse"]} Board */
 /** @typedef {Metrics["GoalResponse"]} Goal */
-/** @typedef {Pick<Goal, "value" | "target" | "status"> & {expected?: number | null, provisional?: boolean}} Result */
+/** @typedef {Pick<Goal, "value" | "target" | "status"> & {expected?: number | null, provisional?: boolean, kind?: string, lapsed?: number}} Result */
 
 const COLOURS = /** @type {const} */ ({
   met: "success",
@@ -165,10 +165,13 @@ const markOf = ({ expected, target, status }) =>
     ? expected / target
     : undefined;
 
+/** Like the status, the bar treats lapsed members as having left. @param {Result} result */
+const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
+
 /** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
 export const goalBar = (result) =>
   result.target && result.value !== null
-    ? bar(result.value / result.target, { mark: markOf(result), isBehind: isBehind(result) })
+    ? bar(withoutLapsed(result) / result.target, { mark: markOf(result), isBehind: isBehind(result) })
     : nothing;
 
 /**

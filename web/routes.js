@@ -123,6 +123,7 @@ const MEMBERS = {
     },
     {
       path: "/doors/union",
+      isAbsent: !programme.features.trade_unions,
       title: "doors.section.union",
       scope: "membership:union",
       tab: "doors.section.union",

@@ -7,6 +7,7 @@ import click
 from infra import clock, config
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.model import Programme
 from infra.domain.programme.names import fill_names
 from infra.domain.tree import ROOT
 from infra.ids import new_id
@@ -68,9 +69,7 @@ def command(
     client = Client(settings, SCOPES)
     check_not_demo(settings, client, "setup")
     site = check_address(client)
-    role = "the organisation's leader"
-    if "en" in PROGRAMME.languages:
-        role = _named("{party.the}'s {role.leadership}")
+    role = name_leader(PROGRAMME)
     if first and client.get("access", "/sign-in")["has_chair"]:
         _say(f"Somebody is {role} already. If they cannot sign in, run: samtal setup")
         return
@@ -165,6 +164,13 @@ def _choose_branch(client: Client, text: str | None) -> str:
     if text:
         return code_of(text)
     return str(click.prompt(_named("{Branch.one}"), value_proc=code_of, err=True))
+
+
+def name_leader(programme: Programme) -> str:
+    """Return the leader's title in English, or a general one if the programme has no English."""
+    if "en" not in programme.languages:
+        return "the organisation's leader"
+    return fill_names("{party.the}'s {role.leadership}", programme, "en")
 
 
 def _named(text: str) -> str:

@@ -3,21 +3,31 @@
 from functools import cache
 
 from babel import Locale
+from babel.core import get_global
 from phonenumbers import SUPPORTED_REGIONS
 
 from infra.domain.programme.current import PROGRAMME
 
 COUNTRIES = sorted(SUPPORTED_REGIONS)
 HOME_COUNTRY = PROGRAMME.country.code
-EVERYDAY_NAMES = {"uk": "GB", "great britain": "GB", "england": "GB", "usa": "US"}
+EVERYDAY_NAMES = {
+    **dict.fromkeys(("uk", "great britain", "england", "scotland", "skottland", "wales"), "GB"),
+    "deutschland": "DE",
+    "españa": "ES",
+    "holland": "NL",
+    "suomi": "FI",
+}
 
 
 def find_country(text: str) -> str | None:
     """Return the code of the country that `text` names, or None if it names none.
 
-    The text can be a code, or a name in English or in one of the programme's languages.
+    The text can be a code of two or three letters, or a name in English or in one of the
+    programme's languages.
     """
-    code = text.upper()
+    code = text.upper().replace(".", "")
+    if len(code) == 3 and code.isalpha():
+        code = "".join(get_global("territory_aliases").get(code, ()))
     return code if code in SUPPORTED_REGIONS else _codes_by_name().get(text.casefold())
 
 

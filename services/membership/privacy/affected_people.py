@@ -34,7 +34,7 @@ DESCRIPTIONS = {
 }
 """What the reader did, for each kind of entry in the access log."""
 
-DETAILS = ("name", "email", "phone", "street", "postal_code", "city", "language")
+DETAILS = ("name", "email", "phone", "street", "postal_code", "city", "country", "language")
 COLUMNS = ("kind", *DETAILS, "first_read_at", "last_read_at", "what", "purposes")
 CHUNK_SIZE = 2000
 

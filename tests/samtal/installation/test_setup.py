@@ -2,6 +2,7 @@
 
 import subprocess
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -11,7 +12,8 @@ from click.testing import CliRunner
 
 from infra import clock
 from infra.config import SERVICES
-from samtal.installation.setup import command
+from infra.domain.programme.current import PROGRAMME
+from samtal.installation.setup import command, name_leader
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok
 from tests.conftest import System
@@ -150,3 +152,8 @@ def test_first_option_leaves_existing_chair_alone(without_chair: System) -> None
     second = samtal(without_chair, "setup", *chair)
     assert second.stdout == ""
     assert "run: samtal setup" in second.stderr
+
+
+def test_leader_is_never_named_in_two_languages() -> None:
+    assert name_leader(PROGRAMME) == "the party's chair"
+    assert name_leader(replace(PROGRAMME, languages=["sv"])) == "the organisation's leader"

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from datetime import date, timedelta
 from pathlib import Path
+from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
@@ -54,7 +55,8 @@ def test_everybody_whom_the_officer_read_is_listed_once(database: Database, tmp_
         create_member(database, vault, name=name, email=f"{n}@example.se").id
         for n, name in enumerate(("Olle Öst", "Eva Väst", "Bo Alm", "Bo Alm"))
     )
-    dead = create_member(database, vault, name="Di Ek", left_on=date(2024, 6, 1), reason="death").id
+    death: dict[str, Any] = {"left_on": date(2024, 6, 1), "reason": "death"}
+    dead = create_member(database, vault, name="Di Ek", country="DE", **death).id
     prospect, signer = create_prospect(database, vault, name="Cia Lind").id, uuid4()
     with database.transaction() as session:
         hashes = {
@@ -77,7 +79,7 @@ def test_everybody_whom_the_officer_read_is_listed_once(database: Database, tmp_
         "Cia Lind": "prospect",
         "Siv Berg": "signer",
     }
-    assert rows["Siv Berg"]["email"] == "siv@example.se"
+    assert (rows["Siv Berg"]["email"], rows["Di Ek"]["country"]) == ("siv@example.se", "DE")
     assert rows["Bo Alm"]["what"] == f"{DESCRIPTIONS['export']}; {DESCRIPTIONS['search']}"
     assert "have since been erased: 1." in output
     with database.read_only() as session:

@@ -47,3 +47,8 @@ def test_names_lose_direction_characters_but_keep_joiners() -> None:
 def test_arabic_keyboard_finds_persian_name() -> None:
     persian, arabic = "\u06a9\u0631\u06cc\u0645\u06cc", "\u0643\u0631\u064a\u0645\u064a"
     assert matches_name(persian, typed_words(arabic))
+
+
+def test_countries_are_found_as_other_registers_write_them() -> None:
+    texts = ("SWE", "deu", "U.S.A.", "USA", "Suomi", "Nej", "752")
+    assert [find_country(each) for each in texts] == ["SE", "DE", "US", "US", "FI", None, None]

@@ -190,6 +190,8 @@ class ChildResponse(MemberCount):
     """The target that the unit has set for itself."""
     status: Status
     """How the value compares with the target and with what is expected by now."""
+    lapsed: int = 0
+    """Lapsed members whom a number of members includes, or a number of departures still lacks."""
     provisional: bool = False
     """Whether a number of departures can still rise, because of fees that are not renewed."""
 

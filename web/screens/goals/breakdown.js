@@ -52,7 +52,7 @@ function unitTable(goal) {
       },
       {
         label: t("goals.progress"),
-        cell: (row) => goalBar(row),
+        cell: (row) => goalBar({ ...row, kind: goal.kind }),
         sortBy: (row) => row.target && (row.value ?? 0) / row.target,
       },
       { label: t("goals.status"), cell: (row) => statusTag(row) },

@@ -166,6 +166,19 @@ def test_member_abroad_keeps_country_and_postcode(database: Database, vault: Vau
     assert export("abroad.csv", caller=OPERATOR).preview().statuses == ["unchanged"]
 
 
+def test_member_who_moves_home_loses_the_country(
+    database: Database, vault: Vault, export, upload
+) -> None:
+    export("abroad.csv", caller=OPERATOR).preview().apply()
+    at_home = "Medlemsnr;Adress;Postnummer;Postort;Land\n9601;Storgatan 1;45130;Uddevalla;\n"
+
+    upload(at_home, caller=OPERATOR).preview().apply()
+
+    greta = vault.decrypt(members(database, vault)["Greta"].personal)
+    assert (greta["postal_code"], greta.get("country")) == ("451 30", None)
+    assert upload(at_home, caller=OPERATOR).preview().statuses == ["unchanged"]
+
+
 def test_address_at_home_is_unchanged_in_a_second_file(
     database: Database, vault: Vault, upload
 ) -> None:

@@ -21,6 +21,11 @@ const readList = async (content, borders = [], remembered = []) =>
   listAddresses(await openAddresses(new File([content], "file"), remembered), borders);
 const readMap = (features, borders) => readList(JSON.stringify({ features }), borders);
 
+test("a column that numbers the rows is not read as house numbers", async () => {
+  assert.equal((await readList("Nr;Adress\n1;Ågatan 4\n2;Ågatan 6")).list, "Ågatan 4\nÅgatan 6");
+  assert.equal((await readList("Nr;Adress\n1;Ågatan\n2;Ågatan")).list, "Ågatan 1\nÅgatan 2");
+});
+
 test("lines that look like several doors are doubtful", () => {
   const isDoubtful = (line) => readAddresses(line)[0].isDoubtful;
   const several = ["Villavägen 4-10", "Villavägen 4, 6, 8", "Ågatan 4 A–C", "Villavägen"];

@@ -68,6 +68,18 @@ test("a district that has not been counted is refused, but one without the party
   assert.deepEqual(results[1].votes, { eligible: 100, voted: 81, valid: 80, party: 0 });
 });
 
+test("the municipality's total is not read as a district", async () => {
+  const district = (code, name, times) =>
+    [`Valdeltagande;${810 * times}`, `Summa giltiga röster;${800 * times}`, `S;${300 * times}`].map(
+      (figure) => `${code};${name};${figure};${1000 * times}`,
+    );
+  const { results } = await readRows(OURS, ...district("13150102", "Ås", 2), ...district("1315", "Hylte", 3));
+  assert.deepEqual(
+    results.map(({ name }) => name),
+    ["Provby", "Ås"],
+  );
+});
+
 test("a large workbook lets the page be drawn while it is read", async () => {
   const { zipSync, strToU8 } = await import("../../../web/lib/fflate/browser.js");
   const sheet = strToU8("<row><c><v>1</v></c></row>".repeat(20_000));

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
+from infra.domain.country.countries import HOME_COUNTRY
 from infra.errors import describe_errors
 from infra.spreadsheets.cells import restore_unit_code
 from infra.spreadsheets.tables import Row, Table
@@ -163,6 +164,9 @@ class MemberRows:
         for header, seems in self._left_out.items():
             if (text := row.cells[header]) or seems:
                 cells.read_left_out(seems, text, header)
+        # In a file that has countries, a town without one is in the party's own country.
+        if "city" in cells.values and any(field == "country" for _, field in self._plain):
+            cells.values.setdefault("country", HOME_COUNTRY)
         cells.combine()
         return cells
 

@@ -96,5 +96,14 @@ export function readResults(table, branch) {
     if (missing) throw new Invalid({ file: t("districts.uncounted", { name, field: RESULTS[missing].label }) });
     return { code, name, votes: { eligible, voted, valid, party } };
   });
-  return { results, unplaced, duplicates };
+  return { results: results.filter((each) => !isTotal(each, results)), unplaced, duplicates };
 }
+
+/**
+ * Returns whether a row is the sum of all the others, such as a municipality's total below its districts.
+ * @param {{votes: Record<string, number>}} row
+ * @param {{votes: Record<string, number>}[]} rows
+ */
+const isTotal = (row, rows) =>
+  rows.length > 2 &&
+  FIGURES.every((figure) => rows.reduce((sum, { votes }) => sum + votes[figure], 0) === 2 * row.votes[figure]);

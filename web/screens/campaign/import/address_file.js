@@ -77,7 +77,7 @@ export async function openAddresses(file, remembered) {
   }
   const sheets = await readSheets(file);
   const table = findTable(sheets, ADDRESSES, remembered);
-  if (table.columns.some(({ field }) => field)) return table;
+  if (table.columns.some(({ field }) => field)) return withoutRowNumbers(table);
   const rows = sheets[0].filter((row) => row.some(Boolean));
   if (rows[0].length > 1 && !/\d/.test(rows[0].join())) return table;
   // A list without a header has the columns of a pasted list. With only two, the second could be a house number.
@@ -89,6 +89,18 @@ export async function openAddresses(file, remembered) {
     examples: rows.slice(0, 3).map((row) => row[index] ?? ""),
   }));
   return { columns, rows, lacksHeader: true };
+}
+
+/**
+ * Leaves out a column such as "Nr" if it only numbers the rows, and the streets already have their house numbers.
+ * @param {Table} table
+ * @returns {Table}
+ */
+function withoutRowNumbers(table) {
+  const [street, number] = ["street", "number"].map((name) => table.columns.findIndex(({ field }) => field === name));
+  const countsRows = table.rows.every((row, index) => Number(row[number]) === index + 1);
+  if (!countsRows || !table.rows.every((row) => /\d/.test(row[street] ?? ""))) return table;
+  return { ...table, columns: table.columns.map((each, index) => (index === number ? { ...each, field: "" } : each)) };
 }
 
 /**

@@ -99,7 +99,7 @@ def test_total_equals_sum_of_child_units_plus_remainder(system: System) -> None:
     assert sum(c["value"] for c in result["children"]) + result["remainder"]["value"] == total
     assert result["remainder"]["value"] >= 4
     expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
-    expected_fields |= {"carried_from", "provisional"}
+    expected_fields |= {"carried_from", "lapsed", "provisional"}
     assert set(result["children"][0]) == {*expected_fields, "members"}
 
 

@@ -11,6 +11,7 @@ from xlsxwriter import Workbook
 from tests.campaign.areas.test_election_districts import square
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
+from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
 from tests.web.test_doors import click, row_of, start_canvass
 
@@ -97,14 +98,14 @@ def test_results_need_no_mapping_or_one_that_is_remembered(page: Page, embedded:
     page.goto("/doors/districts")
     click(page, "Läs in gränser")
     send_file(page, (files / "borders-2026.geojson").read_bytes())
-    for content, share, needs_mapping in (
-        ((files / "results-2022.xlsx").read_bytes(), "38 %", False),
-        (own, "50 %", True),
-        ((files / "results-2026.xlsx").read_bytes(), "38 %", False),
-        (own, "50 %", False),
+    for open_form, content, share, needs_mapping in (
+        (click, (files / "results-2022.xlsx").read_bytes(), "38 %", False),
+        (choose_more, own, "50 %", True),
+        (choose_more, (files / "results-2026.xlsx").read_bytes(), "38 %", False),
+        (choose_more, own, "50 %", False),
     ):
         expect(page.get_by_role("dialog")).to_have_count(0)
-        click(page, "Läs in valresultat")
+        open_form(page, "Läs in valresultat")
         page.get_by_label("Vilket val?").fill("Valet")
         choose_file(page, "Fil från Valmyndigheten", content)
         if needs_mapping:

@@ -12,9 +12,9 @@ from tests.conftest import System
 from tests.web.conftest import DESK, check, expect_on_board, sign_in, wait_until_loaded
 from tests.web.test_calls import add_member, create, figures
 
-DISTRICT, HOME, NEW_HOME = "halland", "1315", "1381"
+DISTRICT, HOME, NEW_HOME = "halland", "1383", "1381"
 BRANCH = "1860"
-"""Hylte, Laholm and Laxå are branches that no other browser test uses."""
+"""Varberg, Laholm and Laxå are branches that no other browser test uses."""
 
 
 def press(within: Page | Locator, name: str) -> None:

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 IMPORTING = "membership:write membership:personal"
 IMPORT_PARTS = ("", "/table", "/findings", "/rows", "/rejected.csv")
-UNKNOWN_MEMBER = b"Medlemsnr;Betald till\nfinns-inte;2030-12-31\n"
+UNKNOWN_MEMBER = b"Medlemsnr;Betald till\nfinns-inte-1;2030-12-31\n"
 """A file whose only row is rejected, so that importing it changes nothing in the background."""
 
 

@@ -137,6 +137,8 @@ def judge(goal: str, value: int, target: int | None, day: date, *, is_over: bool
         if is_over:
             return "missed"
         is_on_pace = goal in ("recruited", "chats") and (share < 1 or value >= round(share))
+        if is_on_pace and not value:
+            return "too_early"
     return "on_pace" if is_on_pace else "too_early" if days <= 28 else "behind"
 
 

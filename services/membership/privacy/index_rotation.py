@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import ColumnElement, delete, inspect, select, text, true
+from sqlalchemy import ColumnElement, and_, delete, inspect, select, text, true
 from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
@@ -140,10 +140,16 @@ def _rehash_key(
 ) -> None:
     """Delete the rows and insert them again, because a bulk update cannot change a primary key."""
     columns: list[Any] = list(inspect(model).columns)
-    rows = session.execute(select(*columns).where(where)).mappings().all()
-    session.execute(delete(model).where(where))
-    for part in in_chunks(rows, BATCH_SIZE):
-        insert_all(session, model, [{**row, name: _rehash(hasher, row[name])} for row in part])
+    # Work person by person, because a large register's name words do not all fit in memory.
+    person = next(
+        getattr(model, key.name) for key in inspect(model).primary_key if key.name != name
+    )
+    ids = session.scalars(select(person).where(where).distinct()).all()
+    for part in in_chunks(ids, BATCH_SIZE):
+        is_in_part = and_(where, person.in_(part))
+        rows = session.execute(select(*columns).where(is_in_part)).mappings().all()
+        session.execute(delete(model).where(is_in_part))
+        insert_all(session, model, [{**row, name: _rehash(hasher, row[name])} for row in rows])
 
 
 def _renew_finding_ids(session: Session, vault: Vault) -> None:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Annotated
 
-from marshmallow import ValidationError
+from marshmallow import ValidationError, fields
 from sqlalchemy import JSON, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
@@ -57,7 +57,7 @@ class NoticeResponse:
     current_version: int
     published_on: date
     is_reviewed: bool
-    texts: Mapping[str, str]
+    texts: Mapping[str, Annotated[str, fields.String()]]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,6 +7,7 @@ import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts } from "../../../texts/formats.js";
 import { FLAT, MAX_LINES, UNKNOWN } from "./address_list.js";
+import { HEADERS } from "./address_words.js";
 import { readSheets } from "./sheets.js";
 import { cellReader, featureTable, findTable } from "./tables.js";
 import { readFeatures, readText } from "./text_files.js";
@@ -28,23 +29,6 @@ const MAX_METRES_APART = 300;
 const METRES_PER_DEGREE = 111_000;
 /** The values of `building` that mean one door. */
 const HOUSES = ["house", "detached", "semidetached_house", "bungalow"];
-
-/** The headers of OpenStreetMap, OpenAddresses, Lantmäteriet and homemade lists. */
-const HEADERS = {
-  street: "addr:street, gatuadress, adress, adresser, gata, gatunamn, adressområde, street, address, addresses",
-  number: "addr:housenumber, gatunummer, husnummer, adressplats, adressplatsnummer, nummer, nr, house number, number",
-  letter: "littera, bokstav, bokstavstillägg, uppgång, letter",
-  flat: "addr:unit, addr:door, lägenhetsnummer, lägenhet, lgh, lghnr, flat, apartment, unit",
-  town: "addr:city, postort, ort, stad, town, city",
-  postcode: "addr:postcode, postnummer, postnr, postcode, postal code, eircode, zip",
-  village: "addr:place, by, gårdsadressområde, village, townland",
-  other: `addr:hamlet, addr:suburb, addr:district, addr:housename, addr:block, addr:entrance, kommun, kommundel, hus,
-    port, trappa, trapphus, våning, district, building, block, entrance, stair, staircase, floor`,
-  longitude: "longitud, longitude, lon, lng",
-  latitude: "latitud, latitude, lat",
-  floors: "våningar, floors",
-  doors: "dörrar, dörrar per våning, doors, doors per floor",
-};
 
 /** @type {Layout} */
 export const ADDRESSES = Object.fromEntries(

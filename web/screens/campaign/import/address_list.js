@@ -1,9 +1,10 @@
 /** Reads a list of addresses into entrances, and divides them into areas. */
 
-/** @import { Entrance } from "../floors.js" */
 import { Invalid } from "../../../parts/errors.js";
 import { t } from "../../../texts/app/index.js";
 import { countDoors, MAX_DOORS, readEntrance } from "../floors.js";
+/** @import { Entrance } from "../floors.js" */
+import { COUNTED } from "./address_words.js";
 
 /** @typedef {{line: number, entrance: Entrance, isDoubtful: boolean, flats: string[]}} Listed A doubtful line may be several doors. */
 /** @typedef {{doors: number, addresses: number}} Size The most that an area has of doors, or of addresses whose doors are unknown. */
@@ -16,9 +17,6 @@ const HEADER = /^\W*(gatu)?add?ress(er|es)?\W*([;,\t]|$)/i;
 /** A flat's number begins with its floor, where 10 is the entrance's. */
 export const FLAT = /^(.+?),? +(?:lgh\.?|flat) *(\d{4})$/i;
 const ENTRANCE_FLOOR = 10;
-/** An address with its number of doors, such as `Storgatan 6, 12 lgh`. */
-const COUNTED =
-  /^(.*?\d.*?)[, ]+\(?([1-9]\d{0,2}) ?(?:st\.? )?(?:lgh|lägenheter|dörrar|flats|apartments|doors)\.?\)?$/i;
 /** One number, with at most one letter. A range, a list or a whole street is not. */
 const ONE_DOOR = /^\D*\d+(?! ?\p{L}? ?[-–,&+/] ?\p{L}(?!\p{L}))\D*$/u;
 

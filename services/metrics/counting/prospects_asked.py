@@ -28,7 +28,6 @@ class CountedAsk(Base):
     __tablename__ = "counted_ask"
 
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
-    # A rebuild compares rows, and PostgreSQL can compare JSONB but not JSON.
     asks: Mapped[dict[str, int]] = mapped_column(JSON().with_variant(JSONB(), "postgresql"))
 
     def increments(self, amount: int) -> list[Increment]:

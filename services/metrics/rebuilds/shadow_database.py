@@ -6,9 +6,23 @@ On PostgreSQL it is a schema in the same database. On SQLite it is a file in the
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import cast
+from typing import Any, cast
 
-from sqlalchemy import MetaData, Table, and_, delete, insert, inspect, or_, select, text, tuple_
+from sqlalchemy import (
+    JSON,
+    ColumnElement,
+    MetaData,
+    Table,
+    Text,
+    and_,
+    delete,
+    insert,
+    inspect,
+    or_,
+    select,
+    text,
+    tuple_,
+)
 from sqlalchemy.orm import Session
 from sqlalchemy.schema import CreateSchema, DropSchema
 
@@ -63,7 +77,7 @@ class ShadowDatabase:
         rebuilt, current = live.to_metadata(MetaData(), schema=self._name), live.alias("there")
         keys = [column.name for column in live.primary_key]
         same_key = and_(*(current.c[name] == rebuilt.c[name] for name in keys))
-        differs = or_(*(current.c[c.name].is_distinct_from(rebuilt.c[c.name]) for c in live.c))
+        differs = or_(*(_differ(current.c[c.name], rebuilt.c[c.name]) for c in live.c))
         outdated = (
             select(*(current.c[name] for name in keys))
             .select_from(current.outerjoin(rebuilt, same_key))
@@ -110,3 +124,10 @@ def shadow_database(live: Database, number: str) -> Iterator[ShadowDatabase]:
         yield shadow
     finally:
         shadow.drop()
+
+
+def _differ(left: ColumnElement[Any], right: ColumnElement[Any]) -> ColumnElement[bool]:
+    """SQL condition: the values differ. JSON is compared as text, as PostgreSQL requires."""
+    if isinstance(left.type, JSON):
+        return left.cast(Text).is_distinct_from(right.cast(Text))
+    return left.is_distinct_from(right)

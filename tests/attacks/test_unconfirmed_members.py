@@ -115,9 +115,10 @@ def test_confirming_reveals_no_member_elsewhere(
     if is_member_elsewhere:
         given.membership.member(phone=phone)
     member_id = given.membership.unconfirmed_member(unit=BRANCH, phone=phone)
-    assert ok(system.call("POST", "membership", f"/members/{member_id}/confirm", {}))[
-        "confirmed_at"
-    ]
+    waiting = f"/member-list?unit={BRANCH}&member_list=unconfirmed"
+    assert member_id in str(ok(system.call("GET", "membership", waiting)))
+    ok(system.call("POST", "membership", f"/members/{member_id}/confirm", {}))
+    assert member_id not in str(ok(system.call("GET", "membership", waiting)))
     assert member_id not in str(ok(system.call("GET", "membership", f"/duplicates?unit={BRANCH}")))
 
 

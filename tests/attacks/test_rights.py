@@ -260,6 +260,9 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif op.path == "/column-mappings":
             # Membership remembers the columns of the campaign's files for those who import them.
             assert op.scope == "campaign:write"
+        elif op.path == "/lapses":
+            # The preview is part of ending the memberships, so it takes the same right.
+            assert op.scope == "membership:write"
         elif area in SERVICES:
             assert area == op.service, str(op)
             assert right != ("write" if op.method == "GET" else "read"), str(op)

@@ -115,11 +115,12 @@ def test_confirming_reveals_no_member_elsewhere(
     if is_member_elsewhere:
         given.membership.member(phone=phone)
     member_id = given.membership.unconfirmed_member(unit=BRANCH, phone=phone)
-    waiting = f"/member-list?unit={BRANCH}&member_list=unconfirmed"
-    assert member_id in str(ok(system.call("GET", "membership", waiting)))
+    waiting = f"membership GET /member-list?unit={BRANCH}&member_list=unconfirmed"
+    assert member_id in str(ok(send(system, system.token(), waiting)))
     ok(system.call("POST", "membership", f"/members/{member_id}/confirm", {}))
-    assert member_id not in str(ok(system.call("GET", "membership", waiting)))
-    assert member_id not in str(ok(system.call("GET", "membership", f"/duplicates?unit={BRANCH}")))
+    assert member_id not in str(ok(send(system, system.token(), waiting)))
+    duplicates = f"membership GET /duplicates?unit={BRANCH}"
+    assert member_id not in str(ok(send(system, system.token(), duplicates)))
 
 
 @pytest.mark.parametrize(

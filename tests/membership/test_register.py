@@ -466,9 +466,7 @@ class Register(RuleBasedStateMachine):
     def erase(self, data: st.DataObject) -> None:
         person = self.someone(data, "left")
         with self.transaction() as session:
-            assert erase_member(
-                session, self.vault, locked(session, Member, person.id), reaches_all
-            )[1]
+            assert erase_member(session, VAULT, locked(session, Member, person.id), reaches_all)[1]
         person.status = "erased"
 
     @rule(data=st.data())

@@ -17,7 +17,7 @@ READERS = ("addresses", "borders", "results")
 class MappedColumn:
     header: str
     field: Annotated[str | None, Text(high=40)]
-    """The field that the column holds. Null means that the column is left out."""
+    """What the column holds, such as `street` in an address list. Null leaves the column out."""
 
 
 @dataclass(frozen=True, kw_only=True)

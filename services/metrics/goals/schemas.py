@@ -92,12 +92,12 @@ class GoalResponse:
     split: CountsByName
     """The goal's value by category, such as new members by how they were recruited."""
     lapsed: int = 0
-    """Lapsed members whom a number of members includes, or a number of departures still lacks.
+    """How many lapsed members are still in a member count, or not yet in a departure count.
 
     They have not paid within the lapse period. `status` treats them as having left.
     """
     provisional: bool = False
-    """Whether a number of departures can still rise, because of fees that are not renewed."""
+    """Whether a departure count can still rise, because of fees that are not renewed."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -191,9 +191,9 @@ class ChildResponse(MemberCount):
     status: Status
     """How the value compares with the target and with what is expected by now."""
     lapsed: int = 0
-    """Lapsed members whom a number of members includes, or a number of departures still lacks."""
+    """How many lapsed members are still in a member count, or not yet in a departure count."""
     provisional: bool = False
-    """Whether a number of departures can still rise, because of fees that are not renewed."""
+    """Whether a departure count can still rise, because of fees that are not renewed."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -84,10 +84,9 @@ def test_statuses_are_mixed(today: date, key: str) -> None:
 
 
 def test_no_branch_is_behind_on_2_january() -> None:
-    assert set(statuses(NEW_YEAR, "members_recruited", "skane").values()) <= {
-        "on_pace",
-        "too_early",
-    }
+    for unit, status in statuses(NEW_YEAR, "members_recruited", "skane").items():
+        has_recruited = board(NEW_YEAR).value("members_recruited", unit, NEW_YEAR.year)
+        assert status == ("on_pace" if has_recruited else "too_early")
     for key in ("members_recruited", "conversations"):
         target = organisation.party_targets(plan_of(NEW_YEAR), 2027)[key]
         value = board(NEW_YEAR).value(key, "SE", 2027)

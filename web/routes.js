@@ -25,7 +25,7 @@ const OVERVIEW = {
 const GOALS = {
   title: "goals.title",
   icon: "target",
-  rank: 9,
+  rank: 10,
   guide: "leadership",
   keeps: ["year"],
   routes: [
@@ -178,28 +178,6 @@ const MAILINGS = {
       screen: () => import("./screens/mailings/page.js"),
     },
     {
-      path: "/consultations",
-      title: "consultations.title",
-      scope: "membership:organise mail:send",
-      tab: "consultations.title",
-      screen: () => import("./screens/mailings/consultations/page.js"),
-    },
-    {
-      path: "/consultations/inputs",
-      title: "tab.inputs",
-      scope: "membership:organise mail:send",
-      tab: "tab.inputs",
-      screen: () => import("./screens/mailings/consultations/inputs.js"),
-    },
-    {
-      path: "/consultations/panel",
-      title: "panel.title",
-      scope: "membership:organise",
-      isPartyWide: true,
-      tab: "tab.panel",
-      screen: () => import("./screens/mailings/consultations/panel.js"),
-    },
-    {
       path: "/mailings/new",
       title: "mailings.new",
       scope: "mail:send",
@@ -217,18 +195,50 @@ const MAILINGS = {
       scope: "membership:letters",
       screen: () => import("./screens/mailings/letters.js"),
     },
+  ],
+};
+
+/** @type {Place} */
+const CONSULTATIONS = {
+  title: "consultations.title",
+  icon: "megaphone",
+  rank: 8,
+  guide: "campaigns",
+  routes: [
+    {
+      path: "/consultations",
+      title: "consultations.title",
+      scope: "membership:organise mail:send",
+      tab: "consultations.title",
+      screen: () => import("./screens/consultations/page.js"),
+    },
+    {
+      path: "/consultations/inputs",
+      title: "tab.inputs",
+      scope: "membership:organise mail:send",
+      tab: "tab.inputs",
+      screen: () => import("./screens/consultations/inputs.js"),
+    },
+    {
+      path: "/consultations/panel",
+      title: "panel.title",
+      scope: "membership:organise",
+      isPartyWide: true,
+      tab: "tab.panel",
+      screen: () => import("./screens/consultations/panel.js"),
+    },
     {
       path: "/consultations/panel/{id}",
       title: "panel.title",
       scope: "membership:organise",
       isPartyWide: true,
-      screen: () => import("./screens/mailings/consultations/wave.js"),
+      screen: () => import("./screens/consultations/wave.js"),
     },
     {
       path: "/consultations/{id}",
       title: "consultations.title",
       scope: "membership:organise mail:send",
-      screen: () => import("./screens/mailings/consultations/consultation.js"),
+      screen: () => import("./screens/consultations/consultation.js"),
     },
   ],
 };
@@ -437,7 +447,7 @@ const CAMPAIGN = {
 const BOARD = {
   title: "place.board",
   icon: "network",
-  rank: 8,
+  rank: 9,
   guide: "leadership",
   routes: [
     {
@@ -498,7 +508,7 @@ const BOARD = {
 };
 
 /** The menu has this order. */
-export const PLACES = [OVERVIEW, GOALS, CALLS, MEMBERS, MAILINGS, CALENDAR, TRAINING, CAMPAIGN, BOARD];
+export const PLACES = [OVERVIEW, GOALS, CALLS, MEMBERS, MAILINGS, CONSULTATIONS, CALENDAR, TRAINING, CAMPAIGN, BOARD];
 
 /** @type {Route[]} */
 const OUTSIDE_PLACES = [

@@ -232,7 +232,7 @@ def sign_in_and_lose_role(officer: Page, chair: Page, system: System) -> None:
     click(officer, "Logga ut")
     click(officer, "Logga in med nyckel")
     menu = officer.get_by_role("navigation", name="Meny").get_by_role("link")
-    entries = ["Översikt", "Mål", "Medlemmar", "Utskick", "Kalender", "Kampanj"]
+    entries = ["Översikt", "Mål", "Medlemmar", "Utskick", "Rådslag", "Kalender", "Kampanj"]
     expect(menu).to_have_text(entries)
 
     chair.reload()

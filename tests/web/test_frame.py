@@ -163,18 +163,18 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     page.goto("/")
     bar = page.get_by_role("navigation", name="Genvägar").get_by_role("link")
     expect(bar).to_contain_text(["Översikt", "Att ringa", "Medlemmar", "Kalender"])
-    open_place(page, "Utskick")
-    tabs = page.get_by_role("navigation", name="Utskick").get_by_role("link")
-    expect(tabs).to_have_text(["Mejl och brev", "Rådslag", "Förslag"])
+    open_place(page, "Rådslag")
+    tabs = page.get_by_role("navigation", name="Rådslag").get_by_role("link")
+    expect(tabs).to_have_text([re.compile("Rådslag"), re.compile("Förslag")])
 
     page.set_viewport_size(DESK)
     menu = page.get_by_role("navigation", name="Meny")
-    expect(menu.get_by_role("link")).to_have_count(9)
+    expect(menu.get_by_role("link")).to_have_count(10)
     open_tab(page, "Förslag")
     page.wait_for_url("/consultations/inputs")
-    expect(menu.locator("[aria-current]")).to_have_text("Utskick")
+    expect(menu.locator("[aria-current]")).to_contain_text("Rådslag")
     page.get_by_role("link", name="Hjälp", exact=True).click()
-    expect(page.locator("h1")).to_have_text("Sekreterare")
+    expect(page.locator("h1")).to_have_text("Verksamhetsansvarig")
 
 
 def test_role_with_one_later_tab_gets_its_name(page: Page, embedded: System) -> None:

@@ -10,8 +10,8 @@ test("no route hides another", () => {
   for (const route of ROUTES) assert.equal(findRoute(ROUTES, route.path.replace(/\{\w+\}/g, ID)).route, route);
 });
 
-test("nine places have one to four tabs each", () => {
-  assert.equal(PLACES.length, 9);
+test("ten places have one to four tabs each", () => {
+  assert.equal(PLACES.length, 10);
   for (const { title, routes } of PLACES) {
     const tabs = routes.filter((route) => route.tab);
     assert.ok(tabs.length >= 1 && tabs.length <= 4, title);

@@ -1,5 +1,5 @@
-import { tag } from "../../../parts/layout.js";
-import { t } from "../../../texts/app/index.js";
+import { tag } from "../../parts/layout.js";
+import { t } from "../../texts/app/index.js";
 
 const COLOURS = /** @type {const} */ ({ planned: "neutral", open: "info", closed: "success", withdrawn: "warning" });
 

@@ -1,17 +1,17 @@
 /** The member panel's waves, and the form that plans one. */
 
-/** @import { Screen } from "../../../types.js" */
-import { get, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
-import { addressOf } from "../../../parts/address.js";
-import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
-import { button, card, empty, page } from "../../../parts/layout.js";
-import { loadPages, part } from "../../../parts/loading.js";
-import { leaveFor } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
-import { t } from "../../../texts/app/index.js";
-import { addDays, capitalise, formatDate, formatDay, formatNumber, today } from "../../../texts/formats.js";
+/** @import { Screen } from "../../types.js" */
+import { get, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { addressOf } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { button, card, empty, page } from "../../parts/layout.js";
+import { loadPages, part } from "../../parts/loading.js";
+import { leaveFor } from "../../parts/notice.js";
+import { Table } from "../../parts/table.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, capitalise, formatDate, formatDay, formatNumber, today } from "../../texts/formats.js";
 import { statusTag } from "./status.js";
 
 /** @typedef {Membership["WaveResponse"]} Wave */
@@ -67,5 +67,5 @@ export default function panel() {
   const actions = button(t("panel.new"), plan, { variant: "primary", icon: "plus" });
   const content = () => html`<p class="soft">${t("panel.about")}</p>
     ${part(list, ({ items, more }) => table.view(items, { more }))}`;
-  return () => page({ title: t("mailings.title"), tabTitle: t("panel.title"), actions }, card({}, content()));
+  return () => page({ title: t("consultations.title"), tabTitle: t("panel.title"), actions }, card({}, content()));
 }

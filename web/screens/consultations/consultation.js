@@ -1,19 +1,19 @@
 /** One consultation: its turnout while it is open, and then its result. */
 
-/** @import { Content, Screen, Unit } from "../../../types.js" */
-import { download, get, post } from "../../../api/client.js";
-import { ApiError } from "../../../api/requests.js";
-import { getUnit } from "../../../api/session.js";
-import { addressOf } from "../../../parts/address.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { bar, button, card, facts, page } from "../../../parts/layout.js";
-import { load, part, reloadAll } from "../../../parts/loading.js";
-import { act, askAndAct } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
-import { formatMoment, nameOfUnit, resultBars } from "../../../subjects/consultations/views.js";
-import { t } from "../../../texts/app/index.js";
-import { compareTexts, formatNumber, formatShare } from "../../../texts/formats.js";
+/** @import { Content, Screen, Unit } from "../../types.js" */
+import { download, get, post } from "../../api/client.js";
+import { ApiError } from "../../api/requests.js";
+import { getUnit } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { bar, button, card, facts, page } from "../../parts/layout.js";
+import { load, part, reloadAll } from "../../parts/loading.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { Table } from "../../parts/table.js";
+import { formatMoment, nameOfUnit, resultBars } from "../../subjects/consultations/views.js";
+import { t } from "../../texts/app/index.js";
+import { compareTexts, formatNumber, formatShare } from "../../texts/formats.js";
 import { statusTag } from "./status.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
@@ -152,7 +152,7 @@ const shareOrDash = (share) => (share === null ? "–" : formatShare(share));
 
 /** @param {Consultation} consultation */
 function unitTable({ options, results }) {
-  /** @type {import("../../../parts/table.js").Column<Child>[]} */
+  /** @type {import("../../parts/table.js").Column<Child>[]} */
   const counts = options.map((label, index) => {
     const shareOf = (/** @type {Child} */ { counts: all, answers }) =>
       typeof all[index] === "number" && answers ? all[index] / answers : null;

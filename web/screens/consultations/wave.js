@@ -1,20 +1,20 @@
 /** One wave of the member panel: draw its sample, follow the answers, and read the result. */
 
-/** @import { Screen, Unit } from "../../../types.js" */
+/** @import { Screen, Unit } from "../../types.js" */
 /** @import { Wave } from "./panel.js" */
-import { get, post } from "../../../api/client.js";
-import { addressOf } from "../../../parts/address.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { bar, button, card, facts, page } from "../../../parts/layout.js";
-import { load, part } from "../../../parts/loading.js";
-import { askAndAct } from "../../../parts/notice.js";
-import { nameOfUnit } from "../../../subjects/consultations/views.js";
-import { describeChange, formatValue, goalAddress } from "../../../subjects/goals/goal_card.js";
-import { poll } from "../../../subjects/goals/live_board.js";
-import { t } from "../../../texts/app/index.js";
-import { formatDay, formatNumber, formatShare } from "../../../texts/formats.js";
-import { programme } from "../../../texts/programme.js";
+import { get, post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { bar, button, card, facts, page } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { askAndAct } from "../../parts/notice.js";
+import { nameOfUnit } from "../../subjects/consultations/views.js";
+import { describeChange, formatValue, goalAddress } from "../../subjects/goals/goal_card.js";
+import { poll } from "../../subjects/goals/live_board.js";
+import { t } from "../../texts/app/index.js";
+import { formatDay, formatNumber, formatShare } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
 import { statusOf } from "./panel.js";
 import { statusTag } from "./status.js";
 

@@ -1,23 +1,23 @@
 /** The questions that a unit's members are asked, and the form for a new one. */
 
-/** @import { Screen, Unit } from "../../../types.js" */
-/** @import { Fields, Values } from "../../../parts/fields.js" */
-import { get, post } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
-import { PARTY } from "../../../api/session.js";
-import { addressOf } from "../../../parts/address.js";
-import { Invalid } from "../../../parts/errors.js";
-import { openForm } from "../../../parts/form.js";
-import { html, nothing } from "../../../parts/html.js";
-import { button, card, empty, page } from "../../../parts/layout.js";
-import { loadPages, part } from "../../../parts/loading.js";
-import { listMenu } from "../../../parts/menus.js";
-import { leaveFor } from "../../../parts/notice.js";
-import { Table } from "../../../parts/table.js";
-import { unitName } from "../../../parts/unit_name.js";
-import { nameOfUnit } from "../../../subjects/consultations/views.js";
-import { t } from "../../../texts/app/index.js";
-import { addDays, formatDay, instantOf, today } from "../../../texts/formats.js";
+/** @import { Screen, Unit } from "../../types.js" */
+/** @import { Fields, Values } from "../../parts/fields.js" */
+import { get, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { PARTY } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { Invalid } from "../../parts/errors.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, page } from "../../parts/layout.js";
+import { loadPages, part } from "../../parts/loading.js";
+import { listMenu } from "../../parts/menus.js";
+import { leaveFor } from "../../parts/notice.js";
+import { Table } from "../../parts/table.js";
+import { unitName } from "../../parts/unit_name.js";
+import { nameOfUnit } from "../../subjects/consultations/views.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, formatDay, instantOf, today } from "../../texts/formats.js";
 import { statusTag } from "./status.js";
 
 const MAX_OPTIONS = 10;
@@ -100,6 +100,6 @@ export default function consultations({ unit, query }) {
   });
   const actions = button(askLabel(unit), () => ask(unit), { variant: "primary", icon: "plus" });
   const content = () => part(list, ({ items, more }) => table.view(items, { more }));
-  const heading = { title: t("mailings.title"), tabTitle: t("consultations.title"), actions };
+  const heading = { title: t("consultations.title"), actions };
   return () => page(heading, html`${local === undefined ? nothing : chooseList(local)}${card({}, content())}`);
 }

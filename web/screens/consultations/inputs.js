@@ -1,21 +1,21 @@
 /** Policy inputs: a unit shows them to its members, answers them, or passes them upwards and sees the answer. */
 
-/** @import { Screen, Unit } from "../../../types.js" */
-/** @import { Input } from "../../../subjects/consultations/views.js" */
-import { get, getAll, post, put, remove } from "../../../api/client.js";
-import { newId } from "../../../api/requests.js";
-import { getUnit } from "../../../api/session.js";
-import { addressOf } from "../../../parts/address.js";
-import { openDialog } from "../../../parts/dialog.js";
-import { Form, openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
-import { button, card, empty, page } from "../../../parts/layout.js";
-import { load, loadOnce, loadPages, part } from "../../../parts/loading.js";
-import { listMenu, moreMenu } from "../../../parts/menus.js";
-import { act, askAndAct } from "../../../parts/notice.js";
-import { audienceOf, inputFields, inputList, nameOfUnit } from "../../../subjects/consultations/views.js";
-import { t } from "../../../texts/app/index.js";
-import { formatDay, today } from "../../../texts/formats.js";
+/** @import { Screen, Unit } from "../../types.js" */
+/** @import { Input } from "../../subjects/consultations/views.js" */
+import { get, getAll, post, put, remove } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { getUnit } from "../../api/session.js";
+import { addressOf } from "../../parts/address.js";
+import { openDialog } from "../../parts/dialog.js";
+import { Form, openForm } from "../../parts/form.js";
+import { html } from "../../parts/html.js";
+import { button, card, empty, page } from "../../parts/layout.js";
+import { load, loadOnce, loadPages, part } from "../../parts/loading.js";
+import { listMenu, moreMenu } from "../../parts/menus.js";
+import { act, askAndAct } from "../../parts/notice.js";
+import { audienceOf, inputFields, inputList, nameOfUnit } from "../../subjects/consultations/views.js";
+import { t } from "../../texts/app/index.js";
+import { formatDay, today } from "../../texts/formats.js";
 
 /** @typedef {{value: string, label: string}[]} Units */
 
@@ -181,7 +181,7 @@ export default function inputs({ unit, query }) {
   }));
   return () =>
     page(
-      { title: t("mailings.title"), tabTitle: t("tab.inputs"), actions },
+      { title: t("consultations.title"), tabTitle: t("tab.inputs"), actions },
       html`<div class="toolbar">${listMenu(t("frame.list"), lists)}</div>${card({}, part(units, content))}`,
     );
 }

@@ -25,7 +25,7 @@ export function logoImage() {
   if (organisation?.logo) return html`<img class="logo" alt="" src=${organisation.logo}>`;
   const colour = organisation?.colour ?? "#0d6b7a";
   return html`<svg class="logo" viewBox="-6 -6 36 36" aria-hidden="true">
-    <rect x="-6" y="-6" width="36" height="36" rx="9" fill=${colour} />
+    <path d="M-6 12a18 18 0 1 1 18 18H-1a5 5 0 0 1-5-5z" fill=${colour} />
     <path fill="none" stroke=${textColourOn(colour)} stroke-width="2" stroke-linejoin="round"
       d="M16 10a2 2 0 0 1-2 2H6l-4 3V4a2 2 0 0 1 2-2h10a2 2 0 0 1 2 2z
         M20 9a2 2 0 0 1 2 2v11l-4-3h-8a2 2 0 0 1-2-2v-1" />

@@ -2,6 +2,7 @@
 
 import { get } from "../api/client.js";
 import { IS_DEMO, openUnits, PARTY, rememberRole, signOut } from "../api/session.js";
+import { face } from "../parts/cover.js";
 import { openDialog } from "../parts/dialog.js";
 import { html, nothing } from "../parts/html.js";
 import { icon } from "../parts/icon.js";
@@ -62,7 +63,7 @@ export function accountMenu(session) {
   const locked = session.roles.filter((each) => !each.is_open).length;
   const person = () => html`
     <a class="entry person" href="/me" aria-current=${/^\/me(\/|$)/.test(location.pathname) ? "page" : nothing}>
-      ${icon("circle-user")}
+      ${me?.value?.name ? face(me.value.name) : icon("circle-user")}
       <span><b>${me?.value?.name ?? t("me.title")}</b><small>${roleNames(rolesIn(session, session.unit.code))}</small>
         ${locked ? html`<small>${t("locked.count", { count: locked })}</small>` : nothing}</span>
     </a>`;

@@ -17,6 +17,9 @@ export function setPlace(current) {
   place = current;
 }
 
+/** Returns the tabs of the current place, if it has several. */
+export const placeTabs = () => place.tabs?.();
+
 /** @param {string} guide */
 const helpLink = (guide) =>
   html`<a class="ds-button help" data-variant="tertiary" href=${addressOf("/guides", { guide })}>${icon("circle-help")}<span>${t("frame.help")}</span></a>`;
@@ -37,7 +40,7 @@ export function page({ title, tabTitle = title, subtitle, back, actions, more = 
       ${actions ? html`<div class="buttons">${actions}</div>` : nothing}
       ${moreMenu(more)}
     </div>
-    ${back ? nothing : place.tabs?.()}
+    ${back ? nothing : placeTabs()}
     ${content}`;
 }
 
@@ -88,9 +91,11 @@ export function button(label, action, look = {}) {
 
 /**
  * @param {Content} text
- * @param {"neutral" | "info" | "success" | "warning" | "danger"} colour
+ * @param {"neutral" | "info" | "success" | "warning" | "violet" | "danger"} colour
+ * @param {IconName} [name]
  */
-export const tag = (text, colour = "neutral") => html`<span class="ds-tag" data-color=${colour}>${text}</span>`;
+export const tag = (text, colour = "neutral", name) =>
+  html`<span class="ds-tag" data-color=${colour}>${name ? icon(name) : nothing}${text}</span>`;
 
 /**
  * A number that opens exactly the rows that it counted. A test compares it with the `total` at its address.
@@ -133,7 +138,7 @@ export const facts = (pairs) => html`
   </dl>`;
 
 /**
- * A short list, such as what is coming. `lead` is an `icon` or a `dateBadge`.
+ * A short list, such as what is coming. `lead` is an `icon`, a `dateBadge`, a `coverTile` or a `face`.
  * @param {{lead?: Content, title: Content, about?: Content, end?: Content}[]} entries
  */
 export const rows = (entries) => html`
@@ -168,6 +173,20 @@ export const bar = (share, { mark, isBehind } = {}) => html`
     <span .style=${`width: ${Math.max(0, Math.min(share, 1)) * 100}%`}></span>
     ${mark === undefined ? nothing : html`<i .style=${`left: ${Math.min(mark, 1) * 100}%`}></i>`}
   </span>`;
+
+/**
+ * A large count above a bar that shows how much of the target it is. `text` follows the count, as in "412 of 500".
+ * @param {number} count
+ * @param {number} target
+ * @param {{text: Content, note?: Content}} words
+ */
+export const progress = (count, target, { text, note }) => html`
+  <div>
+    <p class="progress-figures">
+      <span class="figure-large">${formatNumber(count)}</span> <b>${text}</b> <span class="soft">${note}</span>
+    </p>
+    ${bar(target ? count / target : 0)}
+  </div>`;
 
 /**
  * Numbers with bars on one scale.

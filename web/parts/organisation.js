@@ -6,8 +6,8 @@ import { t } from "../texts/common/index.js";
 import { html } from "./html.js";
 import { icon } from "./icon.js";
 
-/** `place` is the branch that a public page is about. @type {{name: string | null, logo: string | null, place?: string | undefined}} */
-export const organisation = { name: null, logo: null };
+/** `place` is the branch that a public page is about. @type {{name: string | null, logo: string | null, colour: string, place?: string | undefined}} */
+export const organisation = { name: null, logo: null, colour: "#0d6b7a" };
 
 export async function loadOrganisation() {
   // A page is usable without its brand.
@@ -17,7 +17,7 @@ export async function loadOrganisation() {
 
 /** @param {Access["OrganisationResponse"]} settings */
 export function applyOrganisation({ name, logo, colour }) {
-  Object.assign(organisation, { name, logo });
+  Object.assign(organisation, { name, logo, colour });
   applyColour(colour);
   document.querySelector("link[rel=icon]")?.setAttribute("href", logo ?? "/web/frame/icon.svg");
 }

@@ -38,7 +38,7 @@ const COLOURS = /** @type {const} */ ({
   passkey: "success",
   invited: "info",
   waiting: "neutral",
-  no_address: "danger",
+  no_address: "warning",
   shared: "warning",
   uninvited: "warning",
 });

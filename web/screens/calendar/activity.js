@@ -33,10 +33,10 @@ const COLOURS = /** @type {const} */ ({
   upcoming: "info",
   unreported: "warning",
   held: "success",
-  cancelled: "danger",
+  cancelled: "violet",
 });
 
-const ANSWER_COLOURS = /** @type {const} */ ({ asked: "info", accepted: "success", declined: "danger" });
+const ANSWER_COLOURS = /** @type {const} */ ({ asked: "info", accepted: "success", declined: "violet" });
 
 /** @type {Screen} */
 export default function activityPage({ path, session }) {

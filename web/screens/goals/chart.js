@@ -23,8 +23,8 @@ const LOOKS = {
   whole: { colour: "--ink", borderWidth: 3 },
   first: { colour: "--good", borderWidth: 2 },
   second: { colour: "--behind", borderWidth: 2, borderDash: [8, 3] },
-  third: { colour: "--third", borderWidth: 2, borderDash: [2, 2] },
-  fourth: { colour: "--fourth", borderWidth: 2, borderDash: [8, 3, 2, 3] },
+  third: { colour: "--violet", borderWidth: 2, borderDash: [2, 2] },
+  fourth: { colour: "--blue", borderWidth: 2, borderDash: [8, 3, 2, 3] },
   fifth: { colour: "--soft", borderWidth: 2, borderDash: [4, 5] },
 };
 

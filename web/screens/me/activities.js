@@ -107,7 +107,7 @@ async function cancel(activity, signupId) {
 
 /** @param {Activity} activity */
 function statusOf({ is_cancelled, is_leader, signup, waiting_position }) {
-  if (is_cancelled) return tag(t("own_activities.called_off"), "danger");
+  if (is_cancelled) return tag(t("own_activities.called_off"), "violet");
   if (is_leader) return tag(t("own_activities.leading"), "success");
   if (waiting_position) return tag(t("own_activities.waiting", { position: waiting_position }), "warning");
   return signup ? tag(t("own_activities.signed_up"), "success") : null;

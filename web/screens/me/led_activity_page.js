@@ -74,7 +74,7 @@ function stepDown(activity) {
 
 /** @param {Activity} activity */
 function statusOf({ status, leader_answer }) {
-  if (status === "cancelled") return tag(t("own_activities.called_off"), "danger");
+  if (status === "cancelled") return tag(t("own_activities.called_off"), "violet");
   return status === "held" ? tag(t("activities.status.held"), "success") : t(`leading.status.${leader_answer}`);
 }
 

@@ -25,6 +25,7 @@ const FILES = [
   "/web/lib/idb/index.js",
   "/web/lib/lean-qr/nano.mjs",
   "/web/lib/lit-html/lit-html.js",
+  "/web/parts/theme.css",
   "/web/canvass/base.css",
   "/web/frame/icon.png",
   "/web/frame/icon.svg",

@@ -19,7 +19,7 @@ const COLOURS = /** @type {const} */ ({
   met: "success",
   on_pace: "success",
   behind: "warning",
-  missed: "danger",
+  missed: "warning",
   no_target: "neutral",
   no_baseline: "neutral",
   nothing: "neutral",

@@ -47,8 +47,8 @@ export function reasons(need, kind) {
     ? t("units.vacancies", { count: need.vacancies.length })
     : vacancy && t("units.vacancy", { role: roleInSentence(vacancy) });
   const tags = [
-    need.lacks_chair && tag(t("units.vacancy", { role: roleInSentence(FIRST_LEADER) }), "danger"),
-    need.silent && tag(t("units.silent"), "danger"),
+    need.lacks_chair && tag(t("units.vacancy", { role: roleInSentence(FIRST_LEADER) }), "warning"),
+    need.silent && tag(t("units.silent"), "warning"),
     vacancies && tag(vacancies, "warning"),
     changeOf(need) < 0 && tag(t("units.shrinking"), "warning"),
   ].filter(Boolean);

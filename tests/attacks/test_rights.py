@@ -23,6 +23,7 @@ OPEN = {
     "/docs",
     "/docs/{name}",
     "/web/{name}",
+    "/covers/{name}",
     "/activities/open",
     "/branches",
     "/organisation",

@@ -21,7 +21,7 @@ REASONS = {
         "mail GET /me/calendar.ics",
         "campaign GET /units/{}/calendar.ics",
     ],
-    "The browser loads the application from it.": ["access GET /web/{}"],
+    "The browser loads the application from it.": ["access GET /web/{}", "access GET /covers/{}"],
     "The single sign-on provider redirects to it.": ["access GET /sign-in/callback"],
     "Other systems get their tokens there.": ["access POST /oauth/token"],
     "A mail program follows `List-Unsubscribe`.": ["mail GET /unsubscribe"],

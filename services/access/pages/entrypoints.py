@@ -1,5 +1,6 @@
 from operator import attrgetter
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.api.results import as_json
@@ -8,11 +9,11 @@ from infra.database import upsert_all
 from infra.database.paging import Page
 from infra.domain.correspondence.party import Party, PartyRequest
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, Unavailable
+from infra.errors import Forbidden, NotFound, Unavailable
 from infra.http import Raw, route
 from infra.rpc.internal import internal
 from infra.service import Service
-from services.access.pages import files, status, unit_search
+from services.access.pages import covers, files, status, unit_search
 from services.access.pages.branding import (
     DEFAULT_COLOUR,
     DEFAULT_NAME,
@@ -35,6 +36,22 @@ class PageEntrypoints(Service):
     def page_file(self, name: str) -> Raw:
         """A file of the web application."""
         return files.find_file(name, is_demo=self.settings.plays_demo)
+
+    @route("GET", "/covers/<path:name>", None, polled=True)
+    def get_cover(self, name: str) -> Raw:
+        """A generated cover, as an SVG for a page or as a PNG for a link preview."""
+        match = covers.FILE_NAME.fullmatch(name)
+        if match is None or match["icon"] not in covers.read_icons():
+            raise NotFound("There is no such cover.")
+        icon, variant = match["icon"], int(match["variant"])
+        if match["layout"]:
+            svg = covers.draw_svg(f"#{match['colour']}", icon, match["layout"], variant)
+            return Raw.tagged(svg.encode(), "image/svg+xml", covers.HEADERS, compress=True)
+        # A PNG is costly to draw, so it has the party's colour, whichever colour the URL names.
+        with self.database.read_only() as session:
+            colour = session.scalar(select(Organisation.colour)) or DEFAULT_COLOUR
+        png = covers.draw_preview(colour, covers.ground_of(icon, variant), variant)
+        return Raw.tagged(png, "image/png", covers.HEADERS)
 
     @route("GET", "/branches", None)
     def list_branches(self, tree: Tree) -> Page[Branch]:

@@ -277,5 +277,6 @@ EXAMPLES = {
         lambda _: {"role": "volunteer", "unit": "1293"}, replay="differs"
     ),
     "access GET /unit-tree/{code}": Example(path={"code": lambda given: given.district}),
+    "access GET /covers/{name}": Example(path={"name": lambda _: "b5122e/users/tile-0.svg"}),
     "access GET /web/{name}": Example(path={"name": lambda _: "routes.js"}),
 }

@@ -1,0 +1,194 @@
+"""Generated covers: speech bubbles in the party's colour, for anything that has no picture.
+
+A cover is a list of polygons. Pages get it as SVG, and link previews as PNG, because chat apps do
+not accept SVG. There are only 18 different previews, which are kept in memory, so a visitor cannot
+keep the service busy with drawing.
+"""
+
+import math
+import re
+import tomllib
+from collections.abc import Iterator, Sequence
+from functools import cache, lru_cache
+from io import BytesIO
+from pathlib import Path
+from random import Random
+from typing import NamedTuple
+
+from PIL import Image, ImageDraw
+
+from services.access.pages.tints import derive_tints
+
+Point = complex
+"""A point as x + yj, so that a multiplication both scales and turns a shape."""
+Circle = tuple[float, float, float]
+"""The x and y of a bubble's centre, and its radius."""
+
+
+class Layout(NamedTuple):
+    """The positions of a cover's bubbles, from `covers.toml`. The `front` bubble holds the icon.
+
+    `anchor` is the part that survives cropping, as in SVG's `preserveAspectRatio`.
+    """
+
+    width: int
+    height: int
+    bold: Sequence[Circle]
+    faint: Sequence[Circle] = ()
+    front: Circle | None = None
+    anchor: str = "xMidYMid"
+
+
+LAYOUTS = {
+    name: Layout(**values)
+    for name, values in tomllib.loads(Path(__file__).with_suffix(".toml").read_text()).items()
+}
+PREVIEW = LAYOUTS.pop("preview")
+PREVIEW_SIZE = (PREVIEW.width, PREVIEW.height)
+
+VARIANTS = 6
+GROUNDS = {
+    "brand": ("light", "deep", "bright"),
+    "deep": ("bright", "light", "brand"),
+    "light": ("pale", "bright", "brand"),
+}
+"""The tints of the bubbles, for each tint of the background."""
+
+ICON_OF_KIND = {
+    "unit": "users",
+    "meeting": "messages-square",
+    "canvass": "door-open",
+    "course": "graduation-cap",
+    "petition": "pen-line",
+    "consultation": "megaphone",
+    "thanks": "heart",
+}
+GROUND_OF_ICON = {"users": "brand", "pen-line": "deep", "heart": "deep"}
+"""Units and petitions always have the same background. For other covers, the variant decides."""
+
+FILE_NAME = re.compile(
+    r"(?P<colour>[0-9a-f]{6})/(?P<icon>[a-z0-9-]+)/"
+    rf"(?:(?P<layout>{'|'.join(LAYOUTS)})|preview)-(?P<variant>[0-{VARIANTS - 1}])"
+    r"\.(?(layout)svg|png)"
+)
+HEADERS = {"Cache-Control": "max-age=86400", "Content-Security-Policy": "default-src 'none'"}
+ICONS_FILE = Path(__file__).resolve().parents[3] / "web/lib/lucide/icons.js"
+
+
+def _arc(centre: Point, radius: float, start: int, end: int, step: int = 6) -> list[Point]:
+    """Return points on a circle, clockwise from `start` to `end` degrees, where 0 is east."""
+    angles = map(math.radians, range(start, end + 1, step))
+    return [centre + radius * complex(math.cos(each), math.sin(each)) for each in angles]
+
+
+def _stroke(start: Point, end: Point, radius: float) -> list[Point]:
+    return _arc(start, radius, 90, 270, 20) + _arc(end, radius, 270, 450, 20)
+
+
+TAIL = [-0.62 + 1.02j, -0.86 + 1.07j, -1.12 + 1.08j, -0.97 + 0.9j, -0.89 + 0.7j]
+ROUND = _arc(0, 1, 150, 474) + TAIL
+SQUARE = [
+    *_arc(-0.62 + 0.3j, 0.5, 90, 180, 10),
+    *_arc(-0.62 - 0.3j, 0.5, 180, 270, 10),
+    *_arc(0.62 - 0.3j, 0.5, 270, 360, 10),
+    *_arc(0.62 + 0.3j, 0.5, 0, 90, 10),
+    -0.05 + 0.8j,
+    -0.62 + 1.28j,
+]
+DOTS = [_stroke(x, x, 0.12) for x in (-0.42, 0, 0.42)]
+LINES = [_stroke(-0.48 - 0.2j, 0.48 - 0.2j, 0.075), _stroke(-0.48 + 0.2j, 0.1 + 0.2j, 0.075)]
+
+
+def cover_url(colour: str, kind: str, layout: str, seed: str) -> str:
+    """Return the path of an SVG cover. The same `seed`, such as an id, gives the same pattern."""
+    return f"/covers/{colour[1:]}/{ICON_OF_KIND[kind]}/{layout}-{_variant_of(seed)}.svg"
+
+
+def preview_url(colour: str, kind: str, seed: str) -> str:
+    """Return the path of a PNG cover for a link preview."""
+    return f"/covers/{colour[1:]}/{ICON_OF_KIND[kind]}/preview-{_variant_of(seed)}.png"
+
+
+def cover_svg(colour: str, kind: str, layout: str, seed: str) -> str:
+    """Return the markup of the cover at `cover_url`, for a page that includes it."""
+    return draw_svg(colour, ICON_OF_KIND[kind], layout, _variant_of(seed))
+
+
+def _variant_of(seed: str) -> int:
+    # `web/parts/cover_url.js` does the same.
+    return sum(map(ord, seed)) % VARIANTS
+
+
+def ground_of(icon: str, variant: int) -> str:
+    return GROUND_OF_ICON.get(icon, [*GROUNDS][variant % len(GROUNDS)])
+
+
+@cache
+def read_icons() -> dict[str, str]:
+    """Return the shapes of the application's icons by name, as SVG elements on a 24 by 24 grid."""
+    source = ICONS_FILE.read_text().replace('\\"', '"')
+    return dict(re.findall(r'"([\w-]+)": "<svg[^>]*>(.*)</svg>"', source))
+
+
+def _polygons(layout: Layout, ground: str, variant: int) -> Iterator[tuple[list[Point], str]]:
+    """Yield each polygon with its tint, from back to front."""
+    dice = Random(variant)
+    first = dice.randrange(3)
+    has_room = layout.width > LAYOUTS["tile"].width
+    bubbles: list[tuple[Circle, str, list[list[Point]]]]
+    bubbles = [(circle, f"on_{ground}", []) for circle in layout.faint]
+    for number, circle in enumerate(layout.bold):
+        marks = (DOTS, LINES, [])[number % 3] if has_room else []
+        bubbles.append((circle, GROUNDS[ground][(first + number) % 3], marks))
+    for (x, y, radius), tint, marks in bubbles:
+        centre = complex(x, y) + radius * complex(dice.uniform(-0.1, 0.1), dice.uniform(-0.1, 0.1))
+        tilted = radius * complex(1, dice.uniform(-0.16, 0.16))
+        outline, side = dice.choice([ROUND, SQUARE]), dice.choice([1, -1])
+        yield [centre + tilted * complex(side * each.real, each.imag) for each in outline], tint
+        for mark in marks:
+            yield [centre + tilted * each for each in mark], ground
+    if layout.front:
+        (x, y, radius), (fill, ink) = layout.front, _front_tints(ground)
+        yield [complex(x, y) + radius * each for each in ROUND], fill
+        # Pillow cannot draw the SVG icons, so a preview has dots instead.
+        for dot in DOTS if layout is PREVIEW else ():
+            yield [complex(x, y) + radius * each for each in dot], ink
+
+
+def _front_tints(ground: str) -> tuple[str, str]:
+    """Return the tints of the front bubble and of its icon."""
+    return ("deep", "pale") if ground == "light" else ("pale", "deep")
+
+
+@lru_cache(maxsize=512)
+def draw_svg(colour: str, icon: str, layout_name: str, variant: int) -> str:
+    """Draw a cover that fills a box of any shape, cropping itself as needed."""
+    layout, tints, ground = LAYOUTS[layout_name], derive_tints(colour), ground_of(icon, variant)
+    drawing = f'<rect width="100%" height="100%" fill="{tints[ground]}"/>'
+    for points, tint in _polygons(layout, ground, variant):
+        pairs = " ".join(f"{each.real:.1f},{each.imag:.1f}" for each in points)
+        drawing += f'<polygon points="{pairs}" fill="{tints[tint]}"/>'
+    if layout.front:
+        x, y, radius = layout.front
+        drawing += (
+            f'<g transform="translate({x} {y}) scale({radius / 21:.2f}) translate(-12 -12)" '
+            f'fill="none" stroke="{tints[_front_tints(ground)[1]]}" stroke-width="2" '
+            f'stroke-linecap="round" stroke-linejoin="round">{read_icons()[icon]}</g>'
+        )
+    return (
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {layout.width} {layout.height}" '
+        f'preserveAspectRatio="{layout.anchor} slice" aria-hidden="true">{drawing}</svg>'
+    )
+
+
+@lru_cache(maxsize=VARIANTS * len(GROUNDS))
+def draw_preview(colour: str, ground: str, variant: int) -> bytes:
+    """Draw a cover as a PNG for a link preview."""
+    tints = derive_tints(colour)
+    # Pillow does not smooth edges, so the cover is drawn at twice its size and then reduced.
+    image = Image.new("RGB", (2 * PREVIEW.width, 2 * PREVIEW.height), tints[ground])
+    canvas, png = ImageDraw.Draw(image), BytesIO()
+    for points, tint in _polygons(PREVIEW, ground, variant):
+        canvas.polygon([(2 * each.real, 2 * each.imag) for each in points], tints[tint])
+    image.reduce(2).save(png, "PNG")
+    return png.getvalue()

@@ -40,6 +40,9 @@ class RetentionPeriods:
     declined_applications: timedelta = timedelta(days=7)
     signatures: timedelta = timedelta(days=90)
     """A signer's details, counted from the petition's last day."""
+    pictures: timedelta = timedelta(days=365)
+    """The picture of a petition or an activity, counted from its last day. A unit's picture is kept
+    until it is removed or the unit closes."""
     calls: timedelta = timedelta(days=_CHOSEN.calls_days)
     """Who called a member or a prospect, and what a member said about paying or leaving. The day,
     and whether the person answered, stay for the statistics. The period also applies to an

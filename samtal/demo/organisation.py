@@ -53,7 +53,14 @@ def units(plan: Plan) -> Iterator[Fact]:
         steps.append(Request("membership", "/units", {**body, "on": "1952-01-01"}))
     yield Fact(
         plan.started_on,
-        [*steps, _name_party, _set_fee, _review_notice, partial(_set_contact_addresses, plan)],
+        [
+            *steps,
+            _name_party,
+            _set_fee,
+            _review_notice,
+            partial(_set_contact_addresses, plan),
+            partial(_show_members, plan),
+        ],
     )
 
 
@@ -68,6 +75,12 @@ def _set_contact_addresses(plan: Plan, client: Client) -> None:
         path = f"/units/{code}/contact-address"
         if client.get("membership", path)["unit"] != code:
             client.put("membership", path, {"email": email})
+
+
+def _show_members(plan: Plan, client: Client) -> None:
+    path = f"/units/{plan.demo.code}/public-page"
+    if not client.get("membership", path)["shows_members"]:
+        client.put("membership", path, {"shows_members": True})
 
 
 def _set_fee(client: Client) -> None:

@@ -1,6 +1,7 @@
 from infra.service.unit_handlers import UnitHandlers
 from services.campaign.activities.entrypoints import ActivityEntrypoints
 from services.campaign.activities.led_activities.entrypoints import LeaderEntrypoints
+from services.campaign.activities.pictures.entrypoints import PictureEntrypoints
 from services.campaign.annual_plans.entrypoints import AnnualPlanEntrypoints
 from services.campaign.areas.entrypoints import AreaEntrypoints
 from services.campaign.campaigns.entrypoints import CampaignEntrypoints
@@ -18,6 +19,7 @@ class CampaignService(
     ConversationEntrypoints,
     DoorKnockingEntrypoints,
     ActivityEntrypoints,
+    PictureEntrypoints,
     LeaderEntrypoints,
     MemberEntrypoints,
     ProposalEntrypoints,

@@ -22,6 +22,11 @@ REASONS = {
         "campaign GET /units/{}/calendar.ics",
     ],
     "The browser loads the application from it.": ["access GET /web/{}", "access GET /covers/{}"],
+    "A response has the picture's URL.": [
+        "campaign GET /activities/{}/picture/{}",
+        "membership GET /petitions/{}/picture/{}",
+        "membership GET /units/{}/picture/{}",
+    ],
     "The single sign-on provider redirects to it.": ["access GET /sign-in/callback"],
     "Other systems get their tokens there.": ["access POST /oauth/token"],
     "A mail program follows `List-Unsubscribe`.": ["mail GET /unsubscribe"],

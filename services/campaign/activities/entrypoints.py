@@ -155,13 +155,15 @@ class ActivityEntrypoints(Service):
         """List upcoming public activities of a unit, its ancestors, descendants and siblings."""
         tree.check_known(query.unit)
         page = queries.list_open_activities(session, tree, query)
-        items = []
-        for activity in page.items:
-            organiser = None
-            if not tree.within(activity.unit, query.unit):
-                organiser = from_attributes(schemas.Organiser, tree.check_known(activity.unit))
-            items.append(from_attributes(schemas.OpenActivity, activity, organiser=organiser))
-        return Page(items, page.next)
+        return Page(queries.describe_open(session, tree, page.items, query.unit), page.next)
+
+    @route("GET", "/activities/open/<uuid:activity_id>", None)
+    def get_open_activity(
+        self, session: Session, tree: Tree, activity_id: UUID
+    ) -> schemas.OpenActivity:
+        """Show a public activity, also if it is over or cancelled."""
+        activity = queries.get_public_activity(session, activity_id)
+        return queries.describe_open(session, tree, [activity])[0]
 
     @route("GET", "/activities.csv", "campaign:calendar", public=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:

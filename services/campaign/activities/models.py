@@ -8,6 +8,7 @@ from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.domain.date_checks import check_not_future
+from infra.domain.pictures import Owner
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.model import ActivityKind as ProgrammeKind
 from infra.errors import Conflict, invalid
@@ -95,6 +96,16 @@ class Activity(Replayable):
     def rules(self) -> ProgrammeKind:
         """The programme's rules for this kind of activity, or the default rules if it has none."""
         return PROGRAMME.activity_kinds.get(self.kind, PLAIN_KIND)
+
+    @property
+    def is_public(self) -> bool:
+        """Whether anybody may see the activity. Cancelling one as a mistake removes it."""
+        return self.open and self.cancel_reason != "mistake"
+
+    @property
+    def picture_owner(self) -> Owner:
+        """The owner of the activity's picture, which all dates of a series share."""
+        return Owner("activity", self.series_id or self.id, f"/campaign/activities/{self.id}")
 
     @property
     def has_leader(self) -> bool:

@@ -1,6 +1,6 @@
 """Finds and lists activities, and counts them by stage, such as upcoming or held."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -12,12 +12,17 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within, matches
+from infra.domain.pictures import find_pictures
 from infra.domain.tree import Tree
+from infra.errors import NotFound
+from infra.validation.schema import from_attributes
 from services.campaign.activities.boards import is_seen_from
 from services.campaign.activities.models import Activity
 from services.campaign.activities.schemas import (
     ActivitiesQuery,
     OpenActivitiesQuery,
+    OpenActivity,
+    Organiser,
     OrganiserQuery,
 )
 from services.campaign.known_members import lock_merges
@@ -113,6 +118,28 @@ def list_open_activities(
         Activity.ends_at > clock.now(),
     )
     return page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
+
+
+def get_public_activity(session: Session, activity_id: UUID) -> Activity:
+    """Return a public activity. Raises the same NotFound for unknown and non-public ones."""
+    activity = session.get(Activity, activity_id)
+    if activity is None or not activity.is_public:
+        raise NotFound("There is no such activity.")
+    return activity
+
+
+def describe_open(
+    session: Session, tree: Tree, activities: Sequence[Activity], unit: str | None = None
+) -> list[OpenActivity]:
+    """Return the public details of activities. Those within `unit` do not name their organiser."""
+    pictures = find_pictures(session, (each.picture_owner for each in activities))
+    items = []
+    for each in activities:
+        organiser, picture = None, pictures.get(each.picture_owner)
+        if unit is None or not tree.within(each.unit, unit):
+            organiser = from_attributes(Organiser, tree.check_known(each.unit))
+        items.append(from_attributes(OpenActivity, each, organiser=organiser, picture=picture))
+    return items
 
 
 def export_rows(

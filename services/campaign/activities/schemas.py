@@ -6,6 +6,7 @@ from uuid import UUID
 from marshmallow import validate
 from marshmallow.validate import Length
 
+from infra.domain.pictures import PublicPicture
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
 from infra.ids import new_id
@@ -190,6 +191,9 @@ class OpenActivity:
     mode: Annotated[str, Word(*MODES)]
     place: str | None
     series_id: UUID | None
+    series_every: str | None
+    status: Annotated[str, Word(*STATUSES)]
+    picture: PublicPicture | None
     starts_at: datetime
     ends_at: datetime
     all_day: bool

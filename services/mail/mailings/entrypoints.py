@@ -14,6 +14,7 @@ from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.events.event import Event
+from infra.formats.markdown import format_text
 from infra.http import Created, route
 from infra.rpc.internal import internal
 from infra.service import subscribe
@@ -23,7 +24,6 @@ from services.mail.mailings import audiences, missed, news, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending.smtp import mailbox_path
-from services.mail.texts.formatting import format_text
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
 

@@ -11,9 +11,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.tree import Tree
+from infra.formats.markdown import format_text
 from infra.validation.schema import from_attributes
 from services.mail.messages.models import Message
-from services.mail.texts.formatting import format_text
 
 MAX_MAILINGS = 5
 FILTERS = ("role", "interest", "competence", "member_ids")

@@ -18,11 +18,11 @@ from infra.config import Config
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.texts import ADDRESSES, CATALOGUES
 from infra.formats import ical
+from infra.formats.markdown import Formatted, format_text
 from infra.turns import give_way
 from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content
-from services.mail.texts.formatting import Formatted, format_text
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording, render
 

@@ -6,15 +6,19 @@ from infra import clock
 from infra.database import Database
 from infra.database.paging import Page
 from infra.domain.organisation.units import Unit
+from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture, describe_picture
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from infra.events import outbox
 from infra.events.event import Event
-from infra.http import Created, route
+from infra.http import Created, Raw, route
 from infra.service import subscribe
 from infra.service.job import job
+from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
 from services.membership.dependencies import EntrypointsBase
+from services.membership.joining import public_pages
+from services.membership.joining.public_pages import PageSettingsRequest, PublicPage, picture_owner
 from services.membership.member_details.privacy_notice import publish_notice
 from services.membership.member_details.vault import Vault
 from services.membership.organisation import activity_counts, commitments, support, units
@@ -129,6 +133,39 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Set or remove a unit's public e-mail address. Replies to the unit's mail go there."""
         set_contact_address(session, tree, vault, get_unit(session, code).code, body.email)
         return find_contact_address(session, tree, vault, code)
+
+    @route("GET", "/units/<code>/public-page", None)
+    def get_public_page(self, session: Session, tree: Tree, code: str) -> PublicPage:
+        """Read the picture, rounded number of members and open petitions of an open unit."""
+        return public_pages.describe_page(session, tree, code)
+
+    @route("PUT", "/units/<code>/public-page", "membership:appoint")
+    def set_public_page(
+        self, session: Session, tree: Tree, code: str, body: PageSettingsRequest
+    ) -> PublicPage:
+        """Choose whether a branch's public page shows its number of members, rounded down."""
+        public_pages.set_page(session, tree, get_unit(session, code).code, body)
+        return public_pages.describe_page(session, tree, code)
+
+    @route("GET", "/units/<code>/picture", None)
+    def get_unit_picture(self, session: Session, tree: Tree, code: str) -> PictureResponse:
+        """Read the URLs and the alternative text of an open unit's picture."""
+        return describe_picture(session, picture_owner(tree, code))
+
+    @route("PUT", "/units/<code>/picture", "membership:appoint", max_body=MAX_PICTURE_BODY)
+    def set_unit_picture(self, tree: Tree, code: str, body: PictureRequest) -> PictureResponse:
+        """Upload or replace the picture of an open unit. Anybody can see it."""
+        return upload_picture(self.database, picture_owner(tree, code), body)
+
+    @route("DELETE", "/units/<code>/picture", "membership:appoint")
+    def delete_unit_picture(self, session: Session, tree: Tree, code: str) -> PictureResponse:
+        """Remove a unit's picture, if it has one."""
+        return delete_picture(session, picture_owner(tree, code))
+
+    @route("GET", "/units/<code>/picture/<name>", None, polled=True)
+    def get_unit_picture_file(self, session: Session, tree: Tree, code: str, name: str) -> Raw:
+        """An open unit's picture as a JPEG."""
+        return serve_picture(session, picture_owner(tree, code), name)
 
     @route("GET", "/commitments", "membership:read")
     def list_commitments(
@@ -266,6 +303,12 @@ class OrganisationEntrypoints(EntrypointsBase):
     @subscribe("metrics.target_broken_down.v1")
     def count_breakdowns(self, session: Session, events: list[Event[BreakdownData]]) -> None:
         activity_counts.count_facts(session, activity_counts.breakdown_facts(events))
+
+    @job(3600)
+    def delete_expired_pictures(self) -> bool:
+        with self.database.transaction() as session:
+            public_pages.delete_expired_pictures(session, self.unit_tree(session))
+        return False
 
     @job(1)
     def publish_commitments(self) -> bool:

@@ -12,7 +12,16 @@ import pytest
 
 from infra.config import SERVICES
 from tests.contract.api import Api, Operation
-from tests.contract.given import access, campaign, mail, membership, metrics, petitions, training
+from tests.contract.given import (
+    access,
+    campaign,
+    mail,
+    membership,
+    metrics,
+    petitions,
+    pictures,
+    training,
+)
 from tests.contract.given.base import Example, PathValues
 from tests.contract.given.values import EARLIER, Body
 
@@ -27,6 +36,7 @@ EXAMPLES: dict[str, Example] = {
     **membership.EXAMPLES,
     **metrics.EXAMPLES,
     **petitions.EXAMPLES,
+    **pictures.EXAMPLES,
     **training.EXAMPLES,
 }
 

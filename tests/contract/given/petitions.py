@@ -57,7 +57,11 @@ def closed_petition(given: Given) -> str:
     return str(given.membership.write("POST", path, {})["id"])
 
 
-IN_PATHS: PathValues = {"petition_id": petition, "signature_id": _signature}
+IN_PATHS: PathValues = {
+    "petition_id": petition,
+    "signature_id": _signature,
+    "update_id": lambda _: uuid4(),
+}
 
 EXAMPLES = {
     "membership POST /petitions": Example(_petition, conflict={"title": "Ett annat krav"}),
@@ -70,6 +74,10 @@ EXAMPLES = {
         path={"petition_id": closed_petition},
         conflict={"outcome": "Bussen dras in."},
     ),
+    "membership PUT /petitions/{petition_id}/updates/{update_id}": Example(
+        lambda _: {"text": "Regionen har svarat."}, replay="harmless"
+    ),
+    "membership DELETE /petitions/{petition_id}/updates/{update_id}": Example(replay="harmless"),
     "membership GET /petitions/{petition_id}/signatures": Example(
         path={"petition_id": lambda given: sign(given)["petition_id"]},
         extra_scope="membership:names",

@@ -30,6 +30,7 @@ import { endRole, inviteAgain } from "./changes.js";
 import { commitmentsCard } from "./commitments.js";
 import { contactCard } from "./contact.js";
 import { endMenu } from "./held_roles.js";
+import { publicPageCards } from "./public_page.js";
 
 /** @typedef {Resource<Map<string, Access["Holder"]>>} States */
 
@@ -53,6 +54,7 @@ export default function officers({ session, unit, query }) {
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
   const contact = contactCard(unit.code);
+  const publicPage = publicPageCards(unit);
   const commitments = commitmentsCard(unit.code);
   const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((each) => query.get("first") === each);
   const columns = holderColumns(session, states);
@@ -90,6 +92,7 @@ export default function officers({ session, unit, query }) {
         )}
         ${commitments()}
         ${isContactFirst ? nothing : contact()}
+        ${publicPage()}
         ${areChairsFirst ? nothing : below()}`,
     );
 }

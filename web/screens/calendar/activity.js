@@ -24,6 +24,7 @@ import { reportAttendance } from "./attendance.js";
 import { inviteMembers } from "./invite.js";
 import { cancelActivity, evaluate, removeReport, restoreActivity } from "./outcomes.js";
 import { readParticipants } from "./people.js";
+import { activityPicture } from "./picture.js";
 import { signupsCard } from "./signups.js";
 import { materialOf } from "./templates/material.js";
 
@@ -44,7 +45,12 @@ export default function activityPage({ path, session }) {
   const summary = load(() => get("/campaign/activities/{activity_id}/summary", { path: { activity_id: id } }));
   const canChange = session.scopes.includes("campaign:activities");
   const canInvite = session.scopes.includes("mail:send");
-  const context = { ...loadRelated(id, canInvite), canChange, canInvite };
+  const context = {
+    ...loadRelated(id, canInvite),
+    canChange,
+    canInvite,
+    picture: canChange ? activityPicture(id) : null,
+  };
   return () => {
     const activity = summary.value;
     const content = part(summary, (loaded) => cards(loaded, context));
@@ -136,7 +142,7 @@ function actionsOf(activity, { canInvite, invitations }) {
   };
 }
 
-/** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean, canInvite: boolean}} Context */
+/** @typedef {ReturnType<typeof loadRelated> & {canChange: boolean, canInvite: boolean, picture: (() => Content) | null}} Context */
 
 /**
  * @param {Activity} activity
@@ -161,7 +167,7 @@ function cards(activity, context) {
           [detailsCard(activity, context), signups, template],
           [isUpcoming && activity.open ? shareCard(activity) : nothing, series],
         ];
-  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}</div></div>`;
+  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${context.picture?.()}</div></div>`;
 }
 
 /**

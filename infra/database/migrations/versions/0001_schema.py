@@ -121,6 +121,15 @@ def upgrade() -> None:
         sa.Column("successor", sa.String(64)),
     )
     op.create_index("ix_unit_parent", "unit", ["parent"])
+    op.create_table(
+        "picture",
+        sa.Column("kind", sa.String(20), primary_key=True),
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("alt", sa.String(200), nullable=False),
+        sa.Column("version", sa.String(16), nullable=False),
+        sa.Column("large", sa.LargeBinary, nullable=False),
+        sa.Column("small", sa.LargeBinary, nullable=False),
+    )
 
 
 def _create_partitions() -> int | None:

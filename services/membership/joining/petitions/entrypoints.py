@@ -8,10 +8,12 @@ from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
 from infra.domain.correspondence.recipients import SignerLetters, SignersRequest
 from infra.domain.mailed_codes import wrong_code
+from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
 from infra.domain.tree import ROOT, Tree
-from infra.http import Created, route
+from infra.http import Created, Raw, route
 from infra.rpc.internal import internal
 from infra.service.job import job
+from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
 from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.petitions import schemas, signers, signing, use_cases
@@ -27,6 +29,8 @@ ORGANISE = "membership:organise"
 
 MAX_BODY = 2000
 
+UPDATE_URL = "/petitions/<uuid:petition_id>/updates/<uuid:update_id>"
+
 
 class PetitionEntrypoints(EntrypointsBase):
     @route("POST", "/petitions", ORGANISE)
@@ -35,7 +39,7 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> Created[PetitionResponse]:
         """Start a petition. Its public page opens at once, for at most a year."""
         petition, is_new = use_cases.create_petition(session, tree, body)
-        return Created(describe_petition(tree, petition), is_new)
+        return Created(describe_petition(session, tree, petition), is_new)
 
     @route("GET", "/petitions", ORGANISE)
     def list_petitions(
@@ -44,12 +48,12 @@ class PetitionEntrypoints(EntrypointsBase):
         """List the petitions of a unit and its descendants, by closing date, latest first."""
         own = select(Petition).where(is_within(Petition.unit, tree, query.unit))
         petitions = page(session, own, (Petition.last_day, Petition.id), query)
-        return Page([describe_petition(tree, each) for each in petitions.items], petitions.next)
+        return Page(use_cases.describe_petitions(session, tree, petitions.items), petitions.next)
 
     @route("GET", "/petitions/<uuid:petition_id>", None, checks_itself=("petition_id",))
     def get_petition(self, session: Session, tree: Tree, petition_id: UUID) -> PetitionResponse:
         """Get a petition and its number of signatures, without the signers' names."""
-        return describe_petition(tree, get_row(session, Petition, petition_id))
+        return describe_petition(session, tree, get_row(session, Petition, petition_id))
 
     @route("GET", "/me/petitions", "me")
     def list_my_petitions(self, session: Session, tree: Tree) -> schemas.OpenPetitions:
@@ -67,7 +71,7 @@ class PetitionEntrypoints(EntrypointsBase):
         number of signatures collected on paper) can be changed.
         """
         use_cases.change_petition(session, tree, petition, body)
-        return describe_petition(tree, petition)
+        return describe_petition(session, tree, petition)
 
     @route("POST", "/petitions/<uuid:petition_id>/close", ORGANISE)
     def close_petition(
@@ -75,7 +79,7 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> PetitionResponse:
         """Close a petition before its last day has passed. This is final."""
         use_cases.close_petition(petition)
-        return describe_petition(tree, petition)
+        return describe_petition(session, tree, petition)
 
     @route("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE)
     def write_petition_outcome(
@@ -83,7 +87,52 @@ class PetitionEntrypoints(EntrypointsBase):
     ) -> PetitionResponse:
         """Publish a closed petition's outcome and mail it to the signers. It cannot be changed."""
         use_cases.write_outcome(session, tree, petition, body.outcome)
-        return describe_petition(tree, petition)
+        return describe_petition(session, tree, petition)
+
+    @route("PUT", UPDATE_URL, ORGANISE, checks_itself=("update_id",))
+    def write_petition_update(
+        self,
+        session: Session,
+        tree: Tree,
+        petition: Petition,
+        update_id: UUID,
+        body: schemas.PetitionUpdateRequest,
+    ) -> PetitionResponse:
+        """Publish a dated update on a petition's page, under an id that the caller chooses."""
+        use_cases.write_update(petition, update_id, body.text)
+        return describe_petition(session, tree, petition)
+
+    @route("DELETE", UPDATE_URL, ORGANISE, checks_itself=("update_id",))
+    def delete_petition_update(
+        self, session: Session, tree: Tree, petition: Petition, update_id: UUID
+    ) -> PetitionResponse:
+        """Remove an update from a petition's page, if it exists."""
+        use_cases.delete_update(petition, update_id)
+        return describe_petition(session, tree, petition)
+
+    @route(
+        "PUT",
+        "/petitions/<uuid:petition_id>/picture",
+        ORGANISE,
+        max_body=MAX_PICTURE_BODY,
+        writes=False,
+    )
+    def set_petition_picture(
+        self, tree: Tree, petition: Petition, body: PictureRequest
+    ) -> PictureResponse:
+        """Upload or replace the picture of an open petition."""
+        petition.check_open(tree)
+        return upload_picture(self.database, petition.picture_owner, body)
+
+    @route("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE)
+    def delete_petition_picture(self, session: Session, petition: Petition) -> PictureResponse:
+        """Remove a petition's picture, if it has one."""
+        return delete_picture(session, petition.picture_owner)
+
+    @route("GET", "/petitions/<uuid:petition_id>/picture/<name>", None, polled=True)
+    def get_petition_picture_file(self, session: Session, petition_id: UUID, name: str) -> Raw:
+        """A petition's picture as a JPEG."""
+        return serve_picture(session, get_row(session, Petition, petition_id).picture_owner, name)
 
     @route("GET", "/petitions/<uuid:petition_id>/signatures", ORGANISE)
     def list_signatures(

@@ -3,12 +3,13 @@ from datetime import date
 from typing import Annotated, NotRequired, TypedDict
 from uuid import UUID
 
-from sqlalchemy import LargeBinary, String, Text
+from sqlalchemy import JSON, LargeBinary, String, Text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
 from infra.database.idempotent_create import Replayable
 from infra.domain.mailed_codes import MailedCode
+from infra.domain.pictures import Owner
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict
@@ -18,12 +19,20 @@ from services.membership.events import MembershipFact
 MAX_PAPER = 1_000_000
 
 
+class StoredUpdate(TypedDict):
+    """A dated note on a petition's public page. `written_on` has the form YYYY-MM-DD."""
+
+    id: str
+    written_on: str
+    text: str
+
+
 class Petition(Replayable):
     """A public demand to a `recipient`, which people can sign. Rewording it increases `revision`.
 
     `online` and `paper` are the numbers of confirmed online signatures and of paper signatures. For
     goals, paper signatures are credited to the day `paper_on` and the unit `paper_unit`. These two
-    never change, so that a corrected number replaces the original.
+    never change, so that a corrected number replaces the original. `updates` has the newest first.
     """
 
     __tablename__ = "petition"
@@ -42,6 +51,11 @@ class Petition(Replayable):
     paper_on: Mapped[date | None]
     paper_unit: Mapped[str | None] = mapped_column(String(64))
     outcome: Mapped[str | None] = mapped_column(Text)
+    updates: Mapped[list[StoredUpdate]] = mapped_column(JSON)
+
+    @property
+    def picture_owner(self) -> Owner:
+        return Owner("petition", self.id, f"/membership/petitions/{self.id}")
 
     @property
     def names_until(self) -> date:

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import TypedCode
+from infra.domain.pictures import PublicPicture
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, NoticeVersion, Text, UnitCode
 from infra.validation.schema import UNSET
@@ -14,6 +15,7 @@ from services.membership.joining.petitions.models import MAX_PAPER
 from services.membership.member_details.formats import PastedEmail
 
 LongText = Annotated[str, Text(high=5000)]
+UpdateText = Annotated[str, Text(high=2000)]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,6 +47,20 @@ class OutcomeRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class PetitionUpdateRequest:
+    text: UpdateText
+
+
+@dataclass(frozen=True, kw_only=True)
+class PetitionUpdate:
+    """A dated note on a petition's public page. It is not part of the wording that people sign."""
+
+    id: UUID
+    written_on: date
+    text: UpdateText
+
+
+@dataclass(frozen=True, kw_only=True)
 class PetitionResponse:
     """A petition's public details. The signers' details are deleted after `names_until`."""
 
@@ -62,6 +78,8 @@ class PetitionResponse:
     online: int
     paper: int
     outcome: LongText | None
+    updates: list[PetitionUpdate]
+    picture: PublicPicture | None
 
 
 @dataclass(frozen=True, kw_only=True)

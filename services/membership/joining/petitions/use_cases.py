@@ -1,33 +1,41 @@
 """Creates, changes and closes petitions. The caller must lock a petition before changing it."""
 
+from collections.abc import Sequence
 from datetime import date, timedelta
+from uuid import UUID
 
-from sqlalchemy import delete, select
+from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database.idempotent_create import create_one, matches_request
 from infra.domain.correspondence.recipients import MAX_IDS
+from infra.domain.pictures import find_pictures
 from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.validation.schema import from_attributes, provided_fields
+from infra.validation.schema import from_attributes, load, provided_fields
 from services.membership.joining.petitions.models import (
     IS_SIGNED,
     Petition,
     PetitionOutcomeWritten,
     Signature,
     SignaturesCounted,
+    StoredUpdate,
 )
 from services.membership.joining.petitions.schemas import (
     PetitionPatch,
     PetitionRequest,
     PetitionResponse,
+    PetitionUpdate,
 )
 
 MAX_DURATION = timedelta(days=365)
 """The longest time that a petition stays open, so that signers' details are eventually deleted."""
+
+MAX_UPDATES = 20
+MAX_OPEN_LISTED = 50
 
 WORDING = ("title", "text", "recipient")
 
@@ -44,6 +52,7 @@ def create_petition(
     petition = Petition(
         **vars(request), revision=1, opened_on=today, is_closed_early=False, online=0, paper=0
     )
+    petition.updates = []
     return create_one(
         session, petition, check=check, is_replay=lambda stored: matches_request(stored, request)
     )
@@ -99,17 +108,54 @@ def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str
         )
 
 
+def write_update(petition: Petition, update_id: UUID, text: str) -> None:
+    """Add an update with today's date. If the id exists, only that update's text is replaced."""
+    key = str(update_id)
+    if any(each["id"] == key for each in petition.updates):
+        petition.updates = [
+            {**each, "text": text} if each["id"] == key else each for each in petition.updates
+        ]
+        return
+    if len(petition.updates) >= MAX_UPDATES:
+        raise invalid("text", f"A petition has at most {MAX_UPDATES} updates. Remove an old one.")
+    update = StoredUpdate(id=key, written_on=clock.today().isoformat(), text=text)
+    petition.updates = [update, *petition.updates]
+
+
+def delete_update(petition: Petition, update_id: UUID) -> None:
+    petition.updates = [each for each in petition.updates if each["id"] != str(update_id)]
+
+
 def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionResponse]:
     """Return the open petitions of a unit and the units above it, newest first."""
-    query = select(Petition).where(
-        Petition.unit.in_(tree.path(unit)), Petition.last_day >= clock.today()
-    )
-    petitions = session.scalars(query.order_by(Petition.opened_on.desc(), Petition.id.desc()))
-    return [describe_petition(tree, each) for each in petitions if each.is_open(tree)]
+    return list_open(session, tree, Petition.unit.in_(tree.path(unit)))
 
 
-def describe_petition(tree: Tree, petition: Petition) -> PetitionResponse:
-    unit, is_open = tree.check_known(petition.unit), petition.is_open(tree)
-    return from_attributes(
-        PetitionResponse, petition, unit_name=unit.name, unit_kind=unit.kind, is_open=is_open
-    )
+def list_open(session: Session, tree: Tree, where: ColumnElement[bool]) -> list[PetitionResponse]:
+    """Return the newest open petitions that meet a condition."""
+    query = select(Petition).where(where, Petition.last_day >= clock.today())
+    newest = query.order_by(Petition.opened_on.desc(), Petition.id.desc()).limit(MAX_OPEN_LISTED)
+    petitions = [each for each in session.scalars(newest) if each.is_open(tree)]
+    return describe_petitions(session, tree, petitions)
+
+
+def describe_petition(session: Session, tree: Tree, petition: Petition) -> PetitionResponse:
+    return describe_petitions(session, tree, [petition])[0]
+
+
+def describe_petitions(
+    session: Session, tree: Tree, petitions: Sequence[Petition]
+) -> list[PetitionResponse]:
+    pictures = find_pictures(session, (each.picture_owner for each in petitions))
+    return [
+        from_attributes(
+            PetitionResponse,
+            each,
+            unit_name=tree.check_known(each.unit).name,
+            unit_kind=tree.check_known(each.unit).kind,
+            is_open=each.is_open(tree),
+            updates=[load(PetitionUpdate, update) for update in each.updates],
+            picture=pictures.get(each.picture_owner),
+        )
+        for each in petitions
+    ]

@@ -474,8 +474,14 @@ def upgrade() -> None:
         sa.Column("paper_on", sa.Date),
         sa.Column("paper_unit", sa.String(64)),
         sa.Column("outcome", sa.Text),
+        sa.Column("updates", sa.JSON, nullable=False),
     )
     op.create_index("ix_petition_unit", "petition", ["unit"])
+    op.create_table(
+        "page_settings",
+        sa.Column("unit", sa.String(64), primary_key=True),
+        sa.Column("shows_members", sa.Boolean, nullable=False),
+    )
     op.create_table(
         "signature",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -32,7 +32,7 @@ const save = (petition_id, body) => patch("/membership/petitions/{petition_id}",
  */
 const wordingFields = (fields, petition) => html`
   ${fields.input("title", t("petitions.demand"), { value: petition?.title, maxLength: 200, hint: t("petitions.demand_hint") })}
-  ${fields.textarea("text", t("petitions.text"), { value: petition?.text, maxLength: 5000, rows: 4 })}
+  ${fields.textarea("text", t("petitions.text"), { value: petition?.text, maxLength: 5000, rows: 4, hint: t("petitions.links_hint") })}
   ${fields.input("recipient", t("petitions.recipient"), { value: petition?.recipient, maxLength: 200, hint: t("petitions.recipient_hint") })}`;
 
 /** @type {(fields: Fields, value: string) => unknown} */

@@ -2,11 +2,13 @@
 
 /** @import { Screen } from "../../../types.js" */
 /** @import { Petition } from "./forms.js" */
+import { put, remove } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, facts, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { copyableLink } from "../../../parts/share.js";
+import { pictureCard } from "../../../subjects/pictures.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, today } from "../../../texts/formats.js";
 import { numbers } from "../figures.js";
@@ -20,6 +22,7 @@ import {
   statusTag,
   writeOutcome,
 } from "./forms.js";
+import { updatesCard } from "./updates.js";
 
 /** @param {Petition} petition */
 function countsCard(petition) {
@@ -56,6 +59,19 @@ function aboutCard(petition) {
 }
 
 /** @param {Petition} petition */
+function petitionPicture({ id, picture, is_open }) {
+  const path = { petition_id: id };
+  return pictureCard({
+    picture,
+    seed: id,
+    icon: "pen-line",
+    canUpload: is_open,
+    store: (body) => put("/membership/petitions/{petition_id}/picture", { path, body }),
+    remove: () => remove("/membership/petitions/{petition_id}/picture", { path }),
+  });
+}
+
+/** @param {Petition} petition */
 function buttonsOf(petition) {
   const { id, is_open, outcome } = petition;
   if (!is_open)
@@ -76,7 +92,9 @@ function buttonsOf(petition) {
 export default function petitionScreen({ path }) {
   const petition = load(() => readPetition(path.id));
   /** @param {Petition} shown */
-  const view = (shown) => html`<div class="split">${countsCard(shown)}${aboutCard(shown)}</div>
+  const view = (shown) => html`<div class="split">
+      <div class="stack">${countsCard(shown)}${updatesCard(shown)}</div>
+      <div class="stack">${aboutCard(shown)}${petitionPicture(shown)}</div></div>
     ${shown.outcome ? card({ title: t("petitions.outcome") }, html`<p class="prose">${shown.outcome}</p>`) : nothing}`;
   return () => {
     const { value } = petition;

@@ -2,7 +2,7 @@ from unittest.mock import patch
 
 import pytest
 
-from services.mail.texts.formatting import MARKDOWN, MAX_LINKED_WORD_LENGTH, format_text
+from infra.formats.markdown import MARKDOWN, MAX_LINKED_WORD_LENGTH, format_links, format_text
 
 
 def test_formatting_is_readable_in_both_parts() -> None:
@@ -67,6 +67,15 @@ def test_overlong_word_is_escaped_and_not_searched_for_links(extra: int, is_link
 
 @pytest.mark.parametrize("step", ["[", "#\n"])
 def test_other_requests_can_run_at_each_step_of_parsing(step: str) -> None:
-    with patch("services.mail.texts.formatting.give_way") as give_way:
+    with patch("infra.formats.markdown.give_way") as give_way:
         MARKDOWN.parse(step * 50)
     assert give_way.call_count >= 50
+
+
+def test_public_text_has_links_and_no_other_markup() -> None:
+    text = "# <b>*A*</b>\nhttps://a.example/x_y_z. [B](https://b.example) [C](javascript:alert(1))"
+    assert format_links(text).html == (
+        "<p># &lt;b&gt;*A*&lt;/b&gt;<br>\n"
+        '<a href="https://a.example/x_y_z">https://a.example/x_y_z</a>. '
+        '<a href="https://b.example">B</a> [C](javascript:alert(1))</p>\n'
+    )

@@ -1,4 +1,4 @@
-"""Renders the Markdown that officers write in mail: only bold, italics, headings, lists, links."""
+"""Renders the Markdown that officers write: only bold, italics, headings, lists, links."""
 
 import re
 from functools import lru_cache
@@ -72,9 +72,13 @@ for parser in (MARKDOWN, FLAT_MARKDOWN):
     parser.inline.ruler.before("text", "take_turn", _take_turn)
 
 
-def _parse(text: str) -> list[Token]:
+def _mark_urls(text: str) -> str:
     # Without the brackets, underscores in a URL could turn into italics.
-    text = DIVIDER.sub(r"\\", BARE_URL.sub(r"<\g<0>>", text))
+    return BARE_URL.sub(r"<\g<0>>", text)
+
+
+def _parse(text: str) -> list[Token]:
+    text = DIVIDER.sub(r"\\", _mark_urls(text))
     tokens = MARKDOWN.parse(text)
     levels = (each.level for token in tokens for each in (token, *(token.children or ())))
     return FLAT_MARKDOWN.parse(text) if max(levels, default=0) > MAX_LEVEL else tokens
@@ -90,6 +94,16 @@ def format_text(text: str) -> Formatted:
         elif token.type == "list_item_open" and token.info:
             # An agenda keeps its numbers, also if it skips one.
             token.attrSet("value", token.info)
+    return _render(tokens)
+
+
+@lru_cache(maxsize=256)
+def format_links(text: str) -> Formatted:
+    """Like `format_text`, but with only paragraphs, line breaks and links, for a public page."""
+    return _render(FLAT_MARKDOWN.parse(_mark_urls(text)))
+
+
+def _render(tokens: list[Token]) -> Formatted:
     plain = "\n\n".join(map(_as_plain, SyntaxTreeNode(tokens).children))
     return Formatted(plain, MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
 

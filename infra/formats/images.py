@@ -1,0 +1,56 @@
+"""Converts an uploaded photograph to JPEG files of fixed sizes, without any of its metadata."""
+
+from collections.abc import Sequence
+from io import BytesIO
+
+from PIL import Image, ImageOps
+from PIL.JpegImagePlugin import JpegImageFile
+from PIL.PngImagePlugin import PngImageFile
+from PIL.WebPImagePlugin import WebPImageFile
+
+FORMATS = [str(each.format) for each in (JpegImageFile, PngImageFile, WebPImageFile)]
+"""Pillow can read dozens of other formats, whose decoders must not see uploaded files."""
+
+MAX_PIXELS = 13_000_000
+"""A small file can expand to gigabytes. With this limit, a conversion needs about 200 MB."""
+
+TOO_MANY_PIXELS = f"Has more than {MAX_PIXELS // 1_000_000} megapixels. Send a smaller picture."
+UNREADABLE = (
+    "Not a JPEG, PNG or WebP picture, or damaged. Save it in one of these formats. "
+    "SVG is not accepted."
+)
+
+
+class ImageError(Exception):
+    """A file cannot be used as a picture. The message gives the remedy."""
+
+
+def convert_image(file: bytes, sizes: Sequence[tuple[int, int]]) -> list[bytes]:
+    """Turn an image upright, crop it around its centre, and return a JPEG for each size in pixels.
+
+    The first size must be the largest. Transparent parts become white. The call can take a second
+    and cannot pause, so a service must run it in a native thread. Raises ImageError.
+    """
+    try:
+        with Image.open(BytesIO(file), formats=FORMATS) as image:
+            if image.width * image.height > MAX_PIXELS:
+                raise ImageError(TOO_MANY_PIXELS)
+            ImageOps.exif_transpose(image, in_place=True)
+            cropped = ImageOps.fit(image.convert("RGBA"), sizes[0])
+    except (Image.DecompressionBombError, Image.DecompressionBombWarning):
+        raise ImageError(TOO_MANY_PIXELS) from None
+    except ImageError:
+        raise
+    except Exception:
+        # Pillow's decoders raise many kinds of errors for a damaged file.
+        raise ImageError(UNREADABLE) from None
+    # Only the pixels are copied to a new image, so no metadata can follow.
+    clean = Image.new("RGB", cropped.size, "white")
+    clean.paste(cropped, mask=cropped)
+    return [_as_jpeg(clean.resize(size)) for size in sizes]
+
+
+def _as_jpeg(image: Image.Image) -> bytes:
+    file = BytesIO()
+    image.save(file, "JPEG", quality=78, progressive=True)
+    return file.getvalue()

@@ -1,0 +1,59 @@
+"""What the routes that upload and serve pictures have in common."""
+
+from base64 import b64decode
+
+from eventlet import tpool
+from sqlalchemy.exc import TimeoutError as WaitTimeout
+from sqlalchemy.orm import Session
+
+from infra.api.admission import AT_CAPACITY, HEAVY_WAIT_SECONDS
+from infra.api.declaration import SMALL_BODY
+from infra.api.results import Raw
+from infra.database import Database
+from infra.database.fair_semaphore import FairSemaphore
+from infra.domain import pictures
+from infra.domain.pictures import Owner, PictureRequest, PictureResponse
+from infra.errors import Unavailable, invalid
+from infra.formats.images import ImageError, convert_image
+
+MAX_PICTURE_BODY = pictures.MAX_IMAGE_LENGTH + SMALL_BODY
+
+_CONVERSIONS = FairSemaphore(1, HEAVY_WAIT_SECONDS)
+"""One conversion runs at a time, because a decoded picture needs much memory."""
+
+
+def upload_picture(database: Database, owner: Owner, request: PictureRequest) -> PictureResponse:
+    """Convert a picture, and then store it in a transaction of its own.
+
+    The route must take no `session`, so that no lock is held during the conversion. If it takes a
+    row, it therefore declares `writes=False`.
+    """
+    files = _convert(request.image) if request.image else None
+    with database.transaction() as session:
+        if files:
+            pictures.store_picture(session, owner, request.alt, *files)
+        else:
+            pictures.change_alt(session, owner, request.alt)
+        return pictures.describe_picture(session, owner)
+
+
+def serve_picture(session: Session, owner: Owner, name: str) -> Raw:
+    """Return a picture's file. The caller must have checked that the owner is public."""
+    # A shared cache could go on serving a picture after its removal.
+    headers = {"Cache-Control": "private, max-age=86400"}
+    return Raw(pictures.read_file(session, owner, name), "image/jpeg", headers=headers)
+
+
+def _convert(encoded: str) -> list[bytes]:
+    try:
+        file = b64decode(encoded, validate=True)
+    except ValueError:
+        raise invalid("image", "Not valid base64. Encode the file again.") from None
+    try:
+        with _CONVERSIONS.acquire():
+            files: list[bytes] = tpool.execute(convert_image, file, pictures.SIZES)
+    except ImageError as error:
+        raise invalid("image", str(error)) from None
+    except WaitTimeout:
+        raise Unavailable(AT_CAPACITY) from None
+    return files

@@ -1,0 +1,1 @@
+"""The picture of a public activity, which all dates of a series share."""

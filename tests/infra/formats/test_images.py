@@ -1,0 +1,70 @@
+"""The conversion of uploaded pictures."""
+
+import struct
+import zlib
+from io import BytesIO
+
+import pytest
+from PIL import ExifTags, Image
+
+from infra.formats.images import ImageError, convert_image
+from tests.support.images import SVG, as_file, plain_file
+
+SIZES = [(120, 60), (60, 30)]
+
+
+def converted(file: bytes) -> Image.Image:
+    return Image.open(BytesIO(convert_image(file, SIZES)[0]))
+
+
+def rough_colour(image: Image.Image, x: int, y: int) -> list[int]:
+    return [round(each / 255) for each in image.crop((x, y, x + 1, y + 1)).tobytes()]
+
+
+def png_that_claims(width: int, height: int) -> bytes:
+    file = plain_file()
+    header = b"IHDR" + struct.pack(">II", width, height) + file[24:29]
+    return file[:12] + header + struct.pack(">I", zlib.crc32(header)) + file[33:]
+
+
+@pytest.mark.parametrize("file_format", ["JPEG", "PNG", "WEBP"])
+def test_picture_is_turned_upright_and_loses_all_metadata(file_format: str) -> None:
+    sideways = Image.new("RGB", (60, 120), "blue")
+    sideways.paste("red", (0, 0, 60, 60))
+    exif = Image.Exif()
+    exif[ExifTags.Base.Orientation], exif[ExifTags.Base.Artist] = 6, "secret"
+    exif.get_ifd(ExifTags.IFD.GPSInfo)[ExifTags.GPS.GPSMapDatum] = "secret"
+    others = dict.fromkeys(("comment", "xmp", "icc_profile"), b"secret")
+
+    files = convert_image(as_file(sideways, file_format, exif=exif, **others), SIZES)
+
+    large, small = (Image.open(BytesIO(each)) for each in files)
+    assert [large.size, small.size] == SIZES
+    assert (rough_colour(large, 10, 10), rough_colour(large, 110, 10)) == ([0, 0, 1], [1, 0, 0])
+    assert all(name.startswith(("jfif", "progressi")) for name in large.info)
+    assert b"secret" not in b"".join(files)
+
+
+def test_transparent_parts_become_white() -> None:
+    assert rough_colour(converted(as_file(Image.new("RGBA", (9, 9)))), 0, 0) == [1, 1, 1]
+
+
+@pytest.mark.parametrize("size", [(1, 1), (1, 5000), (5000, 1)])
+def test_picture_of_any_shape_fills_the_size(size: tuple[int, int]) -> None:
+    assert converted(as_file(Image.new("P", size))).size == SIZES[0]
+
+
+@pytest.mark.parametrize(
+    "file",
+    [b"", b"%PDF-1.7", SVG, plain_file(file_format="TIFF"), plain_file()[:60]],
+    ids=["empty", "pdf", "svg", "tiff", "truncated"],
+)
+def test_other_files_are_refused_with_a_remedy(file: bytes) -> None:
+    with pytest.raises(ImageError, match="Save it in one of these formats"):
+        convert_image(file, SIZES)
+
+
+@pytest.mark.parametrize("side", [4000, 10_000, 60_000])
+def test_decompression_bomb_is_refused_before_it_is_decoded(side: int) -> None:
+    with pytest.raises(ImageError, match="more than 13 megapixels"):
+        convert_image(png_that_claims(side, side), SIZES)

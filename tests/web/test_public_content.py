@@ -1,0 +1,54 @@
+"""Officers choose what the public pages show: pictures, updates and the number of members."""
+
+from PIL import Image
+from playwright.sync_api import Page, expect
+
+from tests.conftest import System
+from tests.support.images import SVG, as_file, plain_file
+from tests.web.conftest import check, sign_in
+from tests.web.test_petitions import start_petition
+
+BRANCH = "1419"
+"""Tjörn."""
+
+
+def upload(page: Page, file: bytes, content_type: str) -> None:
+    page.get_by_label("Bildfil").set_input_files(
+        {"name": "bild", "mimeType": content_type, "buffer": file}
+    )
+    page.get_by_label("Beskriv bilden").fill("En buss")
+    page.get_by_role("button", name="Spara").click()
+
+
+def test_petition_gets_a_picture_and_an_update(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    page.goto("/")
+    start_petition(page)
+    page.get_by_role("button", name="Ladda upp en bild").click()
+    upload(page, SVG, "image/svg+xml")
+    expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("SVG går inte")
+    # The service would refuse this many pixels, so the browser must shrink the photograph.
+    upload(page, as_file(Image.new("L", (5000, 3000)), "JPEG").ljust(2_000_000), "image/jpeg")
+    expect(page.get_by_alt_text("En buss")).to_have_js_property("naturalWidth", 600)
+
+    page.get_by_role("button", name="Skriv en uppdatering").click()
+    page.get_by_label("Vad har hänt?").fill("Regionen har svarat.")
+    page.get_by_role("button", name="Publicera").click()
+    expect(page.locator(".rows")).to_contain_text("Regionen har svarat.")
+    check(page)
+
+
+def test_chair_chooses_the_picture_and_the_member_count(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", BRANCH)
+    page.goto("/roles")
+    page.get_by_role("button", name="Visa ett avrundat antal medlemmar").click()
+    page.get_by_role("button", name="Dölj antalet medlemmar").click()
+    expect(page.get_by_text("Sidan visar inte hur många")).to_be_visible()
+
+    page.get_by_role("button", name="Ladda upp en bild").click()
+    upload(page, plain_file(), "image/png")
+    expect(page.get_by_alt_text("En buss")).to_be_visible()
+    page.get_by_role("button", name="Ta bort bilden").click()
+    page.get_by_role("dialog").get_by_role("button", name="Ta bort bilden").click()
+    expect(page.get_by_alt_text("En buss")).to_have_count(0)
+    check(page)

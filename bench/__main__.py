@@ -10,6 +10,7 @@ import tempfile
 from pathlib import Path
 
 from bench import (
+    ballots,
     counting,
     election,
     growth,
@@ -40,6 +41,7 @@ PARTS = {
     "register": register,
     "mailing": mailing,
     "mailing-rate": mailing_rate,
+    "ballots": ballots,
     "election": election,
     "growth": growth,
 }

@@ -130,6 +130,8 @@ ConflictCode = Literal[
     "workplace_name_in_use",
     "wrong_round",
     # Campaign: consultations and proposals
+    "consultation_not_closed",
+    "consultation_not_draft",
     "consultation_not_open",
     "proposal_answered",
     "proposal_lacks_consent",

@@ -13,6 +13,7 @@ from samtal.demo import (
     organisation,
     replies,
     roles,
+    statements,
     trials,
     voice,
 )
@@ -76,6 +77,7 @@ def stages(plan: Plan) -> list[Stage]:
         stage(
             "Activities and doors",
             voice.consultations(plan, everybody),
+            statements.consultations(plan, own),
             voice.policy_inputs(plan, own),
             voice.nominations(plan, own),
             conversations.areas(plan),

@@ -1,6 +1,6 @@
 """What members and their party tell each other: consultations, proposals and mailings."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import partial
 from uuid import UUID, uuid4
 
@@ -89,13 +89,15 @@ def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         asked = [member for member in staying if unit in member.path]
         for member in rng.sample(asked, min(len(asked) // 2, plan.scaled(answers))):
             (option,) = rng.choices(range(len(options)), range(len(options) + 1, 1, -1))
-            steps.append(partial(_answer, member.id, consultation_id, option))
+            steps.append(partial(answer_as, member.id, consultation_id, {"option": option}))
         if number == 0:
             steps.append(Request("campaign", f"{path}/close", {}))
         yield Fact(plan.started_on, steps)
 
 
-def _answer(member_id: str, consultation_id: str, option: int, client: Client) -> None:
+def answer_as(
+    member_id: str, consultation_id: str, body: Mapping[str, object], client: Client
+) -> None:
     """Answer a consultation as a member, unless it is closed or the member has already answered."""
     token = Tokens(client.settings.secrets).sign(
         member_id, "campaign:answer", ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id
@@ -103,7 +105,7 @@ def _answer(member_id: str, consultation_id: str, option: int, client: Client) -
     path, headers = f"/consultations/{consultation_id}", {"Authorization": f"Bearer {token}"}
     question = client.call("campaign", "GET", f"{path}/question", None, headers)
     if question["status"] == "open" and not question["has_answered"]:
-        client.call("campaign", "POST", f"{path}/answers", {"option": option}, headers)
+        client.call("campaign", "POST", f"{path}/answers", body, headers)
 
 
 def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:

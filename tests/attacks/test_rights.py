@@ -99,6 +99,7 @@ FROM_ANY_UNIT = {
     "GET /sessions/{session_id}/calendar.ics",
     "GET /activities/open",
     "GET /areas/held",
+    "GET /board-answers/latest",
     "GET /activities/{activity_id}",
     "GET /trials",
     "GET /goals",

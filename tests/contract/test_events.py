@@ -327,6 +327,14 @@ EVENTS: dict[str, Body] = {
     "campaign.consultation_opened.v1": {"consultation_id": "id", "unit": "unit"},
     "campaign.topic_added.v1": {"word": "text"},
     "campaign.consultation_withdrawn.v1": {"consultation_id": "id", "unit": "unit"},
+    "campaign.board_answer_published.v1": {
+        "consultation_id": "id",
+        "unit": "unit",
+        "units": list,
+        "opened_at": "instant",
+        "answered_on": "day",
+        "on_time": bool,
+    },
     "campaign.consultation_closed.v1": {
         "consultation_id": "id",
         "unit": "unit",
@@ -602,6 +610,7 @@ def drive(given: Given) -> None:
             "membership POST /members/{member_id}/confirm",
             {"member_id": given.membership.unconfirmed_member()},
         ),
+        ("campaign POST /consultations/{consultation_id}/board-answer", {}),
         (
             "campaign POST /consultations/{consultation_id}/withdraw",
             {"consultation_id": given.campaign.consultation()},

@@ -222,7 +222,8 @@ class QuestionRequest:
 class Question:
     """A consultation or survey that `unit` sends to the members of `units` and their subunits.
 
-    It can be answered from `opens_at` to `closes_at`, unless `is_over` is true.
+    It can be answered from `opens_at` to `closes_at`, unless `is_over` is true. `board_answer` is
+    the board's answer to a consultation's result.
     """
 
     title: Annotated[str, Text(high=5000)]
@@ -231,6 +232,7 @@ class Question:
     opens_at: datetime
     closes_at: datetime
     is_over: bool
+    board_answer: Annotated[str | None, Text(high=5000)] = None
 
 
 @dataclass(frozen=True, kw_only=True)

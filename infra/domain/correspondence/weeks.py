@@ -86,6 +86,8 @@ class Calendars:
     """The latest and next activity dates of each unit in a subtree that has any activities."""
 
     items: list[Calendar]
+    unanswered: dict[UnitCode, Group] = field(default_factory=dict)
+    """For each unit, the consultations that its board must answer, and when the first is due."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -74,6 +74,7 @@ COUNTERS = {
     "participants": Counter(Kind.FLOW, ("participants.",), "activities"),
     "guests": Counter(Kind.FLOW, ("guests.",), "activities"),
     "signatures": Counter(Kind.FLOW, ("signatures",), "activities"),
+    "answered_in_time": Counter(Kind.FLOW, ("answered_in_time",), "organisation"),
     "conference": Counter(
         Kind.FLOW,
         ("conference",),

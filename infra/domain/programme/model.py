@@ -265,6 +265,8 @@ class Decisions:
     """The programme's languages, of which the first is the default."""
     minimum_age: Annotated[int, Count(1, 30)] = 16
     """The age from which people can join by themselves. The default is that of GDPR article 8."""
+    board_answer_days: Annotated[int, Count(1, 365)] = 21
+    """The number of days within which a board must answer the result of its consultation."""
     country: Country
     elections: Elections | None = None
     features: Features = field(default_factory=Features)

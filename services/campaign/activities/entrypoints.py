@@ -99,6 +99,7 @@ from services.campaign.activities.signups import (
 )
 from services.campaign.annual_plans.queries import check_entry
 from services.campaign.annual_plans.templates import check_template
+from services.campaign.consultations.board_answers import unanswered_by_unit
 from services.campaign.known_members import (
     lock_merges,
     signed_in_member,
@@ -504,7 +505,8 @@ class ActivityEntrypoints(Service):
         """Get the dates of the last and the next activity, for a unit and each unit below it."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
-            return mail_lookups.calendars_of(session, tree, body.unit)
+            calendars = mail_lookups.calendars_of(session, tree, body.unit)
+            return replace(calendars, unanswered=unanswered_by_unit(session, tree, body.unit))
 
     @subscribe("membership.prospect_signed_up.v1")
     def sign_up_prospects(self, session: Session, events: list[Event[SignedUpData]]) -> None:

@@ -1,10 +1,11 @@
-"""Stores who has answered a consultation, and each unit's encrypted answer counts.
+"""Stores who has answered a consultation, and the encrypted sums of the answers.
 
-Respondents and counts are not linked and have no timestamps, so that nobody can tell how a member
+Respondents and sums are not linked and have no timestamps, so that nobody can tell how a member
 answered. Both are deleted when the consultation closes or is withdrawn.
 """
 
-from collections.abc import Collection
+from base64 import b64decode, b64encode
+from collections.abc import Collection, Sequence
 from typing import TypedDict
 from uuid import UUID
 
@@ -13,10 +14,14 @@ from sqlalchemy import ForeignKey, LargeBinary, String, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
-from infra.errors import Conflict, Unavailable
+from infra.errors import Conflict, Unavailable, invalid
 from infra.security.encryption import Cipher
 from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.opinion_groups import AGREE, DISAGREE, PASS, Sums
+from services.campaign.consultations.schemas import StatementAnswer
 from services.campaign.known_members import with_merged_ids
+
+VALUES = {"agree": AGREE, "disagree": DISAGREE, "pass": PASS}
 
 
 class Respondent(Base):
@@ -31,7 +36,11 @@ class BallotSums(TypedDict):
 
 
 class BallotBox(Base):
-    """One unit's answers to a consultation: their number, and the encrypted count per option."""
+    """One unit's answers to a consultation: their number, and the encrypted count per option.
+
+    A consultation with statements has a single box, which belongs to the unit that asks. The length
+    of `sums` never changes, so that it says nothing about the answers.
+    """
 
     __tablename__ = "consultation_ballot_box"
 
@@ -41,17 +50,29 @@ class BallotBox(Base):
     sums: Mapped[bytes] = mapped_column(LargeBinary)
 
     def read(self, cipher: Cipher) -> list[int]:
+        return [int(each) for each in self.decrypt(cipher)]
+
+    def write(self, cipher: Cipher, sums: list[int]) -> None:
+        self.encrypt(cipher, [f"{each:09}" for each in sums])
+        self.answers = sum(sums)
+
+    def read_statements(self, cipher: Cipher, size: int) -> Sums:
+        return Sums(size, b64decode(self.decrypt(cipher)[0]))
+
+    def write_statements(self, cipher: Cipher, sums: Sums) -> None:
+        self.encrypt(cipher, [b64encode(sums.to_bytes()).decode()])
+        self.answers = sums.total().people
+
+    def decrypt(self, cipher: Cipher) -> list[str]:
         try:
-            return [int(each) for each in cipher.decrypt_as(BallotSums, self.sums)["sums"]]
+            return cipher.decrypt_as(BallotSums, self.sums)["sums"]
         except InvalidToken:
             raise Unavailable(
                 "No data key decrypts the consultation's sums. Add its key to SAMTAL_DATA_KEY."
             ) from None
 
-    def write(self, cipher: Cipher, sums: list[int]) -> None:
-        # With a fixed width, the length of the ciphertext says nothing about the sums.
-        self.sums = cipher.encrypt_undated(BallotSums(sums=[f"{each:09}" for each in sums]))
-        self.answers = sum(sums)
+    def encrypt(self, cipher: Cipher, sums: list[str]) -> None:
+        self.sums = cipher.encrypt_undated(BallotSums(sums=sums))
 
 
 def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> None:
@@ -64,17 +85,62 @@ def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> 
         )
 
 
-def add_ballot(
+def add_option(
     session: Session, cipher: Cipher, consultation: Consultation, unit: str, option: int
 ) -> None:
-    empty = BallotBox(consultation_id=consultation.id, unit=unit)
-    empty.write(cipher, [0] * len(consultation.options))
-    insert_ignore(session, BallotBox, [empty], "unit")
-    box = session.get_one(BallotBox, (consultation.id, unit), with_for_update=True)
+    box = _lock_box(session, cipher, consultation, unit)
     sums = box.read(cipher)
     sums[option] += 1
     box.write(cipher, sums)
     session.flush()
+
+
+def read_ballot(consultation: Consultation, answers: Sequence[StatementAnswer]) -> list[int | None]:
+    """Return a ballot's value for each statement, with None for those that it does not answer.
+
+    Raises Invalid if a statement is unknown or repeated, or if too few are answered.
+    """
+    values = {each.statement_id: VALUES[each.answer] for each in answers}
+    if len(values) < len(answers):
+        raise invalid("ballot", "A statement is repeated. Answer each statement once.")
+    if values.keys() - {each.id for each in consultation.statements}:
+        raise invalid("ballot", "A statement is unknown. Answer only those of this consultation.")
+    if len(values) < consultation.min_answers:
+        raise invalid("ballot", f"Answer at least {consultation.min_answers} statements.")
+    return [values.get(each.id) for each in consultation.statements]
+
+
+def add_ballot(
+    session: Session, cipher: Cipher, consultation: Consultation, ballot: Sequence[int | None]
+) -> None:
+    """Add the values from `read_ballot` to the consultation's sums."""
+    box = _lock_box(session, cipher, consultation, consultation.unit)
+    sums = box.read_statements(cipher, len(ballot))
+    sums.add(ballot)
+    box.write_statements(cipher, sums)
+    session.flush()
+
+
+def statement_sums(session: Session, cipher: Cipher, consultation: Consultation) -> Sums:
+    """Return the sums of a consultation with statements. They are empty if nobody has answered."""
+    box = session.get(BallotBox, (consultation.id, consultation.unit))
+    size = len(consultation.statements)
+    return box.read_statements(cipher, size) if box else Sums(size)
+
+
+def _lock_box(session: Session, cipher: Cipher, consultation: Consultation, unit: str) -> BallotBox:
+    """Lock and return a unit's ballot box. The first answer creates the box."""
+    query = select(BallotBox).filter_by(consultation_id=consultation.id, unit=unit)
+    query = query.with_for_update().execution_options(populate_existing=True)
+    if box := session.scalar(query):
+        return box
+    empty = BallotBox(consultation_id=consultation.id, unit=unit)
+    if consultation.options:
+        empty.write(cipher, [0] * len(consultation.options))
+    else:
+        empty.write_statements(cipher, Sums(len(consultation.statements)))
+    insert_ignore(session, BallotBox, [empty], "unit")
+    return session.scalars(query).one()
 
 
 def has_answered(session: Session, consultation_id: UUID, member_id: UUID) -> bool:
@@ -96,9 +162,9 @@ def erase_respondents(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def rotate_sums(session: Session, cipher: Cipher) -> int:
-    """Re-encrypt the stored answer counts with the newest key. Return how many rows changed."""
+    """Re-encrypt the stored sums with the newest key. Return how many rows changed."""
     boxes = session.scalars(select(BallotBox).with_for_update())
     outdated = [box for box in boxes if not cipher.is_current(box.sums)]
     for box in outdated:
-        box.write(cipher, box.read(cipher))
+        box.encrypt(cipher, box.decrypt(cipher))
     return len(outdated)

@@ -7,7 +7,7 @@ from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import Question, QuestionRequest
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Forbidden, based_on_copy
+from infra.errors import Forbidden, NotFound, based_on_copy
 from infra.http import Created, Raw, exports, route
 from infra.rpc.internal import internal
 from infra.security.caller import Caller
@@ -16,9 +16,10 @@ from infra.service import Service
 from infra.service.job import job
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
-from services.campaign.consultations import schemas, use_cases
+from services.campaign.consultations import board_answers, drafts, schemas, use_cases
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import (
+    describe_consultation,
     list_consultations,
     list_own_questions,
     results_table,
@@ -37,64 +38,137 @@ def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> N
 
 
 class ConsultationEntrypoints(Service):
-    @route("POST", "/consultations", "campaign:write", response=schemas.ConsultationResponse)
+    @route("POST", "/consultations", "campaign:write")
     def plan_consultation(
         self, session: Session, tree: Tree, body: schemas.ConsultationRequest
-    ) -> Created[Consultation]:
-        """Plan a consultation."""
-        return Created(*use_cases.plan_consultation(session, tree, body))
+    ) -> Created[schemas.ConsultationResponse]:
+        """Plan a consultation, or start a draft."""
+        consultation, is_new = use_cases.plan_consultation(session, tree, body)
+        return Created(describe_consultation(tree, consultation), is_new)
 
-    @route("GET", "/consultations", "campaign:read", response=schemas.ConsultationResponse)
+    @route("GET", "/consultations", "campaign:read")
     def list_consultations(
         self, session: Session, tree: Tree, query: schemas.ConsultationsQuery
-    ) -> Page[Consultation]:
+    ) -> Page[schemas.ConsultationResponse]:
         """List the consultations addressed to a unit's members, latest opening time first."""
-        return list_consultations(session, tree, query)
+        found = list_consultations(session, tree, query)
+        return Page([describe_consultation(tree, each) for each in found.items], found.next)
 
-    @route(
-        "GET",
-        "/consultations/<uuid:consultation_id>",
-        "campaign:read",
-        response=schemas.ConsultationResponse,
-    )
+    @route("GET", "/consultations/<uuid:consultation_id>", "campaign:read")
     def get_consultation(
-        self, consultation: Annotated[Consultation, check_concerned]
-    ) -> Consultation:
+        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
+    ) -> schemas.ConsultationResponse:
         """Show a consultation."""
-        return consultation
+        return describe_consultation(tree, consultation)
+
+    @route("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write")
+    def change_draft(
+        self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
+    ) -> schemas.ConsultationResponse:
+        """Change a draft's question."""
+        consultation.check_draft()
+        consultation.question = body.question
+        return describe_consultation(tree, consultation)
+
+    @route("POST", "/consultations/<uuid:consultation_id>/statements", "campaign:write")
+    def add_statement(
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Consultation,
+        body: schemas.StatementRequest,
+    ) -> schemas.ConsultationResponse:
+        """Add one of the board's own statements to a draft."""
+        drafts.add_statement(session, consultation, body.text, statement_id=body.id)
+        return describe_consultation(tree, consultation)
 
     @route(
-        "POST",
-        "/consultations/<uuid:consultation_id>/withdraw",
+        "PATCH",
+        "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
-        response=schemas.ConsultationResponse,
+        checks_itself=("statement_id",),
     )
+    def reword_statement(
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Consultation,
+        statement_id: UUID,
+        body: schemas.StatementChange,
+    ) -> schemas.ConsultationResponse:
+        """Change the wording of a statement in a draft."""
+        drafts.reword_statement(consultation, statement_id, body.text)
+        return describe_consultation(tree, consultation)
+
+    @route(
+        "DELETE",
+        "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
+        "campaign:write",
+        checks_itself=("statement_id",),
+    )
+    def remove_statement(
+        self, session: Session, tree: Tree, consultation: Consultation, statement_id: UUID
+    ) -> schemas.ConsultationResponse:
+        """Remove a statement from a draft."""
+        drafts.remove_statement(consultation, statement_id)
+        return describe_consultation(tree, consultation)
+
+    @route("POST", "/consultations/<uuid:consultation_id>/open", "campaign:write")
+    def open_consultation(
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Consultation,
+        body: schemas.OpenConsultationRequest,
+    ) -> schemas.ConsultationResponse:
+        """Open a draft, now or later. Its statements can no longer be changed."""
+        use_cases.open_draft(session, tree, consultation, body)
+        return describe_consultation(tree, consultation)
+
+    @route("POST", "/consultations/<uuid:consultation_id>/withdraw", "campaign:write")
     def withdraw_consultation(
         self,
         session: Session,
+        tree: Tree,
         consultation: Consultation,
         body: schemas.WithdrawConsultationRequest,
-    ) -> Consultation:
+    ) -> schemas.ConsultationResponse:
         """Withdraw a consultation before it closes. Its answers are deleted."""
         use_cases.withdraw_consultation(session, consultation, body.reason)
-        return consultation
+        return describe_consultation(tree, consultation)
 
-    @route(
-        "POST",
-        "/consultations/<uuid:consultation_id>/close",
-        "campaign:write",
-        response=schemas.ConsultationResponse,
-    )
+    @route("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write")
     def close_consultation(
         self,
         session: Session,
         tree: Tree,
         consultation: Consultation,
         body: schemas.CloseConsultationRequest,
-    ) -> Consultation:
+    ) -> schemas.ConsultationResponse:
         """Close a consultation early, and publish its results."""
         close_early(session, tree, self._cipher(), consultation)
-        return consultation
+        return describe_consultation(tree, consultation)
+
+    @route("POST", "/consultations/<uuid:consultation_id>/board-answer", "campaign:write")
+    def publish_board_answer(
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Consultation,
+        body: schemas.BoardAnswerRequest,
+    ) -> schemas.ConsultationResponse:
+        """Publish the board's final answer to a result, and mail it to everybody who was asked."""
+        board_answers.publish_board_answer(session, consultation, body.text)
+        return describe_consultation(tree, consultation)
+
+    @route("GET", "/board-answers/latest", "campaign:report")
+    def get_latest_board_answer(
+        self, session: Session, tree: Tree
+    ) -> schemas.LatestBoardAnswerResponse:
+        """Show a volunteer the latest answer that a board gave the members of the token's unit."""
+        tree.check_known(self.caller.unit)
+        latest = board_answers.latest_board_answer(session, tree, self.caller.unit)
+        return schemas.LatestBoardAnswerResponse(latest=latest)
 
     @route("GET", "/consultations/<uuid:consultation_id>/question", "campaign:answer")
     def get_consultation_question(
@@ -120,7 +194,8 @@ class ConsultationEntrypoints(Service):
     ) -> Created[schemas.ConsultationAnswerResponse]:
         """Answer an open consultation, using the token from the member's personal link.
 
-        An answer is final. A second answer gets status 409.
+        An answer is final. A second answer gets status 409 and is not counted, so a client that
+        has lost the response can safely send the answer again.
         """
         return self._answer(consultation_id, body, self._member_with_link())
 
@@ -128,7 +203,7 @@ class ConsultationEntrypoints(Service):
     def list_own_consultations(
         self, session: Session, tree: Tree
     ) -> Page[schemas.OwnQuestionResponse]:
-        """List the caller's open consultations, and those that closed in the last 30 days."""
+        """List the caller's open consultations, and recent results with the board's answers."""
         member = signed_in_member(session, self.caller)
         return Page(list_own_questions(session, tree, member), None)
 
@@ -168,13 +243,20 @@ class ConsultationEntrypoints(Service):
 
     @internal("campaign:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
-        """Get the details of a consultation that are needed to mail its invitation."""
+        """Get the details of a consultation that are needed to mail about it."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             row = get_row(session, Consultation, body.id)
+        if row.is_draft:
+            raise NotFound("The consultation is a draft. Open it first.")
         is_over = row.status in ("closed", "withdrawn")
         return from_attributes(
-            Question, row, title=row.question, opens_at=row.opening, is_over=is_over
+            Question,
+            row,
+            title=row.question,
+            opens_at=row.opening,
+            is_over=is_over,
+            board_answer=row.answer_text,
         )
 
     @job(5)
@@ -190,7 +272,7 @@ class ConsultationEntrypoints(Service):
         with self.database.transaction() as session:
             tree = self.units.tree(session)
             use_cases.answer_consultation(
-                session, tree, self._cipher(), consultation_id, body.option, member_id
+                session, tree, self._cipher(), consultation_id, body, member_id
             )
         return Created(schemas.ConsultationAnswerResponse(), new=True)
 

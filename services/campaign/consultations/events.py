@@ -1,4 +1,5 @@
 from dataclasses import dataclass
+from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -8,6 +9,7 @@ from infra.validation.fields import Count, UnitCode
 from services.campaign.events import CampaignFact
 
 MAX_OPTIONS = 10
+MAX_UNITS = 400
 Option = Annotated[int, Count(0, MAX_OPTIONS - 1)]
 
 
@@ -48,10 +50,26 @@ class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}")
 
     To keep the ballot secret, units with fewer than 5 answers are left out. If their results could
     be worked out by subtracting the others from the party's, the smallest other unit is left out
-    too.
+    too. A consultation with statements has an empty `results`.
     """
 
     consultation_id: UUID
     unit: UnitCode
     answers: int
     results: Annotated[list[OptionCount], validate.Length(max=1000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class BoardAnswerPublished(CampaignFact, subject="consultation/{consultation_id}"):
+    """The unit's board has answered a consultation's result. The event does not include the text.
+
+    Those who were asked are the members of `units` who were confirmed at `opened_at`. `on_time` is
+    true if the answer came within the programme's period.
+    """
+
+    consultation_id: UUID
+    unit: UnitCode
+    units: Annotated[list[UnitCode], validate.Length(max=MAX_UNITS)]
+    opened_at: datetime
+    answered_on: date
+    on_time: bool

@@ -1,16 +1,20 @@
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
+from typing import Any
 from uuid import UUID
 
-from sqlalchemy import JSON, ForeignKey, String
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy import JSON, TEXT, ForeignKey, String, false
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.domain.tree import Tree
 from infra.errors import Conflict
+from services.campaign.consultations.schemas import BoardAnswer, Kind
 
 MAX_DURATION = timedelta(days=366)
+MIN_ANSWERS = 7
+"""How many statements a ballot must answer, unless the consultation has fewer."""
 
 Results = dict[str, list[int | None]]
 """Maps a unit code to [total answers, count for option 0, count for option 1, ...].
@@ -19,14 +23,34 @@ The option counts are None if showing them could reveal how a small group answer
 """
 
 
+class Statement(Base):
+    """A short statement in a consultation, with which members agree or disagree.
+
+    `origin` is `board`, `member`, `meeting` or `doors`. It never names a person.
+    """
+
+    __tablename__ = "consultation_statement"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    consultation_id: Mapped[UUID] = mapped_column(ForeignKey("consultation.id"))
+    position: Mapped[int]
+    text: Mapped[str] = mapped_column(String(300))
+    origin: Mapped[str] = mapped_column(String(20))
+    origin_unit: Mapped[str | None] = mapped_column(String(64))
+    origin_on: Mapped[date | None]
+
+
 class Consultation(Replayable):
-    """A multiple-choice question to members.
+    """A question to members, with either `options` to choose from or `statements` to react to.
 
     `unit` is the unit that asks the question. Members of `units`, and of the units below them, can
     answer.
 
     `opens_at` and `closes_at` are the scheduled times. `opened_at` and `closed_at` are set when the
-    corresponding events are published. `results` is stored when the consultation closes.
+    corresponding events are published. `results` is stored when the consultation closes, and so are
+    `statement_result` and the day by which the board must answer.
+
+    Only a draft can be changed. Its scheduled times are the time of its creation.
 
     A withdrawn consultation has a `withdrawal_reason` and no results.
     """
@@ -44,12 +68,38 @@ class Consultation(Replayable):
     closed_at: Mapped[datetime | None] = mapped_column(Instant)
     results: Mapped[Results | None] = mapped_column(JSON(none_as_null=True), deferred=True)
     withdrawal_reason: Mapped[str | None] = mapped_column(String(200))
+    is_draft: Mapped[bool] = mapped_column(default=False, server_default=false())
+    statement_result: Mapped[dict[str, Any] | None] = mapped_column(
+        JSON(none_as_null=True), deferred=True
+    )
+    answer_due_on: Mapped[date | None]
+    answer_text: Mapped[str | None] = mapped_column(TEXT)
+    answered_on: Mapped[date | None]
+    statements: Mapped[list[Statement]] = relationship(
+        order_by=Statement.position, cascade="all, delete-orphan"
+    )
+
+    @property
+    def kind(self) -> Kind:
+        return "options" if self.options else "statements"
+
+    @property
+    def min_answers(self) -> int:
+        return min(MIN_ANSWERS, len(self.statements))
+
+    @property
+    def board_answer(self) -> BoardAnswer | None:
+        if self.answer_text is None or self.answered_on is None:
+            return None
+        return BoardAnswer(text=self.answer_text, answered_on=self.answered_on)
 
     @property
     def status(self) -> str:
         now = clock.now()
         if self.withdrawal_reason is not None:
             return "withdrawn"
+        if self.is_draft:
+            return "draft"
         if self.closed_at is not None or self.closes_at <= now:
             return "closed"
         return "open" if self.opens_at <= now else "planned"
@@ -61,6 +111,13 @@ class Consultation(Replayable):
 
     def admits(self, confirmed_at: datetime | None) -> bool:
         return confirmed_at is not None and confirmed_at <= self.opening
+
+    def check_draft(self) -> None:
+        if self.status != "draft":
+            raise Conflict(
+                "consultation_not_draft",
+                f"The consultation is {self.status}. Only a draft can be changed.",
+            )
 
     def withdraw(self, reason: str) -> bool:
         """Withdraw the consultation. Return False if this repeats an earlier withdrawal."""
@@ -84,8 +141,11 @@ class Consultation(Replayable):
         """Return whether the consultation is relevant to the given unit.
 
         It is relevant to the unit that asks the question and to the units that are asked. It is
-        also relevant to all their ancestors and descendants.
+        also relevant to all their ancestors and descendants. A draft is relevant only to the unit
+        that asks and its ancestors.
         """
+        if self.is_draft:
+            return tree.within(self.unit, unit)
         units = {self.unit, *self.units}
         return any(tree.within(each, unit) or tree.within(unit, each) for each in units)
 

@@ -6,28 +6,46 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import exists, select
-from sqlalchemy.orm import Session
+from sqlalchemy import exists, func, select
+from sqlalchemy.orm import Session, selectinload
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.database.queries import agrees, is_related
+from infra.database.queries import agrees, is_related, is_within
 from infra.domain.tree import ROOT, Node, Tree
 from infra.security.encryption import Cipher
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, schema_of
 from services.campaign.consultations.ballots import BallotBox, has_answered
+from services.campaign.consultations.board_answers import IS_UNANSWERED, owing_unit
 from services.campaign.consultations.models import AskedUnit, Consultation, Results
 from services.campaign.consultations.schemas import (
+    ConsultationResponse,
     ConsultationsQuery,
     OwnQuestionResponse,
     QuestionResponse,
     ResultsResponse,
+    StatementResponse,
+    StatementResult,
     UnitResult,
 )
 from services.campaign.consultations.suppression import units_to_show
 from services.campaign.known_members import SignedInMember, has_imposed_address
 
-VISIBLE_AFTER_CLOSE = timedelta(days=30)
+VISIBLE_AFTER_ANSWER = timedelta(days=30)
+"""How long members see a result after the board's answer, or after that answer was due."""
+
+
+def describe_consultation(tree: Tree, consultation: Consultation) -> ConsultationResponse:
+    statements = _describe_statements(tree, consultation)
+    return from_attributes(ConsultationResponse, consultation, statements=statements)
+
+
+def _describe_statements(tree: Tree, consultation: Consultation) -> list[StatementResponse]:
+    described = []
+    for each in consultation.statements:
+        name = tree.check_known(each.origin_unit).name if each.origin_unit else None
+        described.append(from_attributes(StatementResponse, each, origin_unit_name=name))
+    return described
 
 
 def list_consultations(
@@ -35,16 +53,27 @@ def list_consultations(
 ) -> Page[Consultation]:
     """Return the consultations addressed to a unit, its ancestors or its descendants.
 
-    They are sorted by opening time, latest first.
+    They are sorted by opening time, latest first. Drafts of the units above are left out.
     """
     is_asked = is_related(AskedUnit.unit, tree, query.unit)
     asks = exists().where(AskedUnit.consultation_id == Consultation.id)
     is_local = ~asks.where(AskedUnit.unit.in_(tree.path(query.unit)))
     statement = select(Consultation).where(asks.where(is_asked), agrees(is_local, query.local))
+    statement = statement.where(
+        ~Consultation.is_draft | is_within(Consultation.unit, tree, query.unit)
+    ).options(selectinload(Consultation.statements))
+    if query.unanswered is not None:
+        units = [each for each in tree.subtree(query.unit) if owing_unit(tree, each) == query.unit]
+        is_owed = IS_UNANSWERED & Consultation.unit.in_(units)
+        statement = statement.where(agrees(is_owed, query.unanswered))
     now = clock.now()
-    if query.status is not None:
-        is_withdrawn = Consultation.withdrawal_reason.is_not(None)
-        statement = statement.where(agrees(is_withdrawn, query.status == "withdrawn"))
+    if query.status == "withdrawn":
+        statement = statement.where(Consultation.withdrawal_reason.is_not(None))
+    elif query.status is not None:
+        statement = statement.where(
+            Consultation.withdrawal_reason.is_(None),
+            agrees(Consultation.is_draft.is_(True), query.status == "draft"),
+        )
     if query.status == "planned":
         statement = statement.where(Consultation.opens_at > now)
     elif query.status == "open":
@@ -60,8 +89,12 @@ def final_results(
     """Compute the results to store when a consultation (a poll of members) closes.
 
     If a unit's counts per option could reveal how a small group voted, only its number of answers
-    is stored.
+    is stored. The same goes for a consultation with statements, which has no options.
     """
+    if not consultation.options:
+        return {
+            unit: [count] for unit, count in _count_by_unit(session, tree, consultation).items()
+        }
     counts = _count_answers(session, tree, cipher, consultation)
     answers = {unit: sum(of_unit) for unit, of_unit in counts.items()}
     shown = units_to_show(tree, answers)
@@ -77,10 +110,11 @@ def show_results(
 ) -> ResultsResponse:
     """Return the results for a unit, with a breakdown by the child units that were asked.
 
-    The counts per option are hidden until the consultation closes.
+    The counts per option are hidden until the consultation closes. A consultation with statements
+    has only one result, which is that of the unit that asked.
     """
-    nodes = [tree.check_known(unit)]
-    for code in tree.children(unit):
+    nodes = [tree.check_known(unit if consultation.options else consultation.unit)]
+    for code in tree.children(unit) if consultation.options else ():
         is_above_asked = any(tree.within(asked, code) for asked in consultation.units)
         if is_above_asked or consultation.asks(tree, code):
             nodes.append(tree.check_known(code))
@@ -92,15 +126,15 @@ def show_results(
     own, *children = [
         _unit_result(node, *results.get(node.code, [0, *suppressed])) for node in nodes
     ]
+    stored = consultation.statement_result
     return from_attributes(
         ResultsResponse,
-        own,
+        consultation,
+        **vars(own),
         is_final=consultation.results is not None,
         consultation_id=consultation.id,
-        status=consultation.status,
-        withdrawal_reason=consultation.withdrawal_reason,
-        question=consultation.question,
-        options=consultation.options,
+        statements=_describe_statements(tree, consultation),
+        statement_result=stored and schema_of(StatementResult, ignore_unknown=True).load(stored),
         children=children,
     )
 
@@ -134,27 +168,45 @@ def _unit_result(node: Node, answers: int | None, *counts: int | None) -> UnitRe
 def results_table(results: ResultsResponse) -> list[Sequence[Any]]:
     """Return the results as a table, with one row for the unit and one for each child unit.
 
-    The first row is a header. Counts that are hidden for privacy are empty.
+    The first row is a header. Counts that are hidden for privacy are empty. A consultation with
+    statements has one row for each statement instead.
     """
+    if results.kind == "statements":
+        return _statements_table(results)
     units = (results, *results.children)
     rows = ((each.unit, each.name, each.answers, *each.counts) for each in units)
     return [("unit", "name", "answers", *results.options), *rows]
 
 
+def _statements_table(results: ResultsResponse) -> list[Sequence[Any]]:
+    groups = ("larger_group_agree_percent", "smaller_group_agree_percent")
+    rows: list[Sequence[Any]] = [
+        ("statement", "agree_percent", "disagree_percent", "pass_percent", *groups)
+    ]
+    texts = {each.id: each.text for each in results.statements}
+    for each in results.statement_result.shares if results.statement_result else ():
+        shares = (each.agree, each.disagree, each.passed, *(each.group_agree or (None, None)))
+        rows.append((texts[each.statement_id], *shares))
+    return rows
+
+
 def list_own_questions(
     session: Session, tree: Tree, member: SignedInMember
 ) -> list[OwnQuestionResponse]:
-    """Return the open and recently closed consultations for a member, latest closing first."""
+    """Return the open and recently answered consultations for a member, latest closing first."""
     now = clock.now()
     is_asked = exists().where(
         AskedUnit.consultation_id == Consultation.id,
         AskedUnit.unit.in_(tree.path(member.unit or ROOT)),
     )
+    today = clock.today()
+    answer_day = func.coalesce(Consultation.answered_on, Consultation.answer_due_on, today)
     query = select(Consultation).where(
         is_asked,
+        ~Consultation.is_draft,
         Consultation.withdrawal_reason.is_(None),
         Consultation.opens_at <= now,
-        Consultation.closes_at > now - VISIBLE_AFTER_CLOSE,
+        answer_day > today - VISIBLE_AFTER_ANSWER,
     )
     return [
         OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member.id)))
@@ -167,10 +219,11 @@ def show_question(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID
 ) -> QuestionResponse:
     """Return the question, whether the member has answered, and any published results."""
-    answers = counts = None
-    if consultation.results is not None:
+    answers = counts = statement_result = None
+    if consultation.results is not None or not consultation.options:
         results = show_results(session, tree, consultation, consultation.unit)
         answers, counts = results.answers, results.counts
+        statement_result = results.statement_result
     return from_attributes(
         QuestionResponse,
         consultation,
@@ -179,4 +232,6 @@ def show_question(
         has_imposed_address=has_imposed_address(session, [member_id], consultation.opening),
         answers=answers,
         counts=counts,
+        statements=_describe_statements(tree, consultation),
+        statement_result=statement_result,
     )

@@ -1,17 +1,20 @@
 """Opens and closes consultations on schedule, and publishes the events."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
+import orjson
 from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.security.encryption import Cipher
-from services.campaign.consultations.ballots import delete_ballots
+from services.campaign.consultations.ballots import delete_ballots, statement_sums
+from services.campaign.consultations.common_ground import summarise
 from services.campaign.consultations.events import ConsultationClosed, OptionCount
 from services.campaign.consultations.models import Consultation, Results
 from services.campaign.consultations.results import final_results
@@ -29,19 +32,20 @@ def close_early(session: Session, tree: Tree, cipher: Cipher, consultation: Cons
 
     The caller must hold the consultation's row lock.
     """
-    if consultation.status in ("planned", "withdrawn"):
+    if consultation.status in ("draft", "planned", "withdrawn"):
         raise Conflict(
             "consultation_not_open",
             f"The consultation is {consultation.status}. Only an open one can close.",
         )
     if consultation.status == "open":
-        publish_opened(session, consultation)
+        publish_opened(session, consultation, consultation.opens_at)
         consultation.closes_at = clock.now()
         _close(session, tree, cipher, consultation, consultation.closes_at)
 
 
 def _open_one(session: Session, now: datetime) -> bool:
     due = select(Consultation).where(
+        ~Consultation.is_draft,
         Consultation.opened_at.is_(None),
         Consultation.withdrawal_reason.is_(None),
         Consultation.opens_at <= now,
@@ -49,7 +53,7 @@ def _open_one(session: Session, now: datetime) -> bool:
     consultation = _lock_first(session, due.order_by(Consultation.opens_at, Consultation.id))
     if consultation is None:
         return False
-    publish_opened(session, consultation)
+    publish_opened(session, consultation, consultation.opens_at)
     return True
 
 
@@ -71,7 +75,12 @@ def _close(
     session: Session, tree: Tree, cipher: Cipher, consultation: Consultation, now: datetime
 ) -> None:
     consultation.results = final_results(session, tree, cipher, consultation)
+    if not consultation.options:
+        statement_ids = [each.id for each in consultation.statements]
+        result = summarise(statement_ids, statement_sums(session, cipher, consultation))
+        consultation.statement_result = orjson.loads(orjson.dumps(result))
     consultation.closed_at = now
+    consultation.answer_due_on = clock.day_of(now) + timedelta(days=PROGRAMME.board_answer_days)
     delete_ballots(session, consultation.id)
     outbox.append(session, _closed_event(tree, consultation, consultation.results))
 

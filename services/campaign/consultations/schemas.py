@@ -1,6 +1,6 @@
 from dataclasses import dataclass, field
-from datetime import datetime
-from typing import Annotated
+from datetime import date, datetime
+from typing import Annotated, Literal
 from uuid import UUID
 
 from marshmallow.validate import Length
@@ -16,34 +16,69 @@ from infra.validation.fields import (
     check_distinct,
 )
 from infra.validation.query_strings import UnitPageQuery
-from services.campaign.consultations.events import MAX_OPTIONS
+from services.campaign.consultations.events import MAX_OPTIONS, MAX_UNITS
 from services.campaign.fields import ImpersonalText
 
-MAX_UNITS = 400
 MAX_QUESTION_LENGTH = 500
 MAX_OPTION_LENGTH = 200
-STATUSES = ("planned", "open", "closed", "withdrawn")
+MAX_STATEMENT_LENGTH = 300
+MIN_STATEMENTS, MAX_STATEMENTS = 3, 40
+MAX_BOARD_ANSWER_LENGTH = 2000
+STATUSES = ("draft", "planned", "open", "closed", "withdrawn")
 MAX_REASON_LENGTH = 200
+
+Kind = Literal["options", "statements"]
+QuestionText = Annotated[str, ImpersonalText(high=MAX_QUESTION_LENGTH)]
+StatementText = Annotated[str, ImpersonalText(high=MAX_STATEMENT_LENGTH)]
+AskedUnits = Annotated[list[UnitCode] | None, Length(1, MAX_UNITS), check_distinct]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationRequest:
-    """A request to plan a consultation, which is a multiple-choice question to members.
+    """A request to plan a consultation, which has either 2 to 10 `options` or 3 to 40 `statements`.
 
-    `units` selects the units whose members are asked. It defaults to `unit`.
+    `units` selects the units whose members are asked. It defaults to `unit`. Without `opens_at` and
+    `closes_at`, the consultation is a draft, whose statements can be added and changed later.
     """
 
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
-    question: Annotated[str, ImpersonalText(high=MAX_QUESTION_LENGTH)]
+    question: QuestionText
     options: Annotated[
-        list[Annotated[str, ImpersonalText(high=MAX_OPTION_LENGTH)]],
+        list[Annotated[str, ImpersonalText(high=MAX_OPTION_LENGTH)]] | None,
         Length(2, MAX_OPTIONS),
         check_distinct,
-    ]
-    units: Annotated[list[UnitCode] | None, Length(1, MAX_UNITS), check_distinct] = None
+    ] = None
+    statements: Annotated[
+        list[StatementText] | None, Length(max=MAX_STATEMENTS), check_distinct
+    ] = None
+    units: AskedUnits = None
+    opens_at: datetime | None = None
+    closes_at: datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class DraftChange:
+    question: QuestionText
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementChange:
+    text: StatementText
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementRequest(StatementChange):
+    id: NewId = field(default_factory=new_id)
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenConsultationRequest:
+    """A request to fix a draft's statements, and set its times. `units` defaults to the draft's."""
+
     opens_at: datetime
     closes_at: datetime
+    units: AskedUnits = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,16 +97,111 @@ class CloseConsultationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ConsultationResponse(ConsultationRequest):
+class BoardAnswerRequest:
+    """The board's answer to a result. It is mailed to members, and shown to volunteers."""
+
+    text: Annotated[str, ImpersonalText(high=MAX_BOARD_ANSWER_LENGTH)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class BoardAnswer(BoardAnswerRequest):
+    answered_on: date
+
+
+@dataclass(frozen=True, kw_only=True)
+class LatestBoardAnswer(BoardAnswer):
+    question: QuestionText
+    unit_name: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class LatestBoardAnswerResponse:
+    latest: LatestBoardAnswer | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementResponse:
+    """A statement, with where it came from. `origin_on` is the day of the meeting."""
+
+    id: UUID
+    text: StatementText
+    origin: Literal["board", "member", "meeting", "doors"]
+    origin_unit: UnitCode | None
+    origin_unit_name: str | None
+    origin_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementShares:
+    """How people answered a statement, in whole percent, or null if fewer than 5 answered it.
+
+    `group_agree` is the share that agrees in each opinion group, in steps of 5 from 5 (or less) to
+    95 (or more). It is null without groups, and if fewer than 5 in either group answered.
+    """
+
+    statement_id: UUID
+    agree: int | None
+    disagree: int | None
+    passed: int | None
+    group_agree: list[int] | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementResult:
+    """The result of a consultation with statements. Each list has its strongest statement first.
+
+    `group_sizes` is null unless there are at least 100 ballots, and two opinion groups of at least
+    20 that chance does not explain. With groups, a statement is `uniting` if a majority in each
+    group agrees, and otherwise `dividing` if they are at least 20 points apart. Without groups, it
+    is `dividing` if at least 25 % are on each side, and otherwise `uniting` if a majority agrees.
+    """
+
+    group_sizes: list[int] | None
+    shares: list[StatementShares]
+    uniting: list[UUID]
+    dividing: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConsultationContent:
+    """What every view of a consultation shows. `answer_due_on` is set at the close."""
+
+    question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
+    kind: Kind
+    options: list[str]
+    statements: list[StatementResponse]
     status: Annotated[str, Word(*STATUSES)]
     withdrawal_reason: str | None
+    answer_due_on: date | None
+    board_answer: BoardAnswer | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConsultationResponse(ConsultationContent):
+    """A consultation. In a draft, `opens_at` and `closes_at` are the time of its creation."""
+
+    id: UUID
+    unit: UnitCode
+    units: list[UnitCode]
+    opens_at: datetime
+    closes_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class StatementAnswer:
+    statement_id: UUID
+    answer: Literal["agree", "disagree", "pass"]
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationAnswerRequest:
-    """A member's answer to a consultation. `token` is from the member's personal link."""
+    """A member's answer: an `option`, or a whole `ballot` if the consultation has statements.
 
-    option: Annotated[int, Count(0, MAX_OPTIONS - 1)]
+    A ballot answers at least 7 statements, or all of them if there are fewer.
+    """
+
+    option: Annotated[int | None, Count(0, MAX_OPTIONS - 1)] = None
+    ballot: Annotated[list[StatementAnswer] | None, Length(max=MAX_STATEMENTS)] = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -80,7 +210,7 @@ class ConsultationAnswerResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class QuestionResponse:
+class QuestionResponse(ConsultationContent):
     """A consultation as a member sees it.
 
     `unit` and `unit_name` are the code and the name of the unit that asks the question.
@@ -90,14 +220,14 @@ class QuestionResponse:
     `counts` is null. `has_answered` becomes false at closing, when the list of respondents is
     deleted. `has_imposed_address` is true if the member cannot answer, because somebody else
     changed their e-mail address after the opening.
+
+    With statements, `answers` is also set before the close, and a ballot needs `min_answers`.
     """
 
-    question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
-    options: list[str]
     unit: str
     unit_name: str
-    status: Annotated[str, Word(*STATUSES)]
-    withdrawal_reason: str | None
+    min_answers: int
+    statement_result: StatementResult | None
     opens_at: datetime
     closes_at: datetime
     has_answered: bool
@@ -108,9 +238,13 @@ class QuestionResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationsQuery(UnitPageQuery):
-    """Filters for consultations. `local` selects those sent only to units below `unit`."""
+    """Filters for consultations. `local` selects those sent only to units below `unit`.
+
+    `unanswered` selects the results to which the board of `unit` itself owes an answer.
+    """
 
     local: QueryFlag | None = None
+    unanswered: QueryFlag | None = None
     status: Annotated[str | None, Word(*STATUSES)] = None
 
 
@@ -130,15 +264,15 @@ class UnitResult:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ResultsResponse(UnitResult):
-    """A consultation's results. `is_final` is true once it has closed and been counted."""
+class ResultsResponse(UnitResult, ConsultationContent):
+    """A consultation's results. `is_final` is true once it has closed and been counted.
+
+    A consultation with statements has one result, for the unit that asked, and no `children`.
+    """
 
     is_final: bool
     consultation_id: UUID
-    status: Annotated[str, Word(*STATUSES)]
-    withdrawal_reason: str | None
-    question: Annotated[str, Text(high=MAX_QUESTION_LENGTH)]
-    options: list[str]
+    statement_result: StatementResult | None
     children: list[UnitResult]
 
 

@@ -1,8 +1,7 @@
-from datetime import UTC
-from operator import attrgetter
+from datetime import UTC, datetime
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -13,13 +12,25 @@ from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, based_on_copy, invalid
 from infra.events import outbox
 from infra.security.encryption import Cipher
-from services.campaign.consultations.ballots import add_ballot, add_respondent, delete_ballots
+from services.campaign.consultations.ballots import (
+    add_ballot,
+    add_option,
+    add_respondent,
+    delete_ballots,
+    read_ballot,
+)
+from services.campaign.consultations.drafts import add_statement
 from services.campaign.consultations.events import (
     ConsultationOpened,
     ConsultationWithdrawn,
 )
 from services.campaign.consultations.models import MAX_DURATION, AskedUnit, Consultation
-from services.campaign.consultations.schemas import ConsultationRequest
+from services.campaign.consultations.schemas import (
+    MIN_STATEMENTS,
+    ConsultationAnswerRequest,
+    ConsultationRequest,
+    OpenConsultationRequest,
+)
 from services.campaign.known_members import (
     confirmation_time,
     has_imposed_address,
@@ -29,42 +40,106 @@ from services.campaign.known_members import (
     units_of_members,
 )
 
-consultation_values = attrgetter("unit", "question", "options", "units", "opens_at")
-
 FORMER_MEMBER = "The owner of this link is no longer a member."
 
 
 def plan_consultation(
     session: Session, tree: Tree, request: ConsultationRequest
 ) -> tuple[Consultation, bool]:
-    """Create a consultation (a poll of members). It opens at once if `opens_at` has passed."""
-    units = request.units or [request.unit]
-    consultation = Consultation(**{**vars(request), "units": units})
-    stored, is_new = create_one(
-        session,
-        consultation,
-        check=lambda: _prepare(tree, consultation),
-        is_replay=lambda stored: _is_replay(stored, consultation),
+    """Create a consultation, or a draft if it has no times. It opens if `opens_at` has passed."""
+    now = clock.now()
+    draft = Consultation(
+        id=request.id,
+        unit=request.unit,
+        question=request.question,
+        options=request.options or [],
+        units=request.units or [request.unit],
+        opens_at=now,
+        closes_at=now,
+        is_draft=True,
     )
+    _, is_new = create_one(
+        session,
+        draft,
+        check=lambda: _check_request(tree, request),
+        is_replay=lambda stored: _is_replay(stored, request),
+    )
+    consultation = session.get_one(Consultation, request.id)
     if is_new:
-        asked_units = [AskedUnit(consultation_id=stored.id, unit=unit) for unit in units]
-        insert_ignore(session, AskedUnit, asked_units, "unit")
-        if stored.opened_at is not None:
-            outbox.append(session, ConsultationOpened(consultation_id=stored.id, unit=stored.unit))
-    return stored, is_new
+        for text in request.statements or ():
+            add_statement(session, consultation, text)
+        _ask_units(session, tree, consultation, consultation.units)
+        if request.opens_at and request.closes_at:
+            _schedule(session, consultation, request.opens_at, request.closes_at)
+    return consultation, is_new
 
 
-def _is_replay(stored: Consultation, new: Consultation) -> bool:
-    """Return whether `new` is a retry of the request that created the consultation `stored`."""
-    closed_early = stored.closed_at == stored.closes_at and stored.closes_at < new.closes_at
-    same_end = closed_early or stored.closes_at == new.closes_at
-    return same_end and consultation_values(stored) == consultation_values(new)
+def _check_request(tree: Tree, request: ConsultationRequest) -> None:
+    tree.check_active_on(request.unit, clock.today())
+    if request.options and request.statements:
+        raise invalid("statements", "A consultation has options or statements. Leave one out.")
+    if request.options or request.opens_at or request.closes_at:
+        for name in ("opens_at", "closes_at"):
+            if getattr(request, name) is None:
+                raise invalid(name, "Is missing. Only a draft with statements has no times.")
 
 
-def _prepare(tree: Tree, consultation: Consultation) -> None:
-    """Validate a new consultation, and mark it as opened if `opens_at` has passed."""
-    now, today = clock.now(), clock.today()
-    opens_at, closes_at = consultation.opens_at, consultation.closes_at
+def _is_replay(stored: Consultation, request: ConsultationRequest) -> bool:
+    """Return whether `request` is a retry of the one that created the consultation `stored`."""
+    content = (request.unit, request.question, request.options or [])
+    if (stored.unit, stored.question, stored.options) != content:
+        return False
+    texts, requested = [each.text for each in stored.statements], request.statements or []
+    if request.opens_at is None or request.closes_at is None:
+        # The draft may have been given more statements since, and may have been opened.
+        return texts[: len(requested)] == requested
+    has_same_units = stored.units == (request.units or [request.unit])
+    has_same_times = _has_times(stored, request.opens_at, request.closes_at)
+    return texts == requested and has_same_units and has_same_times
+
+
+def _has_times(stored: Consultation, opens_at: datetime, closes_at: datetime) -> bool:
+    """Return whether the consultation was scheduled with these times, even if it closed early."""
+    closed_early = stored.closed_at == stored.closes_at and stored.closes_at < closes_at
+    has_same_end = closed_early or stored.closes_at == closes_at
+    return not stored.is_draft and stored.opens_at == opens_at and has_same_end
+
+
+def open_draft(
+    session: Session, tree: Tree, consultation: Consultation, request: OpenConsultationRequest
+) -> None:
+    """Fix a draft's statements, and open it at `opens_at`. A repeated request does nothing.
+
+    The caller must hold the consultation's row lock.
+    """
+    units = request.units or consultation.units
+    is_repeat = _has_times(consultation, request.opens_at, request.closes_at)
+    if is_repeat and units == consultation.units and consultation.status != "withdrawn":
+        return
+    consultation.check_draft()
+    tree.check_active_on(consultation.unit, clock.today())
+    _ask_units(session, tree, consultation, units)
+    _schedule(session, consultation, request.opens_at, request.closes_at)
+
+
+def _ask_units(session: Session, tree: Tree, consultation: Consultation, units: list[str]) -> None:
+    for index, unit in enumerate(units):
+        tree.check_active_on(unit, clock.today(), f"units.{index}")
+        if not tree.within(unit, consultation.unit):
+            raise based_on_copy(
+                invalid(f"units.{index}", "Choose the consultation's `unit` or a unit below it.")
+            )
+    consultation.units = units
+    session.execute(delete(AskedUnit).where(AskedUnit.consultation_id == consultation.id))
+    asked_units = [AskedUnit(consultation_id=consultation.id, unit=unit) for unit in units]
+    insert_ignore(session, AskedUnit, asked_units, "unit")
+
+
+def _schedule(
+    session: Session, consultation: Consultation, opens_at: datetime, closes_at: datetime
+) -> None:
+    """Turn a draft into a planned consultation, or an open one if `opens_at` has passed."""
+    now = clock.now()
     if abs(opens_at - now) > MAX_DURATION:
         raise invalid("opens_at", "The instant is more than a year from now. Use a nearer one.")
     if closes_at <= max(now, opens_at):
@@ -75,25 +150,22 @@ def _prepare(tree: Tree, consultation: Consultation) -> None:
         raise invalid(
             "closes_at", "The instant is more than a year after `opens_at`. Use an earlier one."
         )
-    tree.check_active_on(consultation.unit, today)
-    for index, unit in enumerate(consultation.units):
-        tree.check_active_on(unit, today, f"units.{index}")
-        if not tree.within(unit, consultation.unit):
-            raise based_on_copy(
-                invalid(f"units.{index}", "Choose the consultation's `unit` or a unit below it.")
-            )
+    if not consultation.options and len(consultation.statements) < MIN_STATEMENTS:
+        raise invalid("statements", f"There are fewer than {MIN_STATEMENTS} statements. Add more.")
+    consultation.is_draft = False
     consultation.opens_at = opens_at.astimezone(UTC)
     consultation.closes_at = closes_at.astimezone(UTC)
-    consultation.opened_at = now if opens_at <= now else None
+    if opens_at <= now:
+        publish_opened(session, consultation, now)
 
 
-def publish_opened(session: Session, consultation: Consultation) -> None:
+def publish_opened(session: Session, consultation: Consultation, opened_at: datetime) -> None:
     """Publish ConsultationOpened, unless it was already published.
 
     The caller must hold the consultation's row lock.
     """
     if consultation.opened_at is None:
-        consultation.opened_at = consultation.opens_at
+        consultation.opened_at = opened_at
         outbox.append(
             session, ConsultationOpened(consultation_id=consultation.id, unit=consultation.unit)
         )
@@ -116,10 +188,10 @@ def answer_consultation(
     tree: Tree,
     cipher: Cipher,
     consultation_id: UUID,
-    option: int,
+    answer: ConsultationAnswerRequest,
     member_id: UUID,
 ) -> None:
-    """Add a member's answer to the vote counts of their current unit.
+    """Add a member's option to the sums of their current unit, or their ballot to its single box.
 
     A second answer raises Conflict even if it equals the first. Otherwise somebody could find out
     how the member voted by trying each option.
@@ -130,6 +202,26 @@ def answer_consultation(
     query = select(Consultation).filter_by(id=consultation_id).with_for_update(read=True)
     session.scalars(query.execution_options(populate_existing=True)).one()
     current_id = resolve_respondent(session, member_id)
+    unit = _check_respondent(session, tree, consultation, member_id, current_id)
+    if consultation.options:
+        if answer.ballot is not None:
+            raise invalid("ballot", "The consultation has no statements. Send only `option`.")
+        if answer.option is None or answer.option >= len(consultation.options):
+            raise invalid("option", "There is no such option.")
+        add_respondent(session, consultation.id, current_id)
+        add_option(session, cipher, consultation, unit, answer.option)
+    else:
+        if answer.option is not None:
+            raise invalid("option", "The consultation has no options. Send only `ballot`.")
+        ballot = read_ballot(consultation, answer.ballot or [])
+        add_respondent(session, consultation.id, current_id)
+        add_ballot(session, cipher, consultation, ballot)
+
+
+def _check_respondent(
+    session: Session, tree: Tree, consultation: Consultation, member_id: UUID, current_id: UUID
+) -> str:
+    """Raise unless the member may answer now, and return the member's unit."""
     if consultation.status != "open":
         raise Conflict(
             "consultation_not_open",
@@ -155,10 +247,7 @@ def answer_consultation(
             "opened. You cannot answer this one, but you can answer the next.",
             code="email_changed_after_opening",
         )
-    if option >= len(consultation.options):
-        raise invalid("option", "There is no such option.")
-    add_respondent(session, consultation.id, current_id)
-    add_ballot(session, cipher, consultation, unit, option)
+    return unit
 
 
 def resolve_respondent(session: Session, member_id: UUID) -> UUID:

@@ -18,6 +18,7 @@ from services.mail.automatic.use_cases import (
     new_events,
     notify_participant,
     notify_participants,
+    queue_board_answer,
     queue_monday_mail,
     queue_notice,
     queue_reminders,
@@ -81,6 +82,13 @@ class AutomaticMailEntrypoints(MailBase):
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
         for event in new_events(session, events):
             invite_panel(session, event)
+
+    @subscribe("campaign.board_answer_published.v1")
+    def send_board_answers(
+        self, session: Session, events: list[Event[schemas.BoardAnswerData]]
+    ) -> None:
+        for event in new_events(session, events):
+            queue_board_answer(session, event)
 
     @subscribe("campaign.signup_recorded.v1", schemas.SignupData)
     @subscribe("campaign.seat_released.v1", schemas.ActivityReleaseData)

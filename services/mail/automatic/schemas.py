@@ -1,5 +1,5 @@
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from uuid import UUID
 
 from infra.validation.fields import UnitCode
@@ -76,6 +76,14 @@ class SignatureData:
 @dataclass(frozen=True, kw_only=True)
 class OutcomeData:
     signature_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class BoardAnswerData:
+    consultation_id: UUID
+    unit: UnitCode
+    units: list[UnitCode]
+    opened_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -17,6 +17,7 @@ from infra.events.event import Event
 from services.mail.automatic.schemas import (
     ActivityData,
     ActivityReleaseData,
+    BoardAnswerData,
     DrawData,
     JoinedData,
     SessionData,
@@ -114,6 +115,21 @@ def invite_panel(session: Session, event: Event[DrawData]) -> None:
         source=event.source,
         about_id=draw.wave_id,
         unit=ROOT,
+    )
+    insert_ignore(session, Message, [message])
+
+
+def queue_board_answer(session: Session, event: Event[BoardAnswerData]) -> None:
+    """Queue the board's answer to all who were asked, whether or not they took part."""
+    answer = event.data
+    message = new_message(
+        AudienceRequest(units=answer.units, only_confirmed=True, confirmed_by=answer.opened_at),
+        id=automatic_id(answer.consultation_id, "board answer"),
+        correlation_id=event.correlation_id,
+        kind="board_answer",
+        source=event.source,
+        about_id=answer.consultation_id,
+        unit=answer.unit,
     )
     insert_ignore(session, Message, [message])
 

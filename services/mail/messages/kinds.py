@@ -55,6 +55,7 @@ KINDS = {
     "activity": Kind(BULK, "invitations"),
     "course": Kind(BULK, "invitations"),
     "consultation": Kind(BULK, "questions"),
+    "board_answer": Kind(BULK, "questions"),
     "panel": Kind(BULK, "questions"),
     "mailing": Kind(BULK, "mailings"),
     # A signer has no choices to turn off, but gets a link that deletes their e-mail address.
@@ -76,4 +77,5 @@ CANCELLATIONS = ("cancelled", "released")
 TO_APPLICANTS = ("joining", "joining_declined")
 TO_SIGNERS = ("signature_code", "petition_outcome")
 QUESTIONS = ("consultation", "panel")
+WITH_ANSWER_LINKS = (*QUESTIONS, "board_answer")
 SENT_BY_OFFICERS = ("activity", "course", *QUESTIONS, "mailing")

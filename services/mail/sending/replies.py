@@ -7,7 +7,7 @@ from uuid import UUID
 from infra.domain.correspondence.recipients import Recipient
 from infra.errors import NotFound
 from services.mail.lookups import Lookups
-from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.kinds import KINDS, WITH_ANSWER_LINKS
 from services.mail.messages.models import Message
 from services.mail.texts.contents import ContentReader
 from services.mail.texts.templates import VARIABLES
@@ -29,7 +29,7 @@ def read_reply_values(
     `contact_address` receives replies. It is empty for security notices, ballots and surveys.
     """
     # A reply would quote a secret link to the unit, or reveal a notice about security.
-    takes_replies = not KINDS[message.kind].is_security and message.kind not in QUESTIONS
+    takes_replies = not KINDS[message.kind].is_security and message.kind not in WITH_ANSWER_LINKS
     paths = _withdrawal_paths(reader.lookups, message, recipients)
     return {
         each.person_id: {

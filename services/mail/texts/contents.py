@@ -10,14 +10,14 @@ from uuid import UUID
 from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
 from infra.domain.correspondence.occasions import OccasionDetails, public_path_of
-from infra.domain.correspondence.recipients import Recipient
+from infra.domain.correspondence.recipients import Question, Recipient
 from infra.domain.texts import ADDRESSES
 from infra.domain.tree import Tree
 from infra.errors import NotFound, Unavailable
 from infra.formats import ical
 from infra.formats.ical import Occasion
 from services.mail.lookups import Lookups
-from services.mail.messages.kinds import CANCELLATIONS, KINDS, QUESTIONS
+from services.mail.messages.kinds import CANCELLATIONS, KINDS, WITH_ANSWER_LINKS
 from services.mail.messages.models import Message
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES, Phrases
@@ -65,8 +65,9 @@ class ContentReader:
         if KINDS[message.kind].is_security or message.source is None or message.about_id is None:
             return False
         try:
-            if message.kind in QUESTIONS:
-                return self.lookups.question(message.source, message.about_id).is_over
+            if message.kind in WITH_ANSWER_LINKS:
+                question = self.lookups.question(message.source, message.about_id)
+                return not _is_current(message.kind, question)
             return not self._current_occasions(message, message.source)
         except NotFound:
             return True
@@ -96,7 +97,7 @@ class ContentReader:
         if message.source is None or message.about_id is None:
             return dict.fromkeys(ids, Content(self.sender_values(message)))
         try:
-            if message.kind in QUESTIONS:
+            if message.kind in WITH_ANSWER_LINKS:
                 return self._question_contents(message, message.source, message.about_id, ids)
             return self._occasion_contents(message, message.source, recipients)
         except NotFound:
@@ -162,12 +163,13 @@ class ContentReader:
         self, message: Message, source: str, about_id: UUID, ids: list[UUID]
     ) -> Contents:
         question = self.lookups.question(source, about_id)
-        if question.is_over:
+        if not _is_current(message.kind, question):
             return {}
         values = self.sender_values(message)
         values |= {
             "title": question.title,
             "closes": self.phrases.format_instant(question.closes_at),
+            "board_answer": question.board_answer or "",
         }
         return {
             member_id: Content(values | {"answer_link": self.site + path})
@@ -305,6 +307,11 @@ class ContentReader:
 
     def _unit_name(self, unit: str) -> str:
         return self.phrases.format_unit(self.party, self.tree.get(unit))
+
+
+def _is_current(kind: str, question: Question) -> bool:
+    """Whether the board's answer exists or, for an invitation, members can still answer."""
+    return question.board_answer is not None if kind == "board_answer" else not question.is_over
 
 
 def skip_cancelled_date(kind: str, occasion: OccasionDetails) -> OccasionDetails:

@@ -24,6 +24,7 @@ PAGES = {
     "call_prospects": "/calls?list=prospects&",
     "confirm_board": "/roles/new-board?",
     "end_lapses": "/fees?list=lapsed&",
+    "answer_consultation": "/consultations?",
     "call": "/calls?list=prospects&",
     "knock": "/doors?",
     "talk": "/doors/reports?",

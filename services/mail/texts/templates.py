@@ -55,6 +55,7 @@ VARIABLES = {
     "activity": (*_OCCASION, "text", "signup_link", "is_formal"),
     "course": (*_OCCASION, "text", "signup_link"),
     "consultation": _QUESTION,
+    "board_answer": ("first_name", "unit", "title", "board_answer", "answer_link"),
     "panel": _QUESTION,
     "mailing": (*_COMMON, "subject", "text"),
 }

@@ -11,6 +11,7 @@ from infra.domain.correspondence.weeks import (
     WEEKLY_COUNTERS,
     Calendar,
     GoalPace,
+    Group,
     NearestSeats,
     PeopleFacts,
     Remedy,
@@ -34,6 +35,7 @@ Kind = Literal[
     "confirm_boards_below",
     "confirm_departure",
     "end_lapses",
+    "answer_consultation",
     "plan_activity",
     "support_branches",
     "catch_up",
@@ -118,6 +120,7 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "confirm_boards_below": (LEADERSHIP,),
     "confirm_departure": (LEADERSHIP,),
     "end_lapses": ("register",),
+    "answer_consultation": ("campaigns", "union"),
     "plan_activity": ("activities", "union"),
     "support_branches": (LEADERSHIP,),
     "call": ("welcome",),
@@ -129,7 +132,7 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
 """Maps each kind of suggested action to the permission sets (responsibilities) that allow it."""
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
-    *("freeze_report", "set_targets"),
+    *("freeze_report", "set_targets", "answer_consultation"),
     *("confirm_board", "confirm_boards_below", "confirm_departure"),
 )
 """The only actions that Monday's mail tells the leaders of the party and the districts about."""
@@ -149,6 +152,7 @@ class Facts:
     nearest: NearestSeats | None = None
     calendar: Calendar | None = None
     branches: Sequence[Calendar] = ()
+    unanswered: Group | None = None
     goals: Sequence[GoalPace] = ()
     targets_year: int | None = None
     report_year: int | None = None
@@ -254,6 +258,14 @@ def end_lapses(facts: Facts) -> Thing | None:
     return Thing(kind="end_lapses", count=lapsed.count)
 
 
+def answer_consultation(facts: Facts) -> Thing | None:
+    """Ask the board to answer the results of its consultations."""
+    if not (owed := facts.unanswered):
+        return None
+    is_late = owed.first_on < facts.today
+    return Thing(kind="answer_consultation", count=owed.count, day=owed.first_on, is_undone=is_late)
+
+
 def plan_activity(facts: Facts) -> Thing | None:
     """Suggest planning an activity, if nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
@@ -289,6 +301,7 @@ RULES = (
     freeze_report,
     set_targets,
     call_newcomers,
+    answer_consultation,
     offer_course,
     call_prospects,
     end_lapses,

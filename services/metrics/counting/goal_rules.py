@@ -10,6 +10,7 @@ from services.metrics.counting.counters import Increment, reversed_increments
 from services.metrics.counting.measures import MeasureFamily, claim_measure
 from services.metrics.counting.obligations import DUE, ON_TIME
 from services.metrics.counting.schemas import (
+    BoardAnswerData,
     ConferenceData,
     ConversationData,
     JoinedData,
@@ -29,6 +30,7 @@ PROSPECTS_JOINED = claim_measure("prospects_joined")
 CALLS_DUE, CALLS_ON_TIME = DUE.of(WELCOME_CALL), ON_TIME.of(WELCOME_CALL)
 CONVERSATIONS = MeasureFamily("conversations.")
 CONFERENCE = claim_measure("conference")
+ANSWERED_IN_TIME = claim_measure("answered_in_time")
 
 
 def member_joined(data: JoinedData) -> Iterator[Increment]:
@@ -84,6 +86,11 @@ def conference_attended(data: ConferenceData) -> Iterator[Increment]:
     yield Increment(data.unit, CONFERENCE, data.held_on, 1)
 
 
+def board_answer_published(data: BoardAnswerData) -> Iterator[Increment]:
+    if data.on_time:
+        yield Increment(data.unit, ANSWERED_IN_TIME, data.answered_on, 1)
+
+
 RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
     "membership.member_joined.v1": member_joined,
     "membership.member_left.v1": member_left,
@@ -94,6 +101,7 @@ RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
     "campaign.conversation_logged.v1": conversation_logged,
     "campaign.conversation_voided.v1": conversation_voided,
     "campaign.conference_attended.v1": conference_attended,
+    "campaign.board_answer_published.v1": board_answer_published,
 }
 
 

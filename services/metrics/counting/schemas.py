@@ -138,6 +138,12 @@ class ProspectData(UnitFact):
 
 
 @dataclass(frozen=True, kw_only=True)
+class BoardAnswerData(UnitFact):
+    answered_on: date
+    on_time: bool
+
+
+@dataclass(frozen=True, kw_only=True)
 class SignaturesData(UnitFact):
     counted_on: date
     change: Annotated[int, Count(-1_000_000, 1_000_000)]

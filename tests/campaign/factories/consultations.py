@@ -12,7 +12,11 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation import units
 from infra.security.encryption import Cipher
 from services.campaign.consultations.models import Consultation
-from services.campaign.consultations.schemas import ConsultationRequest
+from services.campaign.consultations.schemas import (
+    ConsultationAnswerRequest,
+    ConsultationRequest,
+    StatementAnswer,
+)
 from services.campaign.consultations.use_cases import answer_consultation, plan_consultation
 from tests.campaign.factories.organisation import add_members, unit_registered
 from tests.support.process import DATA_KEY
@@ -84,7 +88,36 @@ def make_answer(
 ) -> None:
     """Answer as the member, by default the unit's next sample member."""
     tree, member_id = units.load_tree(session), member_id or next_member(unit)
-    answer_consultation(session, tree, CIPHER, consultation_id, option, member_id)
+    answer = ConsultationAnswerRequest(option=option)
+    answer_consultation(session, tree, CIPHER, consultation_id, answer, member_id)
+
+
+def make_statements(session: Session, size: int = 8, **changes: Any) -> Consultation:
+    """Create a consultation with `size` statements, and return its stored row."""
+    statements = [f"Påstående {number}" for number in range(size)]
+    return make_consultation(session, options=None, statements=statements, **changes)
+
+
+def ballot_of(consultation: Consultation, letters: str) -> list[StatementAnswer]:
+    """Build a ballot from one letter for each statement: `a`, `d`, `p`, or `.` for no answer."""
+    answers: Row = {"a": "agree", "d": "disagree", "p": "pass"}
+    pairs = zip(consultation.statements, letters, strict=True)
+    return [
+        StatementAnswer(statement_id=each.id, answer=answers[letter])
+        for each, letter in pairs
+        if letter != "."
+    ]
+
+
+def make_ballot(
+    session: Session,
+    consultation: Consultation,
+    ballot: list[StatementAnswer],
+    member_id: UUID | None = None,
+) -> None:
+    """Send a ballot as the member, by default the next sample member."""
+    tree, answer = units.load_tree(session), ConsultationAnswerRequest(ballot=ballot)
+    answer_consultation(session, tree, CIPHER, consultation.id, answer, member_id or next_member())
 
 
 def make_answers(session: Session, consultation_id: UUID, unit: str, counts: Sequence[int]) -> None:

@@ -85,6 +85,18 @@ class CampaignFactory(Factory):
         self.api.respondents[consultation_id] = self.given.member_id
         return consultation_id
 
+    def draft(self) -> str:
+        """Create a draft with three statements and return its id. Sets `statement_id`."""
+        body = {"unit": self.given.home, "question": "Vad?", "statements": ["A", "B", "C"]}
+        draft = self.write("POST", "/consultations", body)
+        self.statement_id = draft["statements"][0]["id"]
+        return str(draft["id"])
+
+    def closed_consultation(self) -> str:
+        consultation_id = self.consultation()
+        self.write("POST", f"/consultations/{consultation_id}/close", {})
+        return consultation_id
+
     def policy_input(self) -> str:
         """Create a policy input and return its id."""
         return str(self.write("POST", "/policy-inputs", _policy_input(self.given))["id"])
@@ -422,12 +434,15 @@ IN_PATHS: PathValues = {
     "entry_id": lambda given: given.campaign.entry_id,
     "input_id": lambda given: given.campaign.policy_input(),
     "signup_id": lambda given: given.campaign.signup(),
+    "statement_id": lambda given: given.campaign.statement_id,
     "tally_id": lambda given: given.campaign.tally(),
     "template_id": lambda given: given.campaign.template(),
     "visit_id": lambda given: given.campaign.visit(),
     "plan_id": lambda given: given.campaign.plan_id,
     "workplace_id": lambda given: given.campaign.own_workplace(),
 }
+
+IN_DRAFT: PathValues = {"consultation_id": lambda given: given.campaign.draft()}
 
 EXAMPLES = {
     "campaign POST /activities": Example(_activity, conflict={"title": "En annan"}),
@@ -528,6 +543,30 @@ EXAMPLES = {
     ),
     "campaign POST /consultations/{consultation_id}/answers": Example(
         _consultation_answer, replay="differs"
+    ),
+    "campaign PATCH /consultations/{consultation_id}": Example(
+        lambda _: {"question": "Vad mer?"}, path=IN_DRAFT, replay="harmless"
+    ),
+    "campaign POST /consultations/{consultation_id}/statements": Example(
+        lambda _: {"id": str(uuid4()), "text": "Fler bussar."},
+        path=IN_DRAFT,
+        conflict={"text": "Fler tåg."},
+    ),
+    "campaign PATCH /consultations/{consultation_id}/statements/{statement_id}": Example(
+        lambda _: {"text": "Fler tåg."}, path=IN_DRAFT, replay="harmless"
+    ),
+    "campaign DELETE /consultations/{consultation_id}/statements/{statement_id}": Example(
+        path=IN_DRAFT, replay="differs"
+    ),
+    "campaign POST /consultations/{consultation_id}/open": Example(
+        lambda given: {name: _consultation(given)[name] for name in ("opens_at", "closes_at")},
+        path=IN_DRAFT,
+        conflict={"opens_at": f"{RECENT}T11:00:00Z"},
+    ),
+    "campaign POST /consultations/{consultation_id}/board-answer": Example(
+        lambda _: {"text": "Vi driver skolan."},
+        path={"consultation_id": lambda given: given.campaign.closed_consultation()},
+        conflict={"text": "Vi driver vården."},
     ),
     "campaign POST /consultations/{consultation_id}/close": Example(empty, replay="harmless"),
     "campaign POST /consultations/{consultation_id}/withdraw": Example(

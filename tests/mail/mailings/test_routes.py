@@ -154,6 +154,32 @@ def test_consultation_link_in_mail_lets_member_answer(mail: MailSystem) -> None:
     )
 
 
+def test_board_answer_is_mailed_to_everybody_who_was_asked(mail: MailSystem) -> None:
+    member, now = mail.join("2523"), clock.now()
+    question = {"unit": "2523", "question": "Vad förenar oss?", "statements": ["A", "B", "C"]}
+    question |= {"opens_at": clock.rfc3339(now), "closes_at": clock.rfc3339(now + timedelta(7))}
+    path = "/consultations/" + mail.post("campaign", "/consultations", question)["id"]
+    latecomer, outsider = mail.join("2523"), mail.join("2521")
+
+    def to_do() -> list[str]:
+        things = mail.call("GET", "mail", "/week?unit=2523").json()["things"]
+        return [each["kind"] for each in things]
+
+    mail.post("campaign", f"{path}/close", {})
+    assert "answer_consultation" in to_do()
+    mail.post("campaign", f"{path}/board-answer", {"text": "Vi driver bussarna."})
+    assert "answer_consultation" not in to_do()
+
+    text = mail.wait_for_mail(member, "Styrelsens svar: Vad förenar oss?").text
+    assert "Vi driver bussarna." in text
+    assert "/svara#r=" in text
+    # Mail is sent in order, so the others' copies would have arrived before a later mailing.
+    mail.send_mailing("2523", member_ids=[latecomer.id])
+    mail.wait_for_mail(latecomer, "Nytt från oss")
+    for person in (latecomer, outsider):
+        assert not [each for each in mail.smtp.received(person.email) if "svar" in each.subject]
+
+
 def test_test_message_goes_to_own_address_only(mail: MailSystem) -> None:
     draft = {"unit": "2521", "subject": "Våren", "text": "Hej"}
 

@@ -5,7 +5,7 @@ from uuid import uuid4
 import pytest
 from icalendar import Calendar
 
-from services.mail.messages.kinds import KINDS, QUESTIONS
+from services.mail.messages.kinds import KINDS, WITH_ANSWER_LINKS
 from services.mail.messages.models import new_message
 from services.mail.sending.replies import read_reply_values
 from services.mail.texts.contents import ContentReader
@@ -51,6 +51,6 @@ def test_message_without_contact_address_asks_for_no_reply(
 def test_messages_with_secrets_get_no_contact_address(office: Office) -> None:
     reader = ContentReader(office.others, TREE, "https://samtal.party.example", "Partiet")
     person = office.person(reply_to=MALMO)
-    for kind in (*QUESTIONS, *(name for name, kind in KINDS.items() if kind.is_security)):
+    for kind in (*WITH_ANSWER_LINKS, *(name for name, kind in KINDS.items() if kind.is_security)):
         values = read_reply_values(reader, new_message(id=uuid4(), kind=kind), [person])
         assert values[person.person_id]["contact_address"] == "", kind

@@ -151,6 +151,13 @@ def test_match_with_expelled_member_is_only_for_registrars(role: str, is_told: b
     assert told == ([("check_expelled", 2, False)] if is_told else [])
 
 
+@pytest.mark.parametrize(("days_left", "is_undone"), [(0, False), (-1, True)])
+def test_unanswered_result_is_undone_after_its_due_day(days_left: int, is_undone: bool) -> None:
+    due_on = TODAY + timedelta(days=days_left)
+    things = things_to_do(Facts(today=TODAY, unanswered=Group(count=2, first_on=due_on)))
+    assert things == [Thing(kind="answer_consultation", count=2, day=due_on, is_undone=is_undone)]
+
+
 def test_buttons_go_to_the_roles_with_their_scope() -> None:
     def roles_with(scope: str) -> set[str]:
         """A screen opens for its own scope only, not for a broader one."""
@@ -167,7 +174,7 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
             "confirm_departure",
         ),
         "campaign:activities": ("plan_activity", "plan"),
-        "campaign:write": ("knock", "talk"),
+        "campaign:write": ("knock", "talk", "answer_consultation"),
         "membership:write": ("end_lapses",),
         "metrics:targets": ("support_branches", "set_targets", "freeze_report"),
     }

@@ -33,6 +33,7 @@ const ICONS = {
   confirm_boards_below: "network",
   confirm_departure: "key-round",
   end_lapses: "users",
+  answer_consultation: "megaphone",
   plan_activity: "calendar-days",
   support_branches: "network",
   catch_up: "target",
@@ -83,6 +84,8 @@ function reasonOf(thing) {
   if (kind === "freeze_report" || kind === "set_targets") return t(`week.why.${kind}`);
   if (kind === "fill_role") return t("week.why.willing", { count });
   if (kind === "end_lapses") return t("week.why.lapsed");
+  if (kind === "answer_consultation" && day)
+    return t(day < today() ? "week.why.answer_late" : "week.why.answer_due", { day: dayText(day) });
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
   if (kind !== "call_newcomers" && kind !== "call_prospects") return courseReason(thing);
@@ -102,6 +105,7 @@ function listOf({ kind }) {
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
 function actionOf({ kind, remedy, role, branches, member_id, year }, unit) {
   if (kind === "confirm_board") return addressOf("/roles/new-board");
+  if (kind === "answer_consultation") return addressOf("/consultations");
   if (kind === "confirm_boards_below") return addressOf("/roles", { unit: branches?.[0] });
   if (kind === "confirm_departure") return addressOf(`/members/${member_id}`);
   if (kind === "freeze_report") return addressOf("/annual-report", { year });

@@ -3884,6 +3884,7 @@ export default {
   "week.invite_to_course": "Invite {count} to member education",
   "week.fill_role": "Appoint a {role}",
   "week.end_lapses": { one: "One membership has lapsed", other: "{count} memberships have lapsed" },
+  "week.answer_consultation": { one: "Answer the members’ consultation", other: "Answer {count} consultations" },
   "week.plan_activity": "Set the next activity",
   "week.confirm_board": "Confirm or replace the board",
   "week.confirm_boards_below": {
@@ -3914,6 +3915,8 @@ export default {
     other: "The role is vacant, and {count} members would like a task.",
   },
   "week.why.lapsed": "They count as members until they pay or their memberships are ended.",
+  "week.why.answer_due": "The members have had their say, and expect the board’s answer by {day}.",
+  "week.why.answer_late": "The members have had their say, and the board’s answer was due on {day}.",
   "week.why.unplanned": "Nothing is planned for the next 30 days.",
   "week.why.last": "Nothing is planned for the next 30 days. The last one was on {day}.",
   "week.why.expired": {

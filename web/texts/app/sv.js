@@ -3861,6 +3861,7 @@ export default {
   "week.invite_to_course": "Bjud in {count} till medlemsutbildning",
   "week.fill_role": "Utse {role}",
   "week.end_lapses": { one: "Ett medlemskap har förfallit", other: "{count} medlemskap har förfallit" },
+  "week.answer_consultation": { one: "Svara på medlemmarnas rådslag", other: "Svara på {count} rådslag" },
   "week.plan_activity": "Bestäm nästa möte",
   "week.confirm_board": "Bekräfta eller byt ut styrelsen",
   "week.confirm_boards_below": {
@@ -3891,6 +3892,8 @@ export default {
     other: "Uppdraget är vakant, och {count} medlemmar vill hjälpa till.",
   },
   "week.why.lapsed": "De räknas som medlemmar tills de betalar eller medlemskapen avslutas.",
+  "week.why.answer_due": "Medlemmarna har sagt sitt och väntar på styrelsens svar senast {day}.",
+  "week.why.answer_late": "Medlemmarna har sagt sitt, och styrelsen skulle ha svarat senast {day}.",
   "week.why.unplanned": "Inget är planerat de närmaste 30 dagarna.",
   "week.why.last": "Inget är planerat de närmaste 30 dagarna. Det senaste var {day}.",
   "week.why.expired": {

@@ -278,6 +278,8 @@ export default {
   "refusal.conference_exists": "That year already has a conference. Change or cancel it first.",
   "refusal.confirmation_needed": "Nothing was done, since you have not confirmed who you are.",
   "refusal.connection_name_in_use": "A system has that name already. Choose another.",
+  "refusal.consultation_not_closed": "The consultation has no result yet. Answer after it has closed.",
+  "refusal.consultation_not_draft": "The consultation is no longer a draft, so it cannot be changed.",
   "refusal.consultation_not_open": "The question is not open.",
   "refusal.conversation_too_old": "The report is too old for you to void. Ask an officer to void it.",
   "refusal.conversation_voided": "The report has already been voided or corrected. Make a new one.",

@@ -282,6 +282,8 @@ export default {
   "refusal.conference_exists": "Det finns redan en verksamhetskonferens det året. Ändra eller ställ in den först.",
   "refusal.confirmation_needed": "Inget är gjort, eftersom du inte har bekräftat vem du är.",
   "refusal.connection_name_in_use": "Ett system har redan det namnet. Välj ett annat.",
+  "refusal.consultation_not_closed": "Rådslaget har inget resultat än. Svara när det har stängt.",
+  "refusal.consultation_not_draft": "Rådslaget är inte längre ett utkast, så det går inte att ändra.",
   "refusal.consultation_not_open": "Frågan är inte öppen.",
   "refusal.conversation_too_old":
     "Rapporten är för gammal för att du ska kunna stryka den. Be någon med uppdrag att göra det.",

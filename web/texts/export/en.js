@@ -387,6 +387,7 @@ export default {
   "word.reminder": "Reminder",
   "word.course": "Invitation to a course",
   "word.consultation": "Invitation to a consultation",
+  "word.board_answer": "The board’s answer to a consultation",
   "word.attended": "Came to an activity",
   "word.did_introduction": "Did the introduction",
   "word.took_task": "Took a task or another role",

@@ -387,6 +387,7 @@ export default {
   "word.reminder": "Påminnelse",
   "word.course": "Inbjudan till kurs",
   "word.consultation": "Inbjudan till rådslag",
+  "word.board_answer": "Styrelsens svar på ett rådslag",
   "word.attended": "Kom på ett möte",
   "word.did_introduction": "Gjorde introduktionen",
   "word.took_task": "Tog en syssla eller ett uppdrag",

@@ -224,6 +224,11 @@ def upgrade() -> None:
         sa.Column("sender", sa.LargeBinary),
         sa.Column("results", sa.JSON),
         sa.Column("withdrawal_reason", sa.String(200)),
+        sa.Column("is_draft", sa.Boolean, nullable=False, server_default=sa.false()),
+        sa.Column("statement_result", sa.JSON),
+        sa.Column("answer_due_on", sa.Date),
+        sa.Column("answer_text", sa.Text),
+        sa.Column("answered_on", sa.Date),
     )
     op.create_index("consultation_by_time", "consultation", ["opens_at", "id"])
     op.create_index("consultation_to_open", "consultation", ["opened_at", "opens_at"])
@@ -243,6 +248,19 @@ def upgrade() -> None:
         sqlite_with_rowid=False,
     )
     op.create_index("respondent_by_member", "consultation_respondent", ["member_id"])
+    op.create_table(
+        "consultation_statement",
+        sa.Column("id", sa.Uuid, primary_key=True),
+        sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), nullable=False),
+        sa.Column("position", sa.Integer, nullable=False),
+        sa.Column("text", sa.String(300), nullable=False),
+        sa.Column("origin", sa.String(20), nullable=False),
+        sa.Column("origin_unit", sa.String(64)),
+        sa.Column("origin_on", sa.Date),
+    )
+    op.create_index(
+        "statement_by_consultation", "consultation_statement", ["consultation_id", "position"]
+    )
     op.create_table(
         "consultation_unit",
         sa.Column("consultation_id", sa.Uuid, sa.ForeignKey("consultation.id"), primary_key=True),

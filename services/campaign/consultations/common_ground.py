@@ -1,0 +1,99 @@
+"""Decides what is published about a consultation's statements: what unites, and what divides.
+
+The ranking and both lists are computed from the rounded shares, so they reveal nothing more.
+"""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from services.campaign.consultations.opinion_groups import Sums, Tally
+from services.campaign.consultations.schemas import StatementResult, StatementShares
+
+MIN_BALLOTS_FOR_GROUPS = 100
+MIN_GROUP_SIZE = 20
+GROUP_STEP_PERCENT = 5
+MIN_GAP_PERCENT = 20
+"""How far apart the groups' shares must be for a statement to divide."""
+
+MIN_SIDE_PERCENT = 25
+"""Without groups, how many must agree and how many must disagree for a statement to divide."""
+
+
+def summarise(statement_ids: Sequence[UUID], sums: Sums) -> StatementResult:
+    """Return the result to publish. `statement_ids` are in the same order as in the sums."""
+    total, groups = sums.total(), sums.groups()
+    if groups and (total.people < MIN_BALLOTS_FOR_GROUPS or groups[1].people < MIN_GROUP_SIZE):
+        groups = None
+    shares = [_shares(each, index, total, groups) for index, each in enumerate(statement_ids)]
+    shares.sort(key=_support, reverse=True)
+    uniting, dividing = _compare_groups(shares) if groups else _compare_plain_shares(shares)
+    return StatementResult(
+        group_sizes=[group.people for group in groups] if groups else None,
+        shares=shares,
+        uniting=[each.statement_id for each in uniting],
+        dividing=[each.statement_id for each in dividing],
+    )
+
+
+def _shares(
+    statement_id: UUID, index: int, total: Tally, groups: Sequence[Tally] | None
+) -> StatementShares:
+    answered = total.answered(index)
+    agree, disagree, passed = (
+        round(100 * counts[index] / answered) if answered >= MIN_PEOPLE else None
+        for counts in (total.agreed, total.disagreed, total.passed)
+    )
+    group_agree = None
+    # Hide both groups or neither, because the total less one group is the other group.
+    if groups and all(group.answered(index) >= MIN_PEOPLE for group in groups):
+        group_agree = [_coarse_percent(each.agreed[index], each.answered(index)) for each in groups]
+    return StatementShares(
+        statement_id=statement_id,
+        agree=agree,
+        disagree=disagree,
+        passed=passed,
+        group_agree=group_agree,
+    )
+
+
+def _coarse_percent(count: int, total: int) -> int:
+    """Round a group's share to a step, but never to 0 or 100.
+
+    If a group were shown as unanimous, one known answer could place a member in the other group.
+    """
+    percent = GROUP_STEP_PERCENT * round(100 * count / total / GROUP_STEP_PERCENT)
+    return min(max(percent, GROUP_STEP_PERCENT), 100 - GROUP_STEP_PERCENT)
+
+
+def _support(shares: StatementShares) -> tuple[int, int]:
+    """Return a sort key: the product of the groups' shares, as in Polis, then the plain share."""
+    first, second = shares.group_agree or (0, 0)
+    return first * second, -1 if shares.agree is None else shares.agree
+
+
+def _compare_groups(
+    shares: list[StatementShares],
+) -> tuple[list[StatementShares], list[StatementShares]]:
+    """Return the statements that unite the groups, and those that divide them."""
+
+    def gap(each: StatementShares) -> int:
+        first, second = each.group_agree or (0, 0)
+        return abs(first - second)
+
+    uniting = [each for each in shares if each.group_agree and min(each.group_agree) > 50]
+    dividing = [each for each in shares if gap(each) >= MIN_GAP_PERCENT and each not in uniting]
+    return uniting, sorted(dividing, key=gap, reverse=True)
+
+
+def _compare_plain_shares(
+    shares: list[StatementShares],
+) -> tuple[list[StatementShares], list[StatementShares]]:
+    """Return the statements with a clear majority, and those with many people on each side."""
+
+    def smaller_side(each: StatementShares) -> int:
+        return min(each.agree or 0, each.disagree or 0)
+
+    dividing = [each for each in shares if smaller_side(each) >= MIN_SIDE_PERCENT]
+    uniting = [each for each in shares if (each.agree or 0) > 50 and each not in dividing]
+    return uniting, sorted(dividing, key=smaller_side, reverse=True)

@@ -87,6 +87,23 @@ def try_code(
     return None
 
 
+def try_link(
+    session: Session,
+    table: type[Row],
+    form_id: UUID,
+    code: str,
+    keyed_hash: KeyedHash,
+    *,
+    where: ColumnElement[bool],
+) -> Row | None:
+    """Like `try_code`, but accept only the code of the form that a mailed link names.
+
+    Only the mail's reader knows the form's id, so the link may use the reserved last attempt.
+    """
+    is_named = table.id == form_id
+    return try_code(session, table, code, keyed_hash, where=where & is_named, is_own=is_named)
+
+
 def wrong_code() -> Invalid:
     """Return the error for a rejected mailed code. It does not reveal whether a code was sent."""
     problem = "The code is wrong, used, too old or tried too often."

@@ -41,7 +41,8 @@ def invitation_token(membership: Running, prospect_id: str) -> str:
         vault = Vaults(Cipher([DATA_KEY])).open(database)
         with database.read_only() as session:
             prospect = session.get_one(Prospect, UUID(prospect_id))
-    return create_invitation_token(vault, prospect.id, prospect.email_index or b"")
+    email = vault.decrypt(prospect.personal or b"")["email"]
+    return create_invitation_token(vault, prospect.id, email or "")
 
 
 def database_of(running: Running, service: str) -> Database:

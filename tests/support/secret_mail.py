@@ -14,6 +14,7 @@ JOINING_CODE = re.compile(r"(?:din kod för att bli medlem i|your code for joini
 SIGNATURE_CODE = re.compile(
     r"(?:din kod för att skriva under|your code for signing) [”“].*:\n\n(.+)"
 )
+CODE_LINK = re.compile(r"://[^/]+(/\S+#(?:address_)?code=\S+)")
 SUBSCRIPTION_TOKEN = re.compile(r"#m=(\w+)")
 INVITATION_TOKEN = re.compile(r"/start#i=(\S+)")
 ADDRESS_CODE = re.compile(r"din kod för att bekräfta den här adressen hos .*:\n\n(.+)")
@@ -46,6 +47,21 @@ def signature_code_sent_to(system: System, address: str) -> str:
 def signature_link_sent_to(system: System, address: str) -> str:
     """Return the path in the last message about a petition. Its token follows `#s=`."""
     return str(re.findall(r"://[^/]+(/\S+#s=\w+)", "\n".join(texts_sent_to(system, address)))[-1])
+
+
+def code_link_sent_to(system: System, address: str) -> str:
+    """Wait for a message with a code, and return the path and fragment of the last one's link."""
+
+    def find() -> list[str]:
+        return CODE_LINK.findall("\n".join(texts_sent_to(system, address)))
+
+    return str(eventually(find, "a link with a code in the mailbox")[-1])
+
+
+def form_link_sent_to(system: System, address: str) -> dict[str, str]:
+    """Return the `code` and `form_id` in the last link that confirms a public form."""
+    code, form_id = code_link_sent_to(system, address).partition("#code=")[2].split("&form=")
+    return {"code": code, "form_id": form_id}
 
 
 def subscription_token_sent_to(system: System, address: str) -> str:

@@ -180,11 +180,15 @@ class ApplicantLetter:
     """The data for a mail to somebody who has applied to join, such as the confirmation code.
 
     `is_shared` is true if the member register has the same e-mail address under another name.
+    Without a code, the applicant `has_joined` by this form, `is_waiting` for a registrar's
+    decision, or else was a member already.
     """
 
     recipient: Recipient
     code: str | None
     is_shared: bool
+    has_joined: bool
+    is_waiting: bool
 
 
 @dataclass(frozen=True, kw_only=True)

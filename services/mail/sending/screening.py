@@ -12,6 +12,7 @@ from cryptography.fernet import InvalidToken
 from infra import clock
 from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
+from infra.domain.mailed_codes import clean_code
 from infra.domain.texts import ADDRESSES
 from infra.domain.tree import ROOT
 from infra.errors import NotFound
@@ -153,7 +154,13 @@ def _screen_code(reader: ContentReader, person_id: UUID, stored: StoredSecret) -
         language=known_language(stored["language"]),
     )
     values = {"site": reader.site, "party": reader.party, "secret": stored["secret"]}
+    values["code_link"] = f"{reader.site}/start#code={clean_code(stored['secret'])}"
     return Screening(letters={person_id: (recipient, Content(values))})
+
+
+def _form_link(page: str, form_id: UUID, code: str | None) -> str:
+    """Return the link that fills in a public form's code, or an empty string without a code."""
+    return f"{page}#code={clean_code(code)}&form={form_id}" if code else ""
 
 
 def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -> Screening:
@@ -165,7 +172,10 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
             screening.suppress(each, "outdated")
         else:
             values = {"site": reader.site, "party": reader.party, "secret": letter.code or ""}
-            values["join_link"] = reader.site + ADDRESSES["join"]
+            values["code_link"] = _form_link(reader.site + ADDRESSES["join"], each, letter.code)
+            values["has_joined"] = "yes" if letter.has_joined else ""
+            values["is_waiting"] = "yes" if letter.is_waiting else ""
+            values["meet_link"] = reader.site + ADDRESSES["meet"]
             values["is_shared"] = "yes" if letter.is_shared else ""
             screening.letters[each] = letter.recipient, Content(values)
     return screening
@@ -184,6 +194,8 @@ def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UU
                 "contents": contents or "",
                 "link": reader.site + letter.path,
             }
+            page = values["link"].partition("#")[0]
+            values["code_link"] = _form_link(page, recipient.person_id, letter.code)
             values["unit"] = phrases.format_unit(reader.party, reader.tree.get(recipient.unit))
             screening.letters[recipient.person_id] = recipient, Content(values)
     for each in set(signature_ids) - screening.letters.keys():
@@ -220,6 +232,8 @@ def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[
             screening.suppress(person_id, "outdated")
         else:
             values = {"site": reader.site, "party": reader.party, "secret": letter.code}
+            page = f"{reader.site}/me/details?code"
+            values["code_link"] = f"{page}#address_code={clean_code(letter.code)}"
             screening.letters[person_id] = letter.recipient, Content(values)
     return screening
 

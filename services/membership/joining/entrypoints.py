@@ -6,6 +6,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database.paging import Page
+from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import ApplicantLetter, ApplicantRequest
 from infra.domain.correspondence.sign_in import Joiner, JoinerRequest
 from infra.domain.mailed_codes import wrong_code
@@ -17,7 +18,7 @@ from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.dependencies import EntrypointsBase
-from services.membership.joining import interest_form, personal_links
+from services.membership.joining import interest_form, personal_links, proofs
 from services.membership.joining.applications import forms, settings
 from services.membership.joining.applications.forms import check_application, delete_expired
 from services.membership.joining.applications.models import Application
@@ -26,7 +27,9 @@ from services.membership.joining.applications.schemas import (
     ApplicationsResponse,
     ApplicationStatus,
     ConfirmationRequest,
+    ConfirmedApplication,
     DecisionRequest,
+    JoiningPreview,
     JoiningRequest,
     JoiningResponse,
 )
@@ -171,7 +174,7 @@ class JoiningEntrypoints(EntrypointsBase):
     @route("POST", "/interest", None, max_body=MAX_BODY)
     def register_interest(
         self, session: Session, tree: Tree, vault: Vault, body: interest_form.InterestRequest
-    ) -> interest_form.InterestResponse:
+    ) -> proofs.FormResponse:
         """Ask to be contacted by an officer of the unit, and optionally sign up for an activity.
 
         Once a unit has had 200 requests in 24 hours, each IP address is limited to three (status
@@ -182,15 +185,16 @@ class JoiningEntrypoints(EntrypointsBase):
         interest_form.register_interest(
             session, tree, body, vault, client.address if client else ""
         )
-        return interest_form.InterestResponse()
+        is_confirmed = proofs.is_valid_proof(vault, body.proof, body.email)
+        return proofs.FormResponse(is_confirmed=is_confirmed)
 
     @route("POST", "/interest/confirm", None, max_body=MAX_BODY)
     def confirm_subscription(
         self, session: Session, vault: Vault, body: interest_form.SubscriptionRequest
-    ) -> interest_form.InterestResponse:
+    ) -> proofs.ConfirmationResponse:
         """Confirm a request for invitations and mailings, using the link that was mailed for it."""
-        interest_form.confirm_subscription(session, vault, body)
-        return interest_form.InterestResponse()
+        confirmed = interest_form.confirm_subscription(session, vault, body)
+        return proofs.ConfirmationResponse(confirmed=confirmed)
 
     @route("POST", "/interest/invited", None, max_body=MAX_BODY)
     def sign_up_invited(
@@ -237,30 +241,43 @@ class JoiningEntrypoints(EntrypointsBase):
         An existing member gets the same response, but a mail without a code. One e-mail address
         gets at most six mails a day, of which one client can trigger three. A client may send 100
         unconfirmed forms a day, or 3 if the unit already has 500 (status 429).
+
+        A valid `proof` replaces the code. The mail then tells the result, and nobody is signed in.
         """
         client = context.current().client
-        tree = self.unit_tree(session)
-        is_mailed = forms.submit_form(session, tree, vault, body, client.address if client else "")
-        return JoiningResponse(is_over_limit=not is_mailed)
+        tree = self.unit_tree(session, lock=body.proof is not None)
+        return admissions.apply_to_join(
+            session, tree, vault, body, client.address if client else ""
+        )
+
+    @route("POST", "/joining/preview", None, max_body=MAX_BODY)
+    def preview_joining_form(self, vault: Vault, body: proofs.PreviewRequest) -> JoiningPreview:
+        """Show what the link in a mail with a code for joining would confirm, without doing so."""
+        with self.database.transaction() as session:
+            preview = forms.preview_form(session, self.unit_tree(session), vault, body)
+        if preview is None:
+            raise wrong_code()
+        return preview
 
     @route("POST", "/joining/confirm", None, max_body=MAX_BODY)
-    def confirm_joining_form(self, vault: Vault, body: ConfirmationRequest) -> ApplicationStatus:
+    def confirm_joining_form(self, vault: Vault, body: ConfirmationRequest) -> ConfirmedApplication:
         """Confirm a joining form. The applicant becomes a member, or awaits a registrar's approval.
 
-        Any code that was sent to the e-mail address in the last 30 minutes is accepted.
+        Without `form_id`, any code sent to the e-mail address in the last 30 minutes is accepted.
         """
         # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
-            application = forms.try_joining_code(session, vault, body)
-        if application is None:
+            accepted = forms.try_joining_code(session, vault, body)
+            application = accepted and get_row(session, Application, accepted.form_id)
+        if not (accepted and application):
             raise wrong_code()
-        if application.status == "unconfirmed":
+        if accepted.confirmed:
             with self.database.transaction() as session:
                 tree = self.unit_tree(session, lock=True)
                 application = admissions.confirm_form(
                     session, tree, vault, application.id, body.token
                 )
-        return from_attributes(ApplicationStatus, application)
+        return from_attributes(ConfirmedApplication, application, confirmed=accepted.confirmed)
 
     @route("GET", "/joining/fee", None)
     def get_joining_fee(self, session: Session) -> settings.JoiningFee:

@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import get_row
+from infra.domain.mailed_codes import LIFETIME
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, TooManyRequests
 from infra.events import outbox
@@ -26,6 +27,7 @@ from infra.validation.fields import NewId, NoticeVersion, Text, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.joining.personal_links import Via, find_recruiter, lock_invited
+from services.membership.joining.proofs import ConfirmedPerson, Proof, create_proof, is_valid_proof
 from services.membership.joining.prospects.events import SubscriptionRequested
 from services.membership.joining.prospects.mail_list import has_withdrawn
 from services.membership.joining.prospects.models import (
@@ -74,7 +76,8 @@ class InterestRequest:
     volunteer that led to the request. `via` is the token in a member's personal link.
 
     A request without an activity also asks for invitations and mailings. With an activity, it does
-    so only if `wants_mail` is true. They begin when the person has confirmed by a mailed link.
+    so only if `wants_mail` is true. They begin when the person has confirmed by a mailed link, or
+    at once if the request has a valid `proof`.
     """
 
     id: NewId = field(default_factory=new_id)
@@ -91,6 +94,7 @@ class InterestRequest:
     conversation_id: UUID | None = None
     wants_mail: bool = False
     via: Via = None
+    proof: Proof = None
 
     def __post_init__(self) -> None:
         if self.phone is None and self.email is None:
@@ -222,14 +226,27 @@ def register_interest(
     if wants_mail and not has_withdrawn(session, vault, request.email):
         stored.wants_mail = _use_signup_attempt(session, vault, "list", request.email)
     if stored.wants_mail and request.email:
-        outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
+        if _has_proof_for(vault, request, prospect):
+            stored.confirmed_at, stored.confirmed_notice_version = clock.now(), notice_version
+        else:
+            outbox.append(session, SubscriptionRequested(prospect_id=prospect.id))
     session.add(stored)
     _summarise(prospect, [*earlier, stored])
 
 
-def confirm_subscription(session: Session, vault: Vault, request: SubscriptionRequest) -> None:
+def _has_proof_for(vault: Vault, request: InterestRequest, prospect: Prospect) -> bool:
+    """Whether the form proves the prospect's e-mail address, which an officer may have changed."""
+    present = vault.decrypt(prospect.personal or b"").get("email") or ""
+    is_same = present.lower() == (request.email or "").lower()
+    return is_same and is_valid_proof(vault, request.proof, request.email)
+
+
+def confirm_subscription(
+    session: Session, vault: Vault, request: SubscriptionRequest
+) -> ConfirmedPerson | None:
     """Record that the owner of a prospect's e-mail address agrees to invitations and mailings.
 
+    The link does not expire, so it yields a proof only as a code would: once, within 30 minutes.
     The call is idempotent. Raises NotFound if the token is wrong, or the request was withdrawn.
     """
     notice_version = resolve_version(session, request.notice_version)
@@ -237,9 +254,14 @@ def confirm_subscription(session: Session, vault: Vault, request: SubscriptionRe
     asking = [each for each in requests_of(session, [prospect.id]) if each.wants_mail]
     if not asking:
         raise NotFound("The request for mailings was withdrawn. Send `POST /interest` again.")
+    is_fresh = all(
+        not each.confirmed_at and each.sent_at > clock.now() - LIFETIME for each in asking
+    )
     for each in asking:
         if each.confirmed_at is None:
             each.confirmed_at, each.confirmed_notice_version = clock.now(), notice_version
+    person = vault.decrypt(prospect.personal or b"")
+    return create_proof(vault, person["name"] or "", person["email"] or "") if is_fresh else None
 
 
 def sign_up_invited(session: Session, vault: Vault, request: InvitedSignupRequest) -> None:

@@ -58,10 +58,16 @@ def find_recruiter(session: Session, vault: Vault, via: str | None) -> str | Non
 
 
 def create_invitation_token(
-    vault: Vault, prospect_id: UUID, email_index: bytes, purpose: LinkPurpose = "invitation"
+    vault: Vault, prospect_id: UUID, email: str, purpose: LinkPurpose = "invitation"
 ) -> str:
     """Return the token for a link in a mail to a prospect, tied to their e-mail address."""
-    return aes_key_wrap(vault.index("secret", purpose), prospect_id.bytes + email_index[:8]).hex()
+    content = prospect_id.bytes + _hash_address(vault, email)
+    return aes_key_wrap(vault.index("secret", purpose), content).hex()
+
+
+def _hash_address(vault: Vault, email: str | None) -> bytes:
+    # Not casefold(), which would equal two mailboxes that differ by ß and ss.
+    return vault.index("link_address", (email or "").lower())[:8]
 
 
 def lock_invited(
@@ -71,7 +77,8 @@ def lock_invited(
     with suppress(InvalidUnwrap, ValueError):
         content = aes_key_unwrap(vault.index("secret", purpose), bytes.fromhex(token))
         prospect = session.get(Prospect, UUID(bytes=content[:16]), with_for_update=True)
-        has_address = prospect and (prospect.email_index or b"")[:8] == content[16:]
+        email = vault.decrypt(prospect.personal or b"").get("email") if prospect else None
+        has_address = _hash_address(vault, email) == content[16:]
         if prospect and has_address and prospect.status in OPEN_STATUSES:
             return prospect
     raise NotFound(f"`{purpose}_token` is wrong or too old. Sign up with `POST /interest`.")

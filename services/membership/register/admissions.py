@@ -20,6 +20,7 @@ from infra.security.link_tokens import digest
 from infra.validation.partial_dates import includes
 from services.membership.joining.applications.forms import (
     has_too_many_new_memberships,
+    submit_form,
     use_up_codes,
 )
 from services.membership.joining.applications.matching import (
@@ -28,8 +29,10 @@ from services.membership.joining.applications.matching import (
     lock_own_prospects,
 )
 from services.membership.joining.applications.models import Application, Details, details_of
+from services.membership.joining.applications.schemas import JoiningRequest, JoiningResponse
 from services.membership.joining.applications.settings import get_rule
 from services.membership.joining.personal_links import find_recruiter
+from services.membership.joining.proofs import is_valid_proof
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import link_prospects
 from services.membership.member_details.contact_flags import remove_bounces_of_address
@@ -49,10 +52,25 @@ from services.membership.register.new_memberships import (
 from services.membership.register.updates import update_member
 
 
+def apply_to_join(
+    session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
+) -> JoiningResponse:
+    """Store a joining form, and confirm it at once if it has a valid proof. It is idempotent."""
+    has_proof = is_valid_proof(vault, request.proof, request.email)
+    if has_proof:
+        lock_identities(session)
+    application = submit_form(session, tree, vault, request, client, has_proof=has_proof)
+    if has_proof and application.used_proof:
+        confirm_form(session, tree, vault, application.id, request.token)
+    return JoiningResponse(
+        is_over_limit=application.mailbox_index is None, is_confirmed=application.used_proof
+    )
+
+
 def confirm_form(
     session: Session, tree: Tree, vault: Vault, application_id: UUID, token: str
 ) -> Application:
-    """Confirm an application to join, after the applicant has entered the mailed code.
+    """Confirm an application to join, after the applicant has sent the mailed code or a proof.
 
     The applicant joins at once, but waits for a registrar if the party requires approval, if the
     e-mail address belongs to a record in the chosen unit, or if many have joined from the same IP
@@ -140,7 +158,8 @@ def _admit(
     record_change_without_notice(session, [member.id], "joining")
     link_prospects(session, prospects[1:], member)
     store_matches(session, member.id, likely)
-    if not by_officer:
+    # A proof may have been left behind on a shared device, so it signs nobody in.
+    if not (by_officer or application.used_proof):
         application.sign_in_index = application.email_index
 
 

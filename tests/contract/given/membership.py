@@ -25,6 +25,7 @@ from tests.support.answer_links import invitation_token, panel_tokens
 from tests.support.process import eventually
 from tests.support.secret_mail import (
     address_code_sent_to,
+    form_link_sent_to,
     joining_code_sent_to,
     subscription_token_sent_to,
 )
@@ -446,6 +447,10 @@ def _invited_signup(given: Given) -> Body:
     }
 
 
+def _joining_link(given: Given) -> Body:
+    return {**form_link_sent_to(given.api.system, given.membership.joining_code()["email"])}
+
+
 def _subscription(given: Given) -> Body:
     form = _interest(given) | {"wants_mail": True}
     assert given.api.system.call("POST", "membership", "/interest", form).ok
@@ -638,6 +643,7 @@ EXAMPLES = {
         lambda given: {"token": given.membership.interest_token()}, replay="harmless"
     ),
     "membership POST /joining": Example(_joining, replay="harmless"),
+    "membership POST /joining/preview": Example(_joining_link, replay="harmless"),
     "membership POST /joining/confirm": Example(
         lambda given: given.membership.joining_code(), replay="harmless"
     ),

@@ -7,7 +7,11 @@ from uuid import uuid4
 
 from tests.contract.given.base import Example, PathValues, empty
 from tests.contract.given.values import TOMORROW, Body, letters_only
-from tests.support.secret_mail import signature_code_sent_to, signature_link_sent_to
+from tests.support.secret_mail import (
+    form_link_sent_to,
+    signature_code_sent_to,
+    signature_link_sent_to,
+)
 
 if TYPE_CHECKING:
     from tests.contract.given import Given
@@ -32,6 +36,12 @@ def _form(given: Given) -> Body:
 def _confirmation(given: Given, form: Body) -> Body:
     given.membership.write("POST", "/signatures", form)
     return {"token": form["token"], "code": signature_code_sent_to(given.api.system, form["email"])}
+
+
+def _preview(given: Given) -> Body:
+    form = _form(given)
+    given.membership.write("POST", "/signatures", form)
+    return {**form_link_sent_to(given.api.system, form["email"])}
 
 
 def sign(given: Given) -> Body:
@@ -86,6 +96,7 @@ EXAMPLES = {
     "membership POST /signatures/confirm": Example(
         lambda given: _confirmation(given, _form(given)), replay="harmless"
     ),
+    "membership POST /signatures/preview": Example(_preview, replay="harmless"),
     "membership POST /signatures/lookup": Example(_link, replay="harmless"),
     "membership POST /signatures/withdraw": Example(_link, replay="harmless"),
     "membership POST /signatures/{signature_id}/remove": Example(empty, replay="differs"),

@@ -69,6 +69,7 @@ def test_code_is_sent_once_and_then_deleted(office: Office, smtp: SmtpServer) ->
     assert lines == []
     [mail] = smtp.received(person.email)
     assert CODE.findall(mail.text) == ["48151623"]
+    assert "/start#code=48151623\n" in mail.text
     assert "48151623" not in mail.subject
     for unwanted in ("Åsa", "Malmö", "avregistrera"):
         assert unwanted not in mail.text

@@ -41,18 +41,25 @@ class Form:
             "birth_date": BORN,
         }
         self.request = JoiningRequest(**values | ASA | changes)
-        self.is_mailed = forms.submit_form(session, self.tree, vault, self.request, client)
+        self.response = admissions.apply_to_join(session, self.tree, vault, self.request, client)
+        self.is_mailed = not self.response.is_over_limit
         self.row = session.scalars(select(Application).order_by(Application.id.desc())).all()[0]
         self.code = self.row.code(vault.index)
 
-    def confirm(self, code: str | None = None, token: str | None = None) -> str | None:
+    def confirm(
+        self, code: str | None = None, token: str | None = None, form_id: UUID | None = None
+    ) -> str | None:
         """Return the status, or None if the code is refused. Each browser has its own `token`."""
         token, email = token or self.request.token, self.request.email
-        request = ConfirmationRequest(token=token, email=email, code=code or self.code)
-        row = forms.try_joining_code(self.session, self.vault, request)
-        if row is None:
+        request = ConfirmationRequest(
+            token=token, email=email, code=code or self.code, form_id=form_id
+        )
+        accepted = forms.try_joining_code(self.session, self.vault, request)
+        if accepted is None:
             return None
-        return admissions.confirm_form(self.session, self.tree, self.vault, row.id, token).status
+        return admissions.confirm_form(
+            self.session, self.tree, self.vault, accepted.form_id, token
+        ).status
 
     def letter(self) -> ApplicantLetter:
         return letter_to(self.session, self.tree, self.vault, self.row.id)

@@ -21,7 +21,7 @@ def register(system: System, **changes: Any) -> Any:
     person = {"name": "Kim Öst", "phone": PHONE, "wish": "join", "consent": True}
     body = {"id": str(uuid4()), "token": uuid4().hex, "unit": UNIT, **person, **changes}
     response = system.call("POST", "membership", "/interest", body, token="x")
-    assert (response.status_code, response.json()) == (200, {}), response.text
+    assert (response.status_code, response.json()) == (200, {"is_confirmed": False}), response.text
     return body
 
 
@@ -36,7 +36,7 @@ def prospects(system: System) -> dict[str, str]:
 def test_resubmitted_form_creates_one_prospect(embedded: System) -> None:
     body = register(embedded)
     response = embedded.call("POST", "membership", "/interest", body)
-    assert response.json() == {}
+    assert response.json() == {"is_confirmed": False}
     assert list(prospects(embedded).values()).count("Kim Öst") == 1
 
 

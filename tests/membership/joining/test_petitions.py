@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy import select
@@ -47,18 +47,23 @@ class Drive:
         use_cases.create_petition(session, self.tree, request)
         self.petition = session.get_one(Petition, request.id)
 
-    def submit(self, client: str = "", **changes: Any) -> tuple[str, str]:
-        """Send the form, and return its token and its code."""
+    def send(self, client: str = "", **changes: Any) -> bool:
+        """Send the form, and return whether a proof confirmed it."""
         values = {"token": uuid4().hex, "revision": 1, "name": ASA["name"], "email": ASA["email"]}
         request = SignatureRequest(petition_id=self.petition.id, **values | changes)
-        signing.submit_form(self.session, self.tree, self.vault, request, client)
-        return request.token, self.rows()[-1].code(self.vault.index)
+        return signing.sign_petition(self.session, self.tree, self.vault, request, client)
 
-    def confirm(self, token: str, code: str) -> bool:
-        request = SignatureCodeRequest(token=token, code=code)
-        if is_right := signing.has_right_code(self.session, self.vault, request):
-            signing.confirm_form(self.session, self.tree, self.vault, token)
-        return is_right
+    def submit(self, client: str = "", **changes: Any) -> tuple[str, str]:
+        """Send the form, and return its token and its code."""
+        token = changes.setdefault("token", uuid4().hex)
+        self.send(client, **changes)
+        return token, self.rows()[-1].code(self.vault.index)
+
+    def confirm(self, token: str, code: str, form_id: UUID | None = None) -> bool:
+        request = SignatureCodeRequest(token=token, code=code, form_id=form_id)
+        if accepted := signing.try_signature_code(self.session, self.vault, request):
+            signing.confirm_form(self.session, self.tree, self.vault, accepted.form_id, token)
+        return accepted is not None
 
     def sign(self, **changes: Any) -> None:
         assert self.confirm(*self.submit(**changes))

@@ -188,7 +188,8 @@ def test_interest_form_mails_a_link_that_confirms_mailings(embedded: System) -> 
     form = {"token": uuid4().hex, "unit": "2481", "wish": "know_more", "consent": True}
     ok(embedded.call("POST", "membership", "/interest", form | {"name": "Kim", "email": email}))
     link = {"subscription_token": subscription_token_sent_to(embedded, email)}
-    assert ok(embedded.call("POST", "membership", "/interest/confirm", link, token="x")) == {}
+    response = ok(embedded.call("POST", "membership", "/interest/confirm", link, token="x"))
+    assert response["confirmed"]["email"] == email
 
 
 def birthday(age: int) -> date:

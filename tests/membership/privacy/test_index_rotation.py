@@ -173,8 +173,7 @@ def test_old_key_makes_only_recruiting_links(database: Database, old: Vault) -> 
         for vault in (old, new):
             link = personal_links.get_link(vault, member.id)
             assert personal_links.find_recruiter(session, new, link.token) == str(member.id)
-        index = new.index("email", "asa@example.se")
-        forged = personal_links.create_invitation_token(old, prospect.id, index)
+        forged = personal_links.create_invitation_token(old, prospect.id, "asa@example.se")
         with pytest.raises(NotFound):
             personal_links.lock_invited(session, new, forged)
     assert signed_unit(new, new_token(old, uuid4(), "1280"), ["1280"]) is None

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import is_within
-from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code
+from infra.domain.mailed_codes import LIFETIME, MAX_ATTEMPTS, try_code, try_link
 from infra.domain.organisation.units import load_tree
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree, check_open_unit
@@ -26,8 +26,13 @@ from services.membership.joining.applications.models import (
     blind_index_of_email,
     details_of,
 )
-from services.membership.joining.applications.schemas import ConfirmationRequest, JoiningRequest
+from services.membership.joining.applications.schemas import (
+    ConfirmationRequest,
+    JoiningPreview,
+    JoiningRequest,
+)
 from services.membership.joining.petitions.models import Signature
+from services.membership.joining.proofs import AcceptedCode, PreviewRequest, create_proof
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.formats import check_minimum_age
@@ -60,14 +65,23 @@ RETRY_SECONDS = 3600
 
 SIGN_IN_GRACE = timedelta(minutes=5)
 
+AWAITS_CODE = (Application.status == "unconfirmed") & Application.mailbox_index.is_not(None)
+
 
 def submit_form(
-    session: Session, tree: Tree, vault: Vault, request: JoiningRequest, client: str
-) -> bool:
-    """Store a membership application. Return whether a confirmation code is mailed for it.
+    session: Session,
+    tree: Tree,
+    vault: Vault,
+    request: JoiningRequest,
+    client: str,
+    *,
+    has_proof: bool = False,
+) -> Application:
+    """Store and return an unconfirmed membership application, and have a mail sent about it.
 
-    No code is mailed if the mailbox has reached its daily limit. The call is idempotent, and never
-    looks at the member register.
+    If the mailbox has reached its daily limit, nothing is mailed. A valid proof (`has_proof`) is
+    then ignored, so that nobody joins without being told. The call is idempotent, and never looks
+    at the member register.
     """
     details = Details(
         name=request.name,
@@ -89,7 +103,7 @@ def submit_form(
         if stored.unit != request.unit or details_of(vault, stored) not in (details, {}):
             message = "The token belongs to another form. Send a new token."
             raise Conflict("token_in_use", message, {"token": [message]})
-        return stored.mailbox_index is not None
+        return stored
     check_minimum_age(request.birth_date)
     check_open_unit(tree, request.unit, HOME_KINDS)
     client_index = vault.index("client", client)
@@ -106,11 +120,12 @@ def submit_form(
         notice_version=resolve_version(session, request.notice_version),
         sent_at=clock.now(),
     )
+    application.used_proof = has_proof and application.mailbox_index is not None
     application.set_status("unconfirmed")
     session.add(application)
     if application.mailbox_index:
         outbox.append(session, ApplicationSubmitted(application_id=application.id))
-    return application.mailbox_index is not None
+    return application
 
 
 def check_application(caller: Caller, tree: Tree, application: Application) -> None:
@@ -153,7 +168,9 @@ def erase_applications(session: Session, vault: Vault, person: Member | Prospect
     are kept. An officer could otherwise cancel anybody's application by registering a fake member
     with the applicant's details, and then erasing that member.
     """
-    forms = update(Application).where(has_sender(vault, person))
+    # A member who joined with a proof may have changed their name or e-mail address since.
+    is_source = (Application.id == person.id) & Application.used_proof
+    forms = update(Application).where(has_sender(vault, person) | is_source)
     if top := caller_unit():
         forms = forms.where(is_within(Application.unit, load_tree(session), top))
     session.execute(
@@ -208,23 +225,46 @@ def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
 
 def try_joining_code(
     session: Session, vault: Vault, request: ConfirmationRequest
-) -> Application | None:
+) -> AcceptedCode | None:
     """Check a mailed code, and return the joining form that it confirms, or None.
 
-    The caller must always commit, so that wrong guesses are counted. The form that this browser
-    sent is preferred, because a stranger could have sent another with the same e-mail address.
+    The caller must always commit, so that wrong guesses are counted. A link confirms only its own
+    form. For a typed code, the form that this browser sent is preferred, because a stranger could
+    have sent another with the same e-mail address.
     """
     is_own = Application.token_digest == digest(request.token)
     own = session.scalar(select(Application).where(is_own))
+    # The status of a form that used a proof would reveal whether the applicant was a member.
+    if own and (own.used_proof or request.form_id not in (None, own.id)):
+        return None
     if own and own.status != "unconfirmed":
-        return own
+        return AcceptedCode(own.id, None)
     blind_index = vault.index("email", request.email.casefold())
     if own and own.email_index != blind_index:
         return None
-    where = (Application.email_index == blind_index) & (Application.status == "unconfirmed")
-    where &= Application.mailbox_index.is_not(None)
-    mailed = try_code(session, Application, request.code, vault.index, where=where, is_own=is_own)
-    return mailed and (own or mailed)
+    where, code = AWAITS_CODE & (Application.email_index == blind_index), request.code
+    if request.form_id:
+        mailed = try_link(session, Application, request.form_id, code, vault.index, where=where)
+    else:
+        mailed = try_code(session, Application, code, vault.index, where=where, is_own=is_own)
+    if mailed is None:
+        return None
+    form = own or mailed
+    name, email = details_of(vault, form)["name"], details_of(vault, mailed)["email"]
+    return AcceptedCode(form.id, create_proof(vault, name, email))
+
+
+def preview_form(
+    session: Session, tree: Tree, vault: Vault, link: PreviewRequest
+) -> JoiningPreview | None:
+    """Return what a mailed link would confirm, or None. Commit, so that a wrong guess counts."""
+    form = try_link(session, Application, link.form_id, link.code, vault.index, where=AWAITS_CODE)
+    if form is None:
+        return None
+    details, unit = details_of(vault, form), tree.check_known(form.unit)
+    return JoiningPreview(
+        name=details["name"], email=details["email"], unit=unit.code, unit_name=unit.name
+    )
 
 
 def use_up_codes(session: Session, application: Application) -> None:

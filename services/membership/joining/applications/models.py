@@ -53,6 +53,9 @@ class Application(MailedCode):
     The `_index` columns are blind indexes. Rate limits use `mailbox_index` (None if no mail was
     sent) and `client_index` (the IP address). Erasure uses `email_index` and `first_name_index`.
     `sign_in_index` indexes the confirmed e-mail address while the token can still sign in.
+
+    `used_proof` is true if a proof replaced the mailed code. The browser must then not learn what
+    became of the form, so `personal` is kept for the mail that tells the applicant.
     """
 
     __tablename__ = "application"
@@ -66,6 +69,7 @@ class Application(MailedCode):
     mailbox_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     client_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     sign_in_index: Mapped[bytes | None] = mapped_column(LargeBinary)
+    used_proof: Mapped[bool] = mapped_column(default=False)
     notice_version: Mapped[int | None]
     expires_at: Mapped[datetime] = mapped_column(Instant)
 
@@ -75,7 +79,7 @@ class Application(MailedCode):
 
     def set_status(self, status: str) -> None:
         self.status, self.expires_at = status, clock.now() + RETENTION_BY_STATUS[status]
-        if status == "joined":
+        if status == "joined" and not self.used_proof:
             self.personal = self.email_index = self.first_name_index = None
 
 
@@ -89,7 +93,7 @@ def blind_index_of_email(vault: Vault, details: Details) -> bytes:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicationSubmitted(MembershipFact, subject="application/{application_id}"):
-    """Somebody sent the joining form, but has not yet confirmed it. Statistics must ignore it."""
+    """Somebody who sent the joining form needs a mail. Statistics must ignore it."""
 
     application_id: UUID
 

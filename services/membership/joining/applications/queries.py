@@ -33,11 +33,12 @@ from services.membership.member_details.vault import Vault
 
 
 def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) -> ApplicantLetter:
-    """Return an applicant's e-mail address and, if they need one, their confirmation code."""
+    """Return an applicant's e-mail address, and their confirmation code or their form's result."""
     application = get_row(session, Application, application_id)
     has_code = session.scalar(select(Application.is_open()).where(Application.id == application_id))
     is_open = application.status == "unconfirmed" and has_code
-    if not (is_open or application.status == "declined"):
+    needs_result = application.used_proof and application.status != "unconfirmed"
+    if not (is_open or needs_result or application.status == "declined"):
         raise NotFound("The application needs no mail any more.")
     details = details_of(vault, application)
     known = find_member(session, tree, vault, application)
@@ -52,7 +53,13 @@ def letter_to(session: Session, tree: Tree, vault: Vault, application_id: UUID) 
         language=details["language"],
     )
     code = application.code(vault.index) if is_open and relation != "member" else None
-    return ApplicantLetter(recipient=recipient, code=code, is_shared=relation == "same_address")
+    return ApplicantLetter(
+        recipient=recipient,
+        code=code,
+        is_shared=relation == "same_address",
+        has_joined=session.get(Member, application.id) is not None,
+        is_waiting=needs_result and application.status != "joined",
+    )
 
 
 def list_waiting(

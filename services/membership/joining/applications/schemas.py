@@ -12,6 +12,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.validation.fields import NoticeVersion, Text, UnitCode
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
+from services.membership.joining.proofs import ConfirmedPerson, FormResponse, Proof
 from services.membership.member_details.formats import Gender, PastedEmail, Phone, PostalCode
 
 EARLIEST_BIRTH = date(1900, 1, 1)
@@ -47,6 +48,7 @@ class JoiningRequest:
     source: Literal["digital", "conversation"] = "digital"
     interest_token: LinkToken | None = None
     via: Via = None
+    proof: Proof = None
 
     def __post_init__(self) -> None:
         if not self.consent:
@@ -62,19 +64,37 @@ class JoiningRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class JoiningResponse:
-    """The result of sending a joining form. If `is_over_limit`, no new code was mailed."""
+class JoiningResponse(FormResponse):
+    """The result of sending a joining form, which is the same for members and strangers.
+
+    If `is_confirmed`, no code is needed, and a mail tells the result. If `is_over_limit`, nothing
+    was mailed, and the form needs an earlier code.
+    """
 
     is_over_limit: bool
 
 
 @dataclass(frozen=True, kw_only=True)
 class ConfirmationRequest:
-    """Confirms a joining form with a mailed code. Send the form's `token`, or a new one if lost."""
+    """Confirms a joining form with a mailed code. Send the form's `token`, or a new one if lost.
+
+    With the `form_id` from a mailed link, only that form is confirmed. Send a new `token` then.
+    """
 
     token: LinkToken
     email: PastedEmail
     code: TypedCode
+    form_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class JoiningPreview:
+    """Who would join, and where, if a mailed link's form were confirmed."""
+
+    name: str
+    email: str
+    unit: UnitCode
+    unit_name: str
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -88,6 +108,13 @@ class ApplicationStatus:
 
     status: Literal["waiting", "joined", "declined"]
     unit: UnitCode
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConfirmedApplication(ApplicationStatus):
+    """The result of confirming a joining form. `confirmed` is null for a repeated request."""
+
+    confirmed: ConfirmedPerson | None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -20,6 +20,7 @@ from services.membership.joining.petitions import schemas, signers, signing, use
 from services.membership.joining.petitions.models import Petition, Signature
 from services.membership.joining.petitions.schemas import NoContent, PetitionResponse
 from services.membership.joining.petitions.use_cases import describe_petition
+from services.membership.joining.proofs import ConfirmationResponse, FormResponse, PreviewRequest
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.permissions import NAMES_SCOPE, RequiredPurpose
 from services.membership.member_details.queries import get_own_member
@@ -163,30 +164,46 @@ class PetitionEntrypoints(EntrypointsBase):
     @route("POST", "/signatures", None, max_body=MAX_BODY)
     def submit_signature(
         self, session: Session, vault: Vault, body: schemas.SignatureRequest
-    ) -> NoContent:
+    ) -> FormResponse:
         """Sign a petition. The signer confirms with a mailed 12-digit code, valid for 30 minutes.
 
         One e-mail address gets at most six mails a day, four per client. Further mails are silently
         dropped. A client may send 100 forms a day for one petition (status 429).
+
+        A valid `proof` replaces the code, and the mail is then a receipt.
         """
-        client, tree = context.current().client, self.unit_tree(session)
-        signing.submit_form(session, tree, vault, body, client.address if client else "")
-        return NoContent()
+        client = context.current().client
+        tree = self.unit_tree(session, lock=body.proof is not None)
+        address = client.address if client else ""
+        return FormResponse(is_confirmed=signing.sign_petition(session, tree, vault, body, address))
+
+    @route("POST", "/signatures/preview", None, max_body=MAX_BODY)
+    def preview_signature(self, vault: Vault, body: PreviewRequest) -> schemas.SignaturePreview:
+        """Show what the link in a mail with a code for a petition would sign, without signing."""
+        with self.database.transaction() as session:
+            preview = signing.preview_form(session, vault, body)
+        if preview is None:
+            raise wrong_code()
+        return preview
 
     @route("POST", "/signatures/confirm", None, max_body=MAX_BODY)
-    def confirm_signature(self, vault: Vault, body: schemas.SignatureCodeRequest) -> NoContent:
+    def confirm_signature(
+        self, vault: Vault, body: schemas.SignatureCodeRequest
+    ) -> ConfirmationResponse:
         """Confirm a signature with any code mailed to the signer for it in the last 30 minutes.
 
         Up to four differently named people can sign from one mailbox. A fifth gets status 409.
         """
         # Check the code in a separate transaction, so that guesses cannot lock the register.
         with self.database.transaction() as session:
-            is_right = signing.has_right_code(session, vault, body)
-        if not is_right:
+            accepted = signing.try_signature_code(session, vault, body)
+        if accepted is None:
             raise wrong_code()
-        with self.database.transaction() as session:
-            signing.confirm_form(session, self.unit_tree(session, lock=True), vault, body.token)
-        return NoContent()
+        if accepted.confirmed:
+            with self.database.transaction() as session:
+                tree = self.unit_tree(session, lock=True)
+                signing.confirm_form(session, tree, vault, accepted.form_id, body.token)
+        return ConfirmationResponse(confirmed=accepted.confirmed)
 
     @route("POST", "/signatures/lookup", None, max_body=MAX_BODY, writes=False)
     def get_own_signature(

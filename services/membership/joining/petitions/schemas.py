@@ -12,6 +12,7 @@ from infra.validation.schema import UNSET
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.joining.petitions.models import MAX_PAPER
+from services.membership.joining.proofs import Proof
 from services.membership.member_details.formats import PastedEmail
 
 LongText = Annotated[str, Text(high=5000)]
@@ -104,14 +105,29 @@ class SignatureRequest:
     notice_version: NoticeVersion = None
     language: Language = DEFAULT_LANGUAGE
     via: Via = None
+    proof: Proof = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureCodeRequest:
-    """Confirms a signature with the mailed `code`. `token` is from the request to sign."""
+    """Confirms a signature with the mailed `code`. `token` is from the request to sign.
+
+    With the `form_id` from a mailed link, only that form is confirmed. Send a new `token` then.
+    """
 
     token: LinkToken
     code: TypedCode
+    form_id: UUID | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class SignaturePreview:
+    """Who would sign which petition, if a mailed link's form were confirmed."""
+
+    petition_id: UUID
+    name: str
+    email: str
+    may_contact: bool
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -13,7 +13,7 @@ from infra import clock
 from infra.database.queries import get_row
 from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import Recipient, SignerLetter
-from infra.domain.mailed_codes import MAX_ATTEMPTS, try_code, wrong_code
+from infra.domain.mailed_codes import MAX_ATTEMPTS, try_code, try_link, wrong_code
 from infra.domain.texts import ADDRESSES
 from infra.domain.tree import Tree
 from infra.errors import Conflict, TooManyRequests
@@ -30,7 +30,17 @@ from services.membership.joining.petitions.models import (
     SignatureSubmitted,
     SignerData,
 )
-from services.membership.joining.petitions.schemas import SignatureCodeRequest, SignatureRequest
+from services.membership.joining.petitions.schemas import (
+    SignatureCodeRequest,
+    SignaturePreview,
+    SignatureRequest,
+)
+from services.membership.joining.proofs import (
+    AcceptedCode,
+    PreviewRequest,
+    create_proof,
+    is_valid_proof,
+)
 from services.membership.member_details.attempts import mailbox_of, use_attempt
 from services.membership.member_details.formats import fold_name
 from services.membership.member_details.identities import blind_index_of_first_name, lock_identities
@@ -47,11 +57,32 @@ MAX_DAILY_MAILS = 6
 MAX_DAILY_MAILS_PER_CLIENT = 4
 """The daily limit on confirmation mails that one IP address can trigger to one mailbox."""
 
+AWAITS_CODE = Signature.is_mailed & ~IS_SIGNED
 
-def submit_form(
+
+def sign_petition(
     session: Session, tree: Tree, vault: Vault, request: SignatureRequest, client: str
-) -> None:
-    """Store an unconfirmed signature, and have a code mailed for it. The call is idempotent."""
+) -> bool:
+    """Store a signing form, and return whether a valid proof has confirmed it. It is idempotent.
+
+    The signer is mailed a code, or a receipt if the proof was used. If the mailbox has reached its
+    daily limit, the proof is ignored, so that nobody's name is signed without their being told.
+    """
+    has_proof = is_valid_proof(vault, request.proof, request.email)
+    if has_proof:
+        lock_identities(session)
+    form, is_new = _store_form(session, tree, vault, request, client)
+    if is_new and form.is_mailed:
+        if has_proof:
+            form = confirm_form(session, tree, vault, form.id, request.token)
+        outbox.append(session, SignatureSubmitted(signature_id=form.id))
+    return has_proof and form.signed_on is not None
+
+
+def _store_form(
+    session: Session, tree: Tree, vault: Vault, request: SignatureRequest, client: str
+) -> tuple[Signature, bool]:
+    """Store an unconfirmed signature. Return its row, and whether the request is new."""
     petition = get_row(session, Petition, request.petition_id, lock=True)
     mailbox = mailbox_of(request.email)
     signer_index = vault.index("signer.name", f"{petition.id} {mailbox} {fold_name(request.name)}")
@@ -67,7 +98,7 @@ def submit_form(
         if not is_same or stored.petition_id != petition.id:
             message = "The token belongs to another form. Send a new token."
             raise Conflict("token_in_use", message, {"token": [message]})
-        return
+        return stored, False
     petition.check_open(tree)
     if request.revision != petition.revision:
         message = "The petition has been reworded. Read it again before you sign."
@@ -92,8 +123,7 @@ def submit_form(
         sent_at=clock.now(),
     )
     session.add(signature)
-    if signature.is_mailed:
-        outbox.append(session, SignatureSubmitted(signature_id=signature.id))
+    return signature, True
 
 
 def _use_mail(session: Session, vault: Vault, mailbox: str, client: str) -> bool:
@@ -119,40 +149,70 @@ def _link_token(session: Session, vault: Vault, signer_index: bytes) -> str:
     return vault.decrypt_as(SignerData, earlier)["link_token"] if earlier else secrets.token_hex(16)
 
 
-def has_right_code(session: Session, vault: Vault, request: SignatureCodeRequest) -> bool:
-    """Return whether the mailed code is right, or the signature is already confirmed.
+def try_signature_code(
+    session: Session, vault: Vault, request: SignatureCodeRequest
+) -> AcceptedCode | None:
+    """Check a mailed code, and return the form that it confirms, or None.
 
-    The caller must commit even if the code is wrong, so that the failed attempt is counted.
+    A link confirms only its own form, and a typed code only the form that this browser sent. The
+    caller must commit even if the code is wrong, so that the failed attempt is counted.
     """
-    form = _find_form(session, request.token)
-    if form is None or form.signed_on:
-        return form is not None
-    where = (Signature.petition_id == form.petition_id) & (
-        Signature.email_index == form.email_index
-    )
-    where &= Signature.is_mailed & ~IS_SIGNED
-    is_own = Signature.id == form.id
-    mailed = try_code(session, Signature, request.code, vault.index, where=where, is_own=is_own)
-    if mailed and mailed.signer_index != form.signer_index:
+    form, code = _find_form(session, request.token), request.code
+    if form and form.signed_on:
+        return AcceptedCode(form.id, None)
+    if request.form_id and (form is None or form.id == request.form_id):
+        form = try_link(session, Signature, request.form_id, code, vault.index, where=AWAITS_CODE)
+        mailed = form
+    elif form and not request.form_id:
+        where = AWAITS_CODE & (Signature.petition_id == form.petition_id)
+        where &= Signature.email_index == form.email_index
+        is_own = Signature.id == form.id
+        mailed = try_code(session, Signature, code, vault.index, where=where, is_own=is_own)
+    else:
+        return None
+    if form is None or mailed is None:
+        return None
+    if mailed.signer_index != form.signer_index:
         # A code works once, and `confirm_form` deletes only the forms that have the signer's name.
         mailed.attempts = MAX_ATTEMPTS
-    return mailed is not None
+    name = vault.decrypt_as(SignerData, form.personal)["name"]
+    email = vault.decrypt_as(SignerData, mailed.personal)["email"]
+    return AcceptedCode(form.id, create_proof(vault, name, email))
 
 
-def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None:
-    """Confirm a signature. If this name has signed from this mailbox, only update the details.
+def preview_form(session: Session, vault: Vault, link: PreviewRequest) -> SignaturePreview | None:
+    """Return what a mailed link would sign, or None. Commit, so that a wrong guess counts."""
+    form = try_link(session, Signature, link.form_id, link.code, vault.index, where=AWAITS_CODE)
+    if form is None:
+        return None
+    details = vault.decrypt_as(SignerData, form.personal)
+    return SignaturePreview(
+        petition_id=form.petition_id,
+        name=details["name"],
+        email=details["email"],
+        may_contact=details["may_contact"],
+    )
 
-    Raises Conflict if MAX_SIGNERS_PER_MAILBOX other people have signed from the mailbox.
+
+def confirm_form(
+    session: Session, tree: Tree, vault: Vault, form_id: UUID, token: str
+) -> Signature:
+    """Confirm a form for the browser that holds `token`, and return the signature.
+
+    If this name has signed from this mailbox, only the details are updated. Raises Conflict if
+    MAX_SIGNERS_PER_MAILBOX other people have signed from the mailbox.
     """
     # Take this lock first, because an erasure locks prospects and signatures in the other order.
     lock_identities(session)
-    signed = select(Signature.petition_id).filter_by(token_digest=digest(token))
+    # A concurrent repeat of the request may have merged the form into an earlier signature.
+    is_form = (Signature.id == form_id) | (Signature.token_digest == digest(token))
+    signed = select(Signature.petition_id).where(is_form)
     petition = session.scalar(select(Petition).where(Petition.id.in_(signed)).with_for_update())
-    form = _find_form(session, token)
-    if petition is None or form is None:
+    form = session.scalar(select(Signature).where(is_form))
+    if petition is None or form is None or form.petition_id != petition.id:
         raise wrong_code()
     if form.signed_on:
-        return
+        return form
     petition.check_open(tree)
     details = vault.decrypt_as(SignerData, form.personal)
     via = details.pop("via")
@@ -165,7 +225,8 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None
         if not form.is_mailed:
             # The code came in the mail for another form, whose link may be another signer's.
             outbox.append(session, SignatureSubmitted(signature_id=form.id))
-    signature.token_digest, signature.email_index = form.token_digest, form.email_index
+    # After a link, the token of the tab that sent the form must not show that it was confirmed.
+    signature.token_digest, signature.email_index = digest(token), form.email_index
     signature.personal = vault.encrypt(details)
     session.flush()
     session.execute(delete(Signature).where(same_signer, ~IS_SIGNED))
@@ -181,6 +242,7 @@ def confirm_form(session: Session, tree: Tree, vault: Vault, token: str) -> None
             via=via,
             notice_version=details["notice_version"],
         )
+    return signature
 
 
 def _check_mailbox_has_room(session: Session, form: Signature) -> None:

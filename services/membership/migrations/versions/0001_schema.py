@@ -440,6 +440,7 @@ def upgrade() -> None:
         sa.Column("mailbox_index", sa.LargeBinary),
         sa.Column("client_index", sa.LargeBinary),
         sa.Column("sign_in_index", sa.LargeBinary),
+        sa.Column("used_proof", sa.Boolean, nullable=False),
         sa.Column("notice_version", sa.Integer),
         sa.Column("attempts", sa.Integer, nullable=False),
         sa.Column("sent_at", INSTANT, nullable=False),

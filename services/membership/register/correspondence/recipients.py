@@ -203,7 +203,7 @@ def _reach(
     if person.bounced and not despite_bounce:
         return "bounced_before"
     personal = vault.decrypt(person.personal or b"")
-    create_token = partial(create_invitation_token, vault, person.id, person.email_index)
+    create_token = partial(create_invitation_token, vault, person.id, personal["email"] or "")
     return Recipient(
         person_id=person_id,
         unit=person.unit,

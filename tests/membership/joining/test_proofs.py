@@ -1,0 +1,267 @@
+"""Proofs of a confirmed e-mail address, and the links that fill in a code, with a plain session."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.errors import Conflict, Invalid, NotFound
+from services.membership.joining.applications import forms
+from services.membership.joining.applications.schemas import ConfirmationRequest
+from services.membership.joining.interest_form import SubscriptionRequest, confirm_subscription
+from services.membership.joining.petitions import signing
+from services.membership.joining.petitions.schemas import SignatureCodeRequest
+from services.membership.joining.proofs import (
+    ConfirmedPerson,
+    PreviewRequest,
+    create_proof,
+    is_valid_proof,
+)
+from services.membership.joining.prospects.models import Prospect
+from services.membership.joining.prospects.schemas import ProspectPatch
+from services.membership.joining.prospects.use_cases import change_prospect
+from services.membership.member_details.schemas import MemberPatch
+from services.membership.member_details.vault import Vault
+from services.membership.register import admissions
+from services.membership.register.updates import update_member
+from tests.membership.joining.applicants import (
+    ASA,
+    Form,
+    leave,
+    members,
+    published,
+    register,
+    show_interest,
+)
+from tests.membership.joining.prospects.test_mail_list import listed, recipients
+from tests.membership.joining.test_petitions import Drive
+from tests.support.secret_mail import other_than
+
+EMAIL = ASA["email"]
+
+
+@pytest.fixture
+def proof(vault: Vault) -> str:
+    return create_proof(vault, ASA["name"], EMAIL).proof
+
+
+def wait(monkeypatch: pytest.MonkeyPatch, minutes: int) -> None:
+    later = clock.now() + timedelta(minutes=minutes)
+    monkeypatch.setattr(clock, "now", lambda: later)
+
+
+def test_proof_lasts_thirty_minutes(
+    vault: Vault, proof: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    wait(monkeypatch, 29)
+    assert is_valid_proof(vault, proof, EMAIL)
+    wait(monkeypatch, 1)
+    assert not is_valid_proof(vault, proof, EMAIL)
+
+
+@pytest.mark.parametrize(
+    "email", ["bo@example.se", "asa+1@example.se", "a\u017fa@example.se", None]
+)
+def test_proof_is_for_exactly_one_address(vault: Vault, proof: str, email: str | None) -> None:
+    assert not is_valid_proof(vault, proof, email)
+
+
+def test_changed_proof_is_invalid(vault: Vault, proof: str) -> None:
+    expires, _, signature = proof.partition(".")
+    for forged in (f"{int(expires) + 1}.{signature}", proof[:-1], expires, ".", "å.ä", "", None):
+        assert not is_valid_proof(vault, forged, EMAIL)
+
+
+def test_signing_code_yields_one_proof_for_the_mailed_spelling(
+    session: Session, vault: Vault
+) -> None:
+    drive = Drive(session, vault)
+    _, code = drive.submit(email="straße@example.se")
+    token, _ = drive.submit(email="strasse@example.se")
+    request = SignatureCodeRequest(token=token, code=code)
+    first = signing.try_signature_code(session, vault, request)
+    assert first
+    assert first.confirmed
+    assert is_valid_proof(vault, first.confirmed.proof, "straße@example.se")
+    assert not is_valid_proof(vault, first.confirmed.proof, "strasse@example.se")
+    signing.confirm_form(session, drive.tree, vault, first.form_id, token)
+    assert signing.try_signature_code(session, vault, request) == (first.form_id, None)
+
+
+def test_joining_code_yields_one_proof_for_the_mailed_spelling(
+    session: Session, vault: Vault
+) -> None:
+    code = Form(session, vault, email="straße@example.se").code
+    form = Form(session, vault, email="strasse@example.se")
+    request = ConfirmationRequest(token=form.request.token, email=form.request.email, code=code)
+    first = forms.try_joining_code(session, vault, request)
+    assert first
+    assert first.confirmed
+    assert first.confirmed.email == "straße@example.se"
+    assert form.confirm(code) == "joined"
+    assert forms.try_joining_code(session, vault, request) == (form.row.id, None)
+
+
+def test_proof_signs_at_once_and_mails_a_receipt(
+    session: Session, vault: Vault, proof: str
+) -> None:
+    drive, token = Drive(session, vault), uuid4().hex
+    assert [drive.send(token=token, proof=proof) for _ in range(2)] == [True, True]
+    assert not drive.send(email="bo@example.se", proof=proof)
+    assert (drive.names(), published(session, "signature_submitted")) == ([ASA["name"]], 2)
+    [letter] = signing.letters_to(session, vault, [drive.rows()[0].id])
+    assert letter.code is None
+
+
+def test_proof_is_ignored_when_no_mail_can_be_sent(
+    session: Session, vault: Vault, proof: str
+) -> None:
+    drive = Drive(session, vault)
+    signed = [drive.send(proof=proof) for _ in range(signing.MAX_DAILY_MAILS_PER_CLIENT + 1)]
+    assert (signed, drive.petition.online) == ([True] * 4 + [False], 1)
+    assert published(session, "signature_submitted") == 4
+    for _ in range(forms.MAX_DAILY_MAILS_PER_CLIENT):
+        Form(session, vault)
+    response = Form(session, vault, proof=proof).response
+    assert (response.is_over_limit, response.is_confirmed, members(session)) == (True, False, [])
+
+
+@pytest.mark.parametrize("known_as", ["stranger", "member", "former_member"])
+def test_only_the_mail_tells_the_result_of_joining_with_a_proof(
+    session: Session, vault: Vault, proof: str, known_as: str
+) -> None:
+    if known_as != "stranger":
+        member = register(session, vault, unit="1280")
+    if known_as == "former_member":
+        leave(session, member.id)
+    form = Form(session, vault, proof=proof)
+    again = admissions.apply_to_join(session, form.tree, vault, form.request, "")
+
+    assert vars(form.response) == vars(again) == {"is_confirmed": True, "is_over_limit": False}
+    assert form.confirm() is None
+    with pytest.raises(Invalid):
+        forms.use_sign_in(session, form.request.token)
+    with pytest.raises(Conflict):
+        admissions.apply_to_join(session, form.tree, vault, replace(form.request, city="Lund"), "")
+    assert (len(members(session)), published(session, "application_submitted")) == (1, 1)
+    letter = form.letter()
+    expected = (None, known_as == "stranger", known_as == "former_member")
+    assert (letter.code, letter.has_joined, letter.is_waiting) == expected
+
+
+def test_proof_for_another_address_joins_nobody(session: Session, vault: Vault, proof: str) -> None:
+    form = Form(session, vault, email="bo@example.se", proof=proof)
+    assert (form.response.is_confirmed, members(session)) == (False, [])
+    assert form.letter().code == form.code
+
+
+def test_erasure_finds_the_form_that_was_kept_for_the_mail(
+    session: Session, vault: Vault, proof: str
+) -> None:
+    form = Form(session, vault, proof=proof)
+    [member] = members(session)
+    update_member(session, member, MemberPatch(name="Siv Öberg"), vault)
+    assert form.row.personal
+    forms.erase_applications(session, vault, member)
+    assert form.row.personal is None
+
+
+def test_petition_link_signs_only_its_own_form_in_any_browser(
+    session: Session, vault: Vault
+) -> None:
+    """Field case 119: the tab was closed while the signer read the mail."""
+    drive = Drive(session, vault)
+    (token, code), (other_token, other_code) = drive.submit(), drive.submit(name="Bo Öberg")
+    form_id = drive.rows()[0].id
+    preview = signing.preview_form(session, vault, PreviewRequest(form_id=form_id, code=code))
+    assert preview
+    assert (preview.name, preview.email, drive.names()) == (ASA["name"], EMAIL, [])
+    assert not drive.confirm(uuid4().hex, other_code, form_id)
+    assert not drive.confirm(other_token, code, form_id)
+
+    assert drive.confirm(uuid4().hex, code, form_id)
+
+    assert drive.names() == [ASA["name"]]
+    assert not drive.confirm(uuid4().hex, code, form_id)
+    assert not drive.confirm(token, code)
+
+
+def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault) -> None:
+    form, other = Form(session, vault), Form(session, vault, name="Bo Öberg")
+    link = PreviewRequest(form_id=form.row.id, code=form.code)
+    preview = forms.preview_form(session, form.tree, vault, link)
+    assert preview
+    assert (preview.name, preview.unit, members(session)) == (ASA["name"], "1280", [])
+    assert form.confirm(other.code, uuid4().hex, form.row.id) is None
+    assert other.confirm(form.code, form_id=form.row.id) is None
+
+    assert form.confirm(token=uuid4().hex, form_id=form.row.id) == "joined"
+
+    assert [each.id for each in members(session)] == [form.row.id]
+    assert form.confirm() is None
+    assert forms.preview_form(session, form.tree, vault, link) is None
+
+
+@pytest.mark.parametrize("guesses", [4, 5])
+def test_previews_share_the_five_attempts(session: Session, vault: Vault, guesses: int) -> None:
+    form = Form(session, vault)
+    wrong = PreviewRequest(form_id=form.row.id, code=other_than(form.code))
+    for _ in range(guesses):
+        assert forms.preview_form(session, form.tree, vault, wrong) is None
+    status = form.confirm(token=uuid4().hex, form_id=form.row.id)
+    assert status == ("joined" if guesses == 4 else None)
+
+
+def test_proof_starts_mailings_without_a_link(session: Session, vault: Vault, proof: str) -> None:
+    show_interest(session, vault, proof=proof, activity_id=uuid4())
+    show_interest(session, vault, proof=proof, email="bo@example.se")
+    assert (listed(session), published(session, "subscription_requested")) == ([], 1)
+    show_interest(session, vault, proof=proof)
+    assert (len(listed(session)), published(session, "subscription_requested")) == (1, 1)
+
+
+def correct(session: Session, vault: Vault, **changes: Any) -> None:
+    change_prospect(
+        session, vault, session.scalars(select(Prospect)).one(), ProspectPatch(**changes)
+    )
+
+
+def test_proof_does_not_subscribe_an_address_that_an_officer_entered(
+    session: Session, vault: Vault, proof: str
+) -> None:
+    show_interest(session, vault)
+    correct(session, vault, email="bo@example.se")
+    show_interest(session, vault, proof=proof)
+    assert listed(session) == []
+
+
+def link_of(session: Session, vault: Vault) -> SubscriptionRequest:
+    [recipient] = recipients(session, vault)
+    return SubscriptionRequest(subscription_token=recipient.subscription_token or "")
+
+
+@pytest.mark.parametrize("minutes", [29, 30])
+def test_link_for_mailings_yields_a_proof_once_and_only_while_new(
+    session: Session, vault: Vault, monkeypatch: pytest.MonkeyPatch, minutes: int
+) -> None:
+    show_interest(session, vault)
+    link = link_of(session, vault)
+    wait(monkeypatch, minutes)
+    proofs: list[ConfirmedPerson | None] = []
+    for _ in range(2):
+        show_interest(session, vault)
+        proofs.append(confirm_subscription(session, vault, link))
+    assert [each and each.email for each in proofs] == [EMAIL if minutes == 29 else None, None]
+
+
+def test_link_for_mailings_proves_no_other_spelling(session: Session, vault: Vault) -> None:
+    show_interest(session, vault, email="asa@straße.se")
+    link = link_of(session, vault)
+    correct(session, vault, email="asa@strasse.se")
+    with pytest.raises(NotFound):
+        confirm_subscription(session, vault, link)

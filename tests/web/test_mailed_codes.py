@@ -1,6 +1,5 @@
 """Every mailed code has a place to be typed, and the pages say what stops the mail."""
 
-import re
 from uuid import uuid4
 
 from playwright.sync_api import Browser, Page, expect
@@ -9,9 +8,9 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.secret_mail import (
     address_code_sent_to,
+    code_link_sent_to,
     code_sent_to,
     joining_code_sent_to,
-    texts_sent_to,
 )
 from tests.web.conftest import check, new_page
 from tests.web.test_bli_medlem import enter_code, send_details
@@ -23,7 +22,7 @@ BRANCH = "2083"
 
 def link_sent_to(system: System, address: str) -> str:
     """Return the path of the last link to a page for a code."""
-    return str(re.findall(r"://[^/]+(/\S+\?code)\n", "\n".join(texts_sent_to(system, address)))[-1])
+    return code_link_sent_to(system, address)
 
 
 def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None:
@@ -36,12 +35,12 @@ def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None
     page.goto(link_sent_to(embedded, member.email))
     page.get_by_label("E-postadress").fill(f" {member.email}\u200b")
     check(page)
-    page.get_by_label("Kod").fill(code)
+    expect(page.get_by_label("Kod")).to_have_value(code.replace(" ", ""))
     page.get_by_role("button", name="Logga in").click()
     expect(page.locator("h1")).to_contain_text("Hej")
 
     page.goto(link_sent_to(embedded, email))
-    page.get_by_label("Kod", exact=True).fill(address_code)
+    expect(page.get_by_label("Kod", exact=True)).to_have_value(address_code.replace(" ", ""))
     check(page)
     page.get_by_role("dialog").get_by_role("button", name="Byt e-postadress").click()
     page.wait_for_url("/start?next=*")

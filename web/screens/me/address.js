@@ -28,14 +28,15 @@ function explainLimit(error) {
 
 /**
  * Without `email`, the code was asked for earlier. The code may be for the present address, if that is flagged.
- * @type {(session: Session, me: Membership["MeResponse"], email?: string) => unknown}
+ * `linked` is the code in the mail's link, which is filled in but not sent.
+ * @type {(session: Session, me: Membership["MeResponse"], email?: string, linked?: string) => unknown}
  */
-export function askForCode({ method }, me, email) {
+export function askForCode({ method }, me, email, linked) {
   if (email) watchMail(redraw);
   // A session that a mailed code opened ends with the address that the code went to.
   const endsSession = method === "code";
   const isChange = !me.email_bounced || (email ?? me.email) !== me.email;
-  const look = { autocomplete: "one-time-code", inputMode: "numeric", invalid: t("mailed_code.wrong") };
+  const look = { value: linked, autocomplete: "one-time-code", inputMode: "numeric", invalid: t("mailed_code.wrong") };
   return openForm({
     title: t(isChange ? "me.confirm_address" : "me.confirm_own_address"),
     submit: t(isChange ? "me.change_address" : "me.confirm_own_address"),

@@ -3,7 +3,7 @@
 /** @import { Session } from "../../types.js" */
 import { get, patch } from "../../api/client.js";
 import { hasCode } from "../../api/requests.js";
-import { readQuery } from "../../parts/address.js";
+import { linkValue, readQuery } from "../../parts/address.js";
 import { Invalid } from "../../parts/errors.js";
 import { difference, openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
@@ -132,8 +132,9 @@ export function detailsCard(session) {
     const me = await get("/membership/me", {});
     // The mail with a code for a new address links here.
     if (readQuery().has("code")) {
+      const code = linkValue("address_code") ?? undefined;
       history.replaceState(null, "", location.pathname);
-      askForCode(session, me);
+      askForCode(session, me, undefined, code);
     }
     return me;
   });

@@ -31,6 +31,8 @@ export default {
   "code.have": "I already have a mailed code",
   "code.bad_email": "Enter an e-mail address, such as name@example.org.",
   "code.title": "Enter the code from the mail",
+  "code.title_link": "The code is filled in",
+  "code.about_link": "Sign in with the e-mail address that got the mail.",
   "code.sent": "If {email} is in the register, we have sent twelve digits to it. Look among your spam too.",
   "code.about_earlier": "Every code from the last 30 minutes works.",
   "code.stopped":

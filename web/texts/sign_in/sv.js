@@ -30,6 +30,8 @@ export default {
   "code.have": "Jag har redan en mejlad kod",
   "code.bad_email": "Skriv en e-postadress, som namn@example.org.",
   "code.title": "Skriv koden från mejlet",
+  "code.title_link": "Koden är ifylld",
+  "code.about_link": "Logga in med e-postadressen som mejlet kom till.",
   "code.sent": "Om {email} finns i medlemsregistret har vi skickat tolv siffror dit. Titta också i skräpposten.",
   "code.about_earlier": "Alla koder från de senaste 30 minuterna gäller.",
   "code.stopped":

@@ -11,15 +11,34 @@ import { choices, goOn, run, showStep } from "./steps.js";
 
 /** @typedef {() => unknown} View */
 
+// Mail programs escape `=`, and take punctuation after a link as a part of it.
+export const linkedCode = location.hash.match(/^#code(?:=|%3D)(\d{12})/i)?.[1];
+
+/** The mail's link opens a new tab and has no e-mail address, so the browser remembers the request. */
+const ASKED = "asked_for_code";
+const CODE_LIFETIME_MS = 30 * 60 * 1000;
+
+/** @type {{email: string, search: string, until: number} | null} */
+let asked = JSON.parse(localStorage.getItem(ASKED) ?? "null");
+
+function forgetRequest() {
+  asked = null;
+  localStorage.removeItem(ASKED);
+}
+
+if (asked && asked.until < Date.now()) forgetRequest();
+
 /** The type `email` would refuse a pasted address, which the service cleans. */
-export const addressField = () => html`<label for="email">${t("code.email")}</label>
+export const addressField = (value = "") => html`<label for="email">${t("code.email")}</label>
   <input id="email" name="email" required maxlength="254" inputmode="email" autocomplete="email" autocapitalize="none"
-    spellcheck="false">`;
+    spellcheck="false" value=${value}>`;
 
 /** Returns the notice if a limit or an outage stops the request. @param {string} email */
 async function ask(email) {
   try {
     mail.isStopped = (await send("/access/sign-in/code", { email, language })).is_stopped;
+    const until = Date.now() + CODE_LIFETIME_MS;
+    localStorage.setItem(ASKED, JSON.stringify({ email, search: location.search, until }));
     return null;
   } catch (error) {
     if (!(error instanceof Unreachable)) throw error;
@@ -37,15 +56,24 @@ export const requestCode = (email, back) =>
     ({ errors }) => (errors.email ? t("code.bad_email") : undefined),
   );
 
+/** Fills in the link's code and waits for a tap, since mail scanners open links. @param {View} back */
+export function showLinkedCode(back) {
+  // The query says where the person was heading.
+  if (asked) history.replaceState(null, "", location.pathname + asked.search + location.hash);
+  showCodeStep(null, back, { email: asked?.email ?? "", code: linkedCode ?? "" });
+}
+
 /**
  * The step survives a reload, since a phone may drop the page while its owner reads mail.
  * @param {string | null} email Null if the code was asked for elsewhere.
  * @param {View} back
+ * @param {{email: string, code: string}} [filled] What a link fills in.
  */
-export function showCodeStep(email, back) {
+export function showCodeStep(email, back, filled) {
   history.replaceState({ email }, "");
   const goBack = () => {
-    history.replaceState(null, "");
+    forgetRequest();
+    history.replaceState(null, "", filled ? location.pathname + location.search : null);
     showStep(back);
   };
   const sendAgain = () =>
@@ -60,21 +88,22 @@ export function showCodeStep(email, back) {
     verify({ email: email ?? String(typed.get("email")), code: String(typed.get("code")).replace(/\D/g, "") }, goBack);
   };
   const about = () => {
+    if (filled) return html`<p>${t("code.about_link")}</p>`;
     if (!email) return html`<p>${t("code.about_earlier")}</p>`;
     if (mail.isStopped) return html`<p class="notice" role="alert">${t("code.stopped")}</p>`;
     return html`<p>${t("code.sent", { email })}</p>`;
   };
   showStep(
     () => html`<section class="card">
-      <h1 tabindex="-1">${t("code.title")}</h1>
+      <h1 tabindex="-1">${t(filled ? "code.title_link" : "code.title")}</h1>
       ${about()}
       ${IS_DEMO ? html`<a href="/mailbox" target="_blank">${t("code.mailbox")}</a>` : nothing}
       ${notice()}
       <form @submit=${submit}>
-        ${email ? nothing : addressField()}
+        ${email ? nothing : addressField(filled?.email)}
         <label for="code">${t("code.label")}</label>
         <input id="code" name="code" class="code" required inputmode="numeric" autocomplete="one-time-code"
-          ?autofocus=${Boolean(email)}>
+          value=${filled?.code ?? ""} ?autofocus=${Boolean(email)}>
         <button class="primary">${t("start.sign_in")}</button>
       </form>
       <div class="others">
@@ -92,7 +121,10 @@ const verify = (body, goBack) =>
     async () => {
       /** @type {Access["VerifyResponse"]} */
       const { is_signed_in, people } = await send("/access/sign-in/code/verify", body);
-      if (is_signed_in) return goOn();
+      if (is_signed_in) {
+        forgetRequest();
+        return goOn();
+      }
       const entries = people.map(({ member_id: id, name }) => ({
         title: name,
         choose: () => verify({ ...body, member_id: id }, goBack),

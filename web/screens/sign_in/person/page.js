@@ -7,7 +7,7 @@ import { readState } from "../../../canvass/queue.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
 import { show, showOffline } from "../shell.js";
-import { showCodeStep } from "./code.js";
+import { linkedCode, showCodeStep, showLinkedCode } from "./code.js";
 import { showInvitation } from "./invitation.js";
 import { leaveForProvider, readOutcome } from "./single_sign_on.js";
 import { goOn, isOwnDevice, run } from "./steps.js";
@@ -39,12 +39,12 @@ async function chooseStep() {
   if (outcome === "single_sign_on" && query.has("confirm")) return reportConfirmation();
   /** @type {[Access["SignInOptions"], boolean, Awaited<typeof firstAnswer>]} */
   const [site, hasSession, [, canvass]] = await Promise.all([send("/access/sign-in"), isSignedIn(), firstAnswer]);
-  const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null;
+  const wantsSignIn = query.has("again") || query.has("confirm") || outcome !== null || Boolean(linkedCode);
   if (hasSession && (outcome === "single_sign_on" || !wantsSignIn)) return goOn();
   const demoView = IS_DEMO && (await (await import("./demo.js")).demoWelcome({ site, canvass }));
   const view = demoView || (() => welcome({ site, canvass }));
+  if (linkedCode) return showLinkedCode(view);
   if (history.state?.email !== undefined) return showCodeStep(history.state.email, view);
-  if (query.has("code")) return showCodeStep(null, view);
   show({ view, notice: outcome && outcome !== "single_sign_on" ? { text: t(`single_sign_on.${outcome}`) } : null });
   if (query.has("confirm") && !outcome) run(() => leaveForProvider(isOwnDevice()));
 }

@@ -12,8 +12,10 @@ import { act, leave, show } from "../shell.js";
 /** Where the person was heading, if that is on this site. */
 export function nextAddress() {
   const next = new URLSearchParams(location.search).get("next");
+  // The link that confirms a new e-mail address may have led here, since it needs a session.
+  const fragment = location.hash.startsWith("#address_code") ? location.hash : "";
   // After the origin, a path cannot name another site, whatever it contains.
-  return location.origin + (next && /^\/(?![/\\])/.test(next) ? next : "/");
+  return location.origin + (next && /^\/(?![/\\])/.test(next) ? next + fragment : "/");
 }
 
 export const goOn = () => leave(nextAddress());

@@ -73,4 +73,5 @@ def is_valid_proof(vault: Vault, proof: str | None, email: str | None) -> bool:
 
 
 def _sign(vault: Vault, expires: str, email: str) -> str:
-    return f"{expires}.{vault.index('proof', f'{expires}.{email}').hex()}"
+    signature = vault.index("proof", f"{expires}.{email}").hex()
+    return f"{expires}.{signature}"

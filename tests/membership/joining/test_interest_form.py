@@ -32,7 +32,7 @@ from services.membership.joining.personal_links import get_link
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.retention import delete_old_prospects
 from services.membership.joining.prospects.use_cases import claim_prospect, lock_prospects
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.vault import EmailData, Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.correspondence.recipients import get_recipients
 from services.membership.welcome.prospect_to_active import describe_path
@@ -168,11 +168,13 @@ def test_stranger_cannot_sign_up_an_invited_prospect(form: Form) -> None:
             form.accept_again(replace(request, invitation_token=forged))
 
 
-@pytest.mark.parametrize("change", [{"email_index": bytes(32)}, {"status": "declined"}])
-def test_invitation_ends_with_address_or_interest(form: Form, change: dict[str, Any]) -> None:
+@pytest.mark.parametrize("column", ["personal", "status"])
+def test_invitation_ends_with_address_or_interest(form: Form, column: str) -> None:
     request = form.accept(create_prospect(form.database, form.vault, email=ADDRESS).id)
+    other_address = form.vault.encrypt(EmailData(email=f"other.{ADDRESS}"))
+    changes = {"personal": other_address, "status": "declined"}
     with form.database.transaction() as session:
-        session.execute(update(Prospect).values(change))
+        session.execute(update(Prospect).values({column: changes[column]}))
     with pytest.raises(NotFound):
         form.accept_again(request)
 

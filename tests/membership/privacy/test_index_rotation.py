@@ -184,4 +184,12 @@ def test_every_index_that_becomes_text_or_an_id_is_known() -> None:
     converted = re.compile(r"""\.index\(f?"([\w.]+)"[^\n]*\)(?:\.hex\(\)|\[:\d+\])""")
     sources = (PROJECT / "services" / "membership").rglob("*.py")
     kinds = {kind for path in sources for kind in converted.findall(path.read_text("utf-8"))}
-    assert kinds == {"import.finding", "import.id", "member.id", "panel_token", "secret", "unsent"}
+    never_stored = {"link_address", "proof"}
+    assert kinds - never_stored == {
+        "import.finding",
+        "import.id",
+        "member.id",
+        "panel_token",
+        "secret",
+        "unsent",
+    }

@@ -37,7 +37,7 @@ def convert_image(file: bytes, sizes: Sequence[tuple[int, int]]) -> list[bytes]:
                 raise ImageError(TOO_MANY_PIXELS)
             ImageOps.exif_transpose(image, in_place=True)
             cropped = ImageOps.fit(image.convert("RGBA"), sizes[0])
-    except (Image.DecompressionBombError, Image.DecompressionBombWarning):
+    except Image.DecompressionBombError:
         raise ImageError(TOO_MANY_PIXELS) from None
     except ImageError:
         raise

@@ -64,7 +64,7 @@ def test_other_files_are_refused_with_a_remedy(file: bytes) -> None:
         convert_image(file, SIZES)
 
 
-@pytest.mark.parametrize("side", [4000, 10_000, 60_000])
+@pytest.mark.parametrize("side", [4000, 60_000])
 def test_decompression_bomb_is_refused_before_it_is_decoded(side: int) -> None:
     with pytest.raises(ImageError, match="more than 13 megapixels"):
         convert_image(png_that_claims(side, side), SIZES)

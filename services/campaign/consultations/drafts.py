@@ -5,8 +5,8 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.database.idempotent_create import ID_IN_USE
-from infra.errors import Conflict, NotFound, invalid
+from infra.database.idempotent_create import create_one
+from infra.errors import NotFound, invalid
 from infra.ids import new_id
 from services.campaign.consultations.models import Consultation, Statement
 from services.campaign.consultations.schemas import MAX_STATEMENTS
@@ -27,26 +27,31 @@ def add_statement(
     Raises Conflict unless the consultation is a draft, and Invalid if the draft is full or already
     has the text.
     """
-    if statement_id and (stored := session.get(Statement, statement_id)):
-        if (stored.consultation_id, stored.text) != (consultation.id, text):
-            raise Conflict("id_in_use", ID_IN_USE)
-        return stored
-    consultation.check_draft()
     statements = consultation.statements
-    if len(statements) >= MAX_STATEMENTS:
-        raise invalid("text", f"The draft has {MAX_STATEMENTS} statements. Remove one first.")
-    _check_new_text(consultation, text)
+
+    def check() -> None:
+        consultation.check_draft()
+        if len(statements) >= MAX_STATEMENTS:
+            raise invalid("text", f"The draft has {MAX_STATEMENTS} statements. Remove one first.")
+        _check_new_text(consultation, text)
+
     statement = Statement(
         id=statement_id or new_id(),
+        consultation_id=consultation.id,
         position=statements[-1].position + 1 if statements else 0,
         text=text,
         origin=origin,
         origin_unit=origin_unit,
         origin_on=origin_on,
     )
-    statements.append(statement)
-    session.flush()
-    return statement
+    create_one(
+        session,
+        statement,
+        check=check,
+        is_replay=lambda stored: (stored.consultation_id, stored.text) == (consultation.id, text),
+    )
+    session.expire(consultation, ["statements"])
+    return session.get_one(Statement, statement.id)
 
 
 def reword_statement(consultation: Consultation, statement_id: UUID, text: str) -> None:

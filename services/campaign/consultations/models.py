@@ -23,7 +23,7 @@ The option counts are None if showing them could reveal how a small group answer
 """
 
 
-class Statement(Base):
+class Statement(Replayable):
     """A short statement in a consultation, with which members agree or disagree.
 
     `origin` is `board`, `member`, `meeting` or `doors`. It never names a person.

@@ -257,6 +257,7 @@ def upgrade() -> None:
         sa.Column("origin", sa.String(20), nullable=False),
         sa.Column("origin_unit", sa.String(64)),
         sa.Column("origin_on", sa.Date),
+        sa.Column("sender", sa.LargeBinary),
     )
     op.create_index(
         "statement_by_consultation", "consultation_statement", ["consultation_id", "position"]

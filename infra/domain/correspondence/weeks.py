@@ -10,6 +10,11 @@ from infra.domain.tree import Tree
 from infra.validation.fields import Text, UnitCode
 
 
+def year_turn_ends_on(today: date) -> date:
+    """Return the last day on which this year's overview lists the chores of the year's turn."""
+    return date(today.year, 4, 30)
+
+
 @dataclass(frozen=True, kw_only=True)
 class WeekRequest:
     """A request for the data for `unit`'s weekly mail. `children` adds its open child units."""
@@ -69,7 +74,21 @@ class PeopleFacts:
 
 @dataclass(frozen=True, kw_only=True)
 class PeopleOfUnits:
+    """The facts of each requested unit, starting with the unit that the request names.
+
+    The other fields are about that unit, and are set only at the turn of the year.
+    """
+
     items: list[PeopleFacts]
+    records_fees: bool = False
+    first_term_ends_on: date | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AnnualMeeting:
+    id: UUID
+    day: date
+    is_held: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -88,6 +107,8 @@ class Calendars:
     items: list[Calendar]
     unanswered: dict[UnitCode, Group] = field(default_factory=dict)
     """For each unit, the consultations that its board must answer, and when the first is due."""
+    annual_meeting: AnnualMeeting | None = None
+    """The requested unit's own annual meeting, if it is in this year's first four months."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -138,16 +159,26 @@ class GoalPace:
 
 
 @dataclass(frozen=True, kw_only=True)
+class LastReport:
+    """Last year's annual report. `frozen_on` is None until it is frozen after New Year."""
+
+    frozen_on: date | None
+
+
+@dataclass(frozen=True, kw_only=True)
 class GoalPaces:
     """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS.
 
     `targets_year` is the year for which the unit should now set targets, and `report_year` is the
-    year whose annual report it should freeze.
+    year whose annual report it should freeze. `last_report` and `has_divided_targets` are set only
+    at the turn of the year, and only if the unit has that chore.
     """
 
     items: list[GoalPace]
     targets_year: int | None = None
     report_year: int | None = None
+    last_report: LastReport | None = None
+    has_divided_targets: bool | None = None
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -239,6 +239,8 @@ class ActivityKind:
     """The default description that members and guests see for an activity of this kind."""
     decides: bool = False
     """Whether such activities are formal meetings, which do not count as local activities."""
+    elects: bool = False
+    """Whether an activity of this kind is the annual meeting, which elects the unit's board."""
     board_only: bool = False
     """Whether only the unit's board can see activities of this kind."""
     members_only: bool = False

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import is_within
 from infra.domain.correspondence.occasions import OccasionDetails, Participants, SeriesDate
-from infra.domain.correspondence.weeks import Calendar, Calendars
+from infra.domain.correspondence.weeks import AnnualMeeting, Calendar, Calendars, year_turn_ends_on
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
@@ -18,6 +18,7 @@ from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.signups import is_participant
 
 FORMAL_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.decides}
+ELECTING_KINDS = {key for key, kind in PROGRAMME.activity_kinds.items() if kind.elects}
 
 
 def details_of(activity: Activity, later: Sequence[Activity] = ()) -> OccasionDetails:
@@ -107,5 +108,19 @@ def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
     )
     rows = session.execute(query.group_by(Activity.unit))
     return Calendars(
-        items=[Calendar(unit=code, last_on=last, next_on=coming) for code, last, coming in rows]
+        items=[Calendar(unit=code, last_on=last, next_on=coming) for code, last, coming in rows],
+        annual_meeting=find_annual_meeting(session, unit, clock.today()),
     )
+
+
+def find_annual_meeting(session: Session, unit: str, today: date) -> AnnualMeeting | None:
+    """Return the unit's first annual meeting at the turn of this year, unless it is cancelled."""
+    query = select(Activity).where(
+        Activity.unit == unit,
+        Activity.kind.in_(ELECTING_KINDS),
+        Activity.status != "cancelled",
+        Activity.held_on.between(date(today.year, 1, 1), year_turn_ends_on(today)),
+    )
+    if meeting := session.scalar(query.order_by(Activity.held_on, Activity.id).limit(1)):
+        return AnnualMeeting(id=meeting.id, day=meeting.held_on, is_held=meeting.status == "held")
+    return None

@@ -1,6 +1,7 @@
 """Gathers the data for a unit's weekly to-do list, with only one call to each service."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from dataclasses import replace
 from typing import Any
 
 import eventlet
@@ -14,6 +15,7 @@ from infra.domain.correspondence.weeks import (
     PeopleOfUnits,
     WeekRequest,
 )
+from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import Tree
 from infra.errors import Unavailable
 from services.mail.lookups import Lookups
@@ -23,8 +25,10 @@ from services.mail.this_week.rules import (
     UndoneOfUnit,
     UndoneResponse,
     WeekResponse,
+    sort_for_roles,
     things_to_do,
 )
+from services.mail.this_week.year_turn import list_chores
 
 RESPONSE_TYPES: Mapping[Source, type] = {
     "membership": PeopleOfUnits,
@@ -33,6 +37,7 @@ RESPONSE_TYPES: Mapping[Source, type] = {
     "metrics": GoalPaces,
 }
 ABOVE_BRANCHES = ("party", "district")
+BRANCH_WORK = ("call_newcomers", "call_prospects", "offer_course", "catch_up")
 
 Responses = dict[Source, Any]
 """Each service's response, or None if it was unavailable."""
@@ -43,8 +48,30 @@ def read_week(lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
     sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]
     responses = _fetch_all(lookups, WeekRequest(unit=unit), sources)
     facts = _facts(tree, unit, responses)
+    missing, chores = _missing(responses), []
+    if not missing and not facts.not_started:
+        chores = list_chores(
+            facts.today, responses["membership"], responses["campaign"], responses["metrics"]
+        )
     return WeekResponse(
-        things=things_to_do(facts), not_started=facts.not_started, missing=_missing(responses)
+        things=things_to_do(facts), chores=chores, not_started=facts.not_started, missing=missing
+    )
+
+
+def adapt_week(week: WeekResponse, unit_kind: str, roles: Collection[str]) -> WeekResponse:
+    """Return the week as the overview shows it to somebody with these roles.
+
+    Above the branches, the branches' own work is shown only to the officers who specialise in it,
+    such as a district's welcome officer, so that the leaders see their own level's actions.
+    """
+    things = week.things
+    specialities = [role for role in roles if role not in LEADERS]
+    if unit_kind in ABOVE_BRANCHES:
+        own = {each.kind for each in sort_for_roles(things, specialities) if each.may_act}
+        things = [each for each in things if each.kind not in BRANCH_WORK or each.kind in own]
+    is_leader = any(role in LEADERS for role in roles)
+    return replace(
+        week, things=sort_for_roles(things, roles), chores=week.chores if is_leader else []
     )
 
 

@@ -20,6 +20,7 @@ from infra.domain.correspondence.weeks import (
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import LEADERSHIP
 from infra.validation.fields import UnitCode
+from services.mail.this_week.year_turn import Chore
 
 Kind = Literal[
     "check_expelled",
@@ -73,10 +74,12 @@ class Thing:
 class WeekResponse:
     """A unit's suggested actions, the most urgent first. The services in `missing` did not answer.
 
-    `not_started` is true for a unit without members.
+    `not_started` is true for a unit without members. `chores` are those of the turn of the year,
+    which only a leader gets, and only while every service answers.
     """
 
     things: list[Thing]
+    chores: list[Chore]
     not_started: bool
     missing: list[Source]
 

@@ -6,7 +6,13 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database.paging import Page
-from infra.domain.correspondence.weeks import WEEKLY_COUNTERS, GoalPace, GoalPaces, WeekRequest
+from infra.domain.correspondence.weeks import (
+    WEEKLY_COUNTERS,
+    GoalPace,
+    GoalPaces,
+    WeekRequest,
+    year_turn_ends_on,
+)
 from infra.domain.organisation.commitments import CATALOGUE
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, based_on_copy, invalid
@@ -31,6 +37,7 @@ from services.metrics.goals.schemas import (
     BoardResponse,
     BreakdownQuery,
     BreakdownResponse,
+    GoalResponse,
     GoalsQuery,
     MemberCountsResponse,
     OneGoalResponse,
@@ -51,7 +58,7 @@ from services.metrics.goals.targets.schemas import (
     TargetsResponse,
     WithdrawalQuery,
 )
-from services.metrics.reports.annual_report import year_to_freeze
+from services.metrics.reports.annual_report import find_last_report, year_to_freeze
 from services.metrics.trends.forecasts import forecast_goal
 
 EXPORTED_GOAL = (
@@ -260,8 +267,13 @@ class GoalEntrypoints(WithLag):
             tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
             report_year = year_to_freeze(session, tree, body.unit, today)
+            is_year_turn = today <= year_turn_ends_on(today)
+            report = find_last_report(session, tree, body.unit, today) if is_year_turn else None
             if not queries.is_set_up(reader):
-                return GoalPaces(items=[], report_year=report_year)
+                return GoalPaces(items=[], report_year=report_year, last_report=report)
+            divided = None
+            if is_year_turn:
+                divided = queries.has_divided_targets(reader, body.unit, today.year)
             targets_year = queries.year_to_set_targets(reader, body.unit)
             goals = [
                 reader.goals([body.unit], goal)[body.unit][0]
@@ -269,20 +281,11 @@ class GoalEntrypoints(WithLag):
                 if goal.main and goal.counter in WEEKLY_COUNTERS
             ]
         return GoalPaces(
-            items=[
-                GoalPace(
-                    key=each.key,
-                    counts=each.counts,
-                    value=max(0, int(each.value or 0)),
-                    target=int(each.target),
-                    expected=int(each.expected or 0),
-                    carried_from=each.carried_from,
-                )
-                for each in goals
-                if each.target and each.status != "too_early"
-            ],
+            items=[_pace_of(each) for each in goals if each.target and each.status != "too_early"],
             targets_year=targets_year,
             report_year=report_year,
+            last_report=report,
+            has_divided_targets=divided,
         )
 
     @job(60)
@@ -382,6 +385,17 @@ class GoalEntrypoints(WithLag):
         if changes:
             with self.database.transaction() as session:
                 statuses.publish_changes(session, changes)
+
+
+def _pace_of(goal: GoalResponse) -> GoalPace:
+    return GoalPace(
+        key=goal.key,
+        counts=goal.counts,
+        value=max(0, int(goal.value or 0)),
+        target=int(goal.target or 0),
+        expected=int(goal.expected or 0),
+        carried_from=goal.carried_from,
+    )
 
 
 def _year_reader(session: Session, tree: Tree, year: int) -> GoalReader:

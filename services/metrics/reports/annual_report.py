@@ -4,10 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.correspondence.weeks import LastReport
 from infra.domain.programme.counters import COUNTERS, Kind
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import WELCOME_CALL
@@ -89,16 +90,23 @@ def _year_of_installation(session: Session) -> int:
 
 
 def year_to_freeze(session: Session, tree: Tree, unit: str, today: date) -> int | None:
-    """Return the year that has ended, if it is January and the unit should freeze its report.
+    """Return the year that has ended, if it is January and the unit should freeze its report."""
+    report = find_last_report(session, tree, unit, today) if today.month == 1 else None
+    return today.year - 1 if report and not report.frozen_on else None
+
+
+def find_last_report(session: Session, tree: Tree, unit: str, today: date) -> LastReport | None:
+    """Return when last year's report was first frozen, or None if the unit has nothing to report.
 
     A report that was frozen before New Year does not count, because its figures were incomplete.
     """
     year = today.year - 1
-    if today.month > 1 or not _has_data(GoalReader(session, tree, Period(year, today)), unit):
+    if not _has_data(GoalReader(session, tree, Period(year, today)), unit):
         return None
     is_final = FrozenReport.frozen_at >= datetime(today.year, 1, 1, tzinfo=clock.TIME_ZONE)
-    is_frozen = exists().where(FrozenReport.unit == unit, FrozenReport.year == year, is_final)
-    return None if session.scalar(select(is_frozen)) else year
+    is_own = (FrozenReport.unit == unit) & (FrozenReport.year == year)
+    frozen_at = session.scalar(select(func.min(FrozenReport.frozen_at)).where(is_own, is_final))
+    return LastReport(frozen_on=clock.day_of(frozen_at) if frozen_at else None)
 
 
 def _has_data(reader: GoalReader, unit: str) -> bool:

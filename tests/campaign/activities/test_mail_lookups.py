@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.occasions import Participants
+from infra.domain.correspondence.weeks import AnnualMeeting
 from infra.domain.tree import Tree
 from services.campaign.activities import mail_lookups
 from services.campaign.activities.models import Activity
@@ -35,6 +36,23 @@ def test_cancelled_activity_keeps_its_participants(session: Session) -> None:
     participants = Participants(seated=[ANNA, prospect_id], waiting=[BO])
     assert mail_lookups.participants_of(session, activity) == participants
     assert mail_lookups.details_of(activity).is_cancelled
+
+
+def test_annual_meeting_is_the_units_own_and_in_spring(session: Session) -> None:
+    def plan(month: int, kind: str = "annual_meeting", **changes: Any) -> Activity:
+        starts_at = NOW.replace(year=NOW.year + 1, month=month)
+        ends_at = starts_at + timedelta(hours=2)
+        return make_activity(session, kind=kind, starts_at=starts_at, ends_at=ends_at, **changes)
+
+    new_year = date(NOW.year + 1, 1, 2)
+    plan(2, "decision_meeting")
+    plan(2, unit="1281")
+    plan(5)
+    cancel_activity(session, plan(2), "weather")
+    assert mail_lookups.find_annual_meeting(session, "1280", new_year) is None
+    meeting = plan(3)
+    expected = AnnualMeeting(id=meeting.id, day=meeting.held_on, is_held=False)
+    assert mail_lookups.find_annual_meeting(session, "1280", new_year) == expected
 
 
 def test_day_lists_planned_activities_with_participants(session: Session) -> None:

@@ -111,6 +111,24 @@ def test_expired_term_asks_the_unit_and_the_unit_above(database: Database, vault
     assert (facts["skane"].expired_terms, facts["skane"].expired_boards) == (None, ["1280"])
 
 
+def test_turn_of_the_year_gets_the_first_term_in_the_party_to_end(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first = day(20)
+    holder(database, vault, "treasurer", mandate_until=first)
+    holder(database, vault, "secretary", mandate_until=day(400))
+    holder(database, vault, "elected_office", title="Råd", sphere="public", mandate_until=day(9))
+    new_year = date(clock.today().year + 1, 1, 2)
+    monkeypatch.setattr(clock, "today", lambda: new_year)
+
+    with database.read_only() as session:
+        tree = load_tree(session)
+        own, above = (count_people(session, tree, WeekRequest(unit=u)) for u in ("1280", "skane"))
+
+    assert (own.first_term_ends_on, above.first_term_ends_on) == (first, None)
+    assert not own.records_fees
+
+
 @pytest.mark.parametrize("job_ran", [True, False])
 @pytest.mark.parametrize(("elected_on", "renewed_on"), [(-2, -2), (-20, -9)])
 def test_reelection_keeps_the_record_and_the_gap_between_terms(

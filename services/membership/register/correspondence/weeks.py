@@ -17,13 +17,18 @@ from infra.domain.correspondence.weeks import (
     PeopleFacts,
     PeopleOfUnits,
     WeekRequest,
+    year_turn_ends_on,
 )
 from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.fee_status import has_lapsed, last_paid_day
+from services.membership.member_details.fee_status import (
+    fees_recorded_on,
+    has_lapsed,
+    last_paid_day,
+)
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
 from services.membership.register.duplicates import PairsQuery, count_duplicates
@@ -33,6 +38,9 @@ from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.call_lists import ListName, list_statement
 from services.membership.welcome.onboarding import OwedTraining
+
+IS_PARTY_ROLE = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("public")
+"""SQL condition: the role has not ended, and is no public office, whose term the voters decide."""
 
 
 def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
@@ -72,15 +80,28 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
                 **sums,
             )
         )
-    return PeopleOfUnits(items=items)
+    return _with_year_turn(session, tree, items)
+
+
+def _with_year_turn(session: Session, tree: Tree, items: list[PeopleFacts]) -> PeopleOfUnits:
+    """Add what the first unit's yearly chores depend on, if it is the turn of the year."""
+    unit, today = items[0].unit, clock.today()
+    if today > year_turn_ends_on(today):
+        return PeopleOfUnits(items=items)
+    first_end = select(func.min(HeldRole.mandate_until)).where(HeldRole.unit == unit, IS_PARTY_ROLE)
+    return PeopleOfUnits(
+        items=items,
+        records_fees=fees_recorded_on(session, tree, unit) is not None,
+        first_term_ends_on=session.scalar(first_end),
+    )
 
 
 def _expired_terms(tree: Tree, unit: str) -> Select[str, int, Any]:
     """Select (unit, count, earliest last day) for the expired terms, except in public offices."""
     return (
         select(HeldRole.unit, func.count(), func.min(HeldRole.mandate_until))
-        .where(is_within(HeldRole.unit, tree, unit), HeldRole.sphere.is_distinct_from("public"))
-        .where(HeldRole.mandate_until < clock.today(), HeldRole.ended_on.is_(None))
+        .where(is_within(HeldRole.unit, tree, unit), IS_PARTY_ROLE)
+        .where(HeldRole.mandate_until < clock.today())
         .group_by(HeldRole.unit)
     )
 

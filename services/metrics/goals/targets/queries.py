@@ -84,20 +84,29 @@ def year_to_set_targets(reader: GoalReader, unit: str) -> int | None:
     From November to January, the party is asked until it has divided its main goals' targets for
     the new year. A district is asked once it has got its part, until it has divided that.
     """
+    today = reader.period.day
+    year = today.year if today.month == 1 else today.year + 1
+    is_due = today.month in (11, 12, 1) and has_divided_targets(reader, unit, year) is False
+    return year if is_due else None
+
+
+def has_divided_targets(reader: GoalReader, unit: str, year: int) -> bool | None:
+    """Return whether the party or a district has divided its main goals' targets for a year.
+
+    Returns None for a unit that has nothing to divide, such as a district without its own part.
+    """
     today, tree = reader.period.day, reader.tree
     kind = tree.check_known(unit).kind
-    if today.month not in (11, 12, 1) or kind not in ("party", "district"):
+    if kind not in ("party", "district"):
         return None
-    year = today.year if today.month == 1 else today.year + 1
     below = [code for code in tree.children(unit) if tree.check_known(code).open]
     targets = replace(reader, period=Period(year, today)).targets([unit, *below])
+    divided = []
     for goal in goals_of(kind, year):
-        if goal.main and goal.is_divisible and targets.target(goal, unit):
-            has_turn = kind == "party" or targets.origin(goal, unit) == "set"
-            is_done = any(targets.origin(goal, code) == "set" for code in below or [unit])
-            if has_turn and not is_done:
-                return year
-    return None
+        has_target = goal.main and goal.is_divisible and targets.target(goal, unit)
+        if has_target and (kind == "party" or targets.origin(goal, unit) == "set"):
+            divided.append(any(targets.origin(goal, code) == "set" for code in below or [unit]))
+    return all(divided) if divided else None
 
 
 def list_changes(reader: GoalReader, query: schemas.ChangesQuery) -> schemas.HistoryResponse:

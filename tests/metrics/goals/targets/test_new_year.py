@@ -8,16 +8,21 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.correspondence.weeks import LastReport
 from infra.domain.organisation.units import load_tree
 from infra.events.outbox import OutboxRow
 from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.breakdown import set_parts, withdraw_target
-from services.metrics.goals.targets.queries import year_to_set_targets
+from services.metrics.goals.targets.queries import has_divided_targets, year_to_set_targets
 from services.metrics.goals.targets.schemas import PartRequest, PartsRequest
 from services.metrics.goals.targets.use_cases import set_target
-from services.metrics.reports.annual_report import write_annual_report, year_to_freeze
+from services.metrics.reports.annual_report import (
+    find_last_report,
+    write_annual_report,
+    year_to_freeze,
+)
 from services.metrics.reports.frozen_reports import store_frozen_report
 from services.metrics.reports.schemas import FrozenReportRequest
 from tests.metrics.factories import (
@@ -202,6 +207,10 @@ def test_party_and_then_districts_are_asked_for_targets_from_november(metrics: M
         for key in (RECRUITED, "conversations"):
             give(metrics, key, 2027, unit, 20)
         assert asked(november) == expected
+    with metrics.database.read_only() as session:
+        reader = reader_on(session, date(2027, 3, 1))
+        divided = [has_divided_targets(reader, unit, 2027) for unit in ("SE", "north", "1001")]
+    assert divided == [True, True, None]
 
 
 def test_last_years_report_is_due_in_january_until_frozen_after_new_year(
@@ -219,6 +228,8 @@ def test_last_years_report_is_due_in_january_until_frozen_after_new_year(
             request = FrozenReportRequest(id=uuid4(), unit="1001", year=2026)
             store_frozen_report(session, request, report, "a")
             assert year_to_freeze(session, tree, "1001", NEW_YEAR) == due
+        in_spring = find_last_report(session, tree, "1001", date(2027, 3, 1))
+        assert in_spring == LastReport(frozen_on=date(2027, 1, 1))
 
 
 def test_year_of_installation_is_frozen_even_if_only_members_joined(metrics: Metrics) -> None:

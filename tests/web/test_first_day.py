@@ -104,6 +104,7 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     expect_steps_done(page, system, 0)
     expect(page.get_by_text("Inget väntar på er den här veckan.")).to_be_visible()
     expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
+    expect(page.locator("main svg")).to_have_count(0)
     check(page)
     take_picture(page, "checklist")
     follow(page, "Ange namn")

@@ -1,18 +1,27 @@
-"""The path from prospect to active, what people bring up, and the overview's search."""
+"""The overviews, the path from prospect to active, and what people bring up."""
 
-from playwright.sync_api import Page, expect
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Browser, Page, Request, Route, expect
 
 from infra.clock import today
+from tests.access.client import ok
 from tests.conftest import System
 from tests.support.people import somebody
-from tests.web.conftest import sign_in
+from tests.web.conftest import DESK, check, new_page, sign_in, wait_until_loaded
+from tests.web.test_session import SLEEP
 
 BRANCH = "2422"
 """A branch, Sorsele, that nobody else joins in these years."""
 
+BORAS = "1490"
+"""A branch that no other module uses."""
 
-def join(system: System, joined_on: str, source: str = "digital") -> str:
-    body = {**somebody(), "unit": BRANCH, "joined_on": joined_on, "source": source}
+
+def join(system: System, joined_on: str, source: str = "digital", unit: str = BRANCH) -> str:
+    body = {**somebody(), "unit": unit, "joined_on": joined_on, "source": source}
     return str(system.call("POST", "membership", "/members", body).json()["id"])
 
 
@@ -50,3 +59,103 @@ def test_role_with_only_names_finds_member(page: Page, embedded: System) -> None
     page.get_by_role("dialog").get_by_role("button", name="Ottilia").click()
 
     expect(page.locator("h1")).to_have_text("Ottilia Översiktsson")
+
+
+def report_conversations(system: System, count: int, days_ago: int = 0, unit: str = BORAS) -> None:
+    held_on = str(today() - timedelta(days=days_ago))
+    report = {"id": str(uuid4()), "unit": unit, "arena": "phone", "count": count}
+    ok(system.call("POST", "campaign", "/conversations", {**report, "held_on": held_on}))
+
+
+@pytest.mark.parametrize("address", ["/", "/goals"])
+def test_polling_keeps_the_focus_and_neither_the_session_nor_a_log(
+    browser: Browser, embedded: System, address: str
+) -> None:
+    with new_page(browser, embedded, reuse=False) as page:
+        officer = sign_in(page, embedded, "chair", BORAS)
+        page.goto(address)
+        wait_until_loaded(page)
+        goal = page.locator("[data-goal=conversations]")
+        before = int(goal.locator(".figure b").inner_text())
+        goal.get_by_role("link").focus()
+        requests: list[Request] = []
+        page.on("request", lambda request: requests.append(request))  # noqa: PLW0108
+
+        with page.expect_response("**/me/token") as renewal:
+            page.evaluate(SLEEP)
+        report_conversations(embedded, 7)
+
+        expect(goal.locator(".figure b")).to_have_text(str(before + 7))
+        expect(goal.get_by_role("link")).to_be_focused()
+        assert (renewal.value.request.post_data_json or {})["is_active"] is False
+        assert not any("x-purpose" in each.headers or "/topics" in each.url for each in requests)
+    log = ok(officer.call("GET", "membership", "/me/access-log"))["items"]
+    # The mail service has read the officer's address, to tell them about their new passkey.
+    assert [each for each in log if each["who"] != "service:mail"] == []
+
+
+def test_headline_counts_the_last_seven_days_and_follows_a_report(
+    page: Page, embedded: System
+) -> None:
+    unit = "1463"  # Mark, which no other test uses.
+    for count, days_ago in ((100, 7), (20, 6)):
+        report_conversations(embedded, count, days_ago, unit)
+    embedded.settle()
+    sign_in(page, embedded, "treasurer", unit)
+    page.goto("/")
+    expect(page.locator(".news")).to_contain_text(" 20 samtal")
+
+    report_conversations(embedded, 3, 0, unit)
+
+    expect(page.locator(".news")).to_contain_text(" 23 samtal")
+    expect(page.get_by_role("img", name="Diagram: Väljarsamtal")).to_be_visible()
+    check(page)
+
+
+def test_each_reader_gets_only_the_cards_that_they_may_read(page: Page, embedded: System) -> None:
+    topic = {"topic": "skola", "month": str(today().replace(day=1)), "conversations": 4}
+    page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": [topic]}))
+    titles = page.locator(".card:not(.goal) h2")
+    join(embedded, str(today()), unit=BORAS)
+    own = ["Den här veckan", "Från intresserad till aktiv"]
+    welcome = [own[0], "Kommande", own[1], "Det här tar folk upp"]
+    for role, address, expected in (
+        ("welcome_officer", "/", welcome),
+        ("treasurer", "/", own),
+        ("chair", "/?unit=1280", []),
+    ):
+        sign_in(page, embedded, role, BORAS)
+        page.goto(address)
+        wait_until_loaded(page)
+        expect(titles).to_have_text(expected)
+        expect(page.locator("[data-goal]")).to_have_count(3)
+        expect(page.locator(".failure")).to_have_count(0)
+
+
+def test_district_sees_its_map_and_the_five_branches_furthest_behind(
+    page: Page, embedded: System
+) -> None:
+    def fall_behind(route: Route) -> None:
+        breakdown = route.fetch().json()
+        for value, child in enumerate(breakdown["children"]):
+            status = "behind" if value < 6 else "met"
+            child |= {"members": 9, "value": value * 10, "target": 60, "status": status}
+        route.fulfill(json=breakdown)
+
+    page.route("**/breakdown?*", fall_behind)
+    sign_in(page, embedded, "chair", "sjuharadsbygden", home=BORAS)
+    embedded.settle()
+    page.set_viewport_size(DESK)
+    page.goto("/")
+
+    needy = page.locator(".needy li")
+    expect(needy).to_contain_text([f"{value} av 60" for value in (0, 10, 20, 30, 40)])
+    expect(needy).to_have_count(5)
+    expect(needy.first).to_contain_text("Långt efter · Saknar ordförande")
+    expect(page.locator(".map [data-state]")).to_have_count(8)
+    expect(page.locator(".map-pin")).to_have_count(5)
+    page.get_by_text("Visa alla som en lista").click()
+    expect(page.locator(".ranking li")).to_have_count(8)
+    check(page)
+    page.locator(".ranking").get_by_role("link", name="Borås").press("Enter")
+    page.wait_for_url(f"/?unit={BORAS}")

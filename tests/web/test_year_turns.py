@@ -19,7 +19,7 @@ from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import invitation_sent_to
-from tests.web.conftest import expect_on_board, new_page, share_cookies
+from tests.web.conftest import check, expect_on_board, new_page, share_cookies
 from tests.web.menus import choose_more, open_place, open_tab
 from tests.web.test_doors import click, row_of
 from tests.web.test_person import choose
@@ -101,6 +101,13 @@ def begin_year(page: Page, branch: Branch) -> None:
     recruited = page.locator("[data-goal=members_recruited]")
     expect(recruited).to_contain_text(f"mål 12Gäller vidare från {OLD_YEAR}")
     expect(recruited).to_contain_text("För tidigt att säga")
+    expect(recruited).to_contain_text(f"Hela {OLD_YEAR}: 2")
+    expect(page.locator(".curve")).to_have_count(0)
+    # The branch has never finished its checklist.
+    titles = page.get_by_role("heading", level=2)
+    expect(titles).to_contain_text(["Den här veckan", "Årsskiftet", "Kom igång"])
+    expect(page.locator(".card", has_text="Årsskiftet")).to_contain_text("1 av 2 klara")
+    check(page)
 
     page.get_by_role("link", name=f"Frys rapporten för {OLD_YEAR}").click()
     click(page, "Frys rapporten")
@@ -108,6 +115,9 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(page.get_by_text("Siffrorna ändras inte.")).to_be_visible()
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {OLD_YEAR}")
     expect(page.locator(".report")).to_contain_text("Preliminärt")
+    open_place(page, "Översikt")
+    expect(page.locator(".week .rows")).to_be_visible()
+    expect(page.get_by_text("Årsskiftet")).to_have_count(0)
 
 
 def print_voting_roll(page: Page, branch: Branch) -> None:

@@ -32,12 +32,13 @@ export function topicChoices(fields, { summary, label, words, ...options }) {
 /** @typedef {{topic: string, conversations: number, months: Map<string, number>}} TopicYear */
 
 /**
- * Returns one row for each topic that came up, the most common first.
+ * Returns one row for each topic that came up in the months of these days, the most common first.
  * @param {string} unit
- * @param {number} year
+ * @param {string} from
+ * @param {string} to
  */
-export async function readTopicsOfYear(unit, year) {
-  const query = { unit, from: `${year}-01-01`, to: `${year}-12-31` };
+export async function readTopicCounts(unit, from, to) {
+  const query = { unit, from, to };
   /** @type {Map<string, TopicYear>} */
   const rows = new Map();
   for (const { topic, month, conversations } of await getAll("/campaign/conversations/topics", { query })) {
@@ -48,6 +49,9 @@ export async function readTopicsOfYear(unit, year) {
   }
   return [...rows.values()].sort((a, b) => b.conversations - a.conversations);
 }
+
+/** @type {(unit: string, year: number) => Promise<TopicYear[]>} */
+export const readTopicsOfYear = (unit, year) => readTopicCounts(unit, `${year}-01-01`, `${year}-12-31`);
 
 /** @param {{topic: string, conversations: number}[]} topics */
 export function topicBars(topics) {

@@ -18,6 +18,8 @@ import { leaveFor } from "../../parts/notice.js";
 import { addressFacts, readAddress } from "../../subjects/roles/address.js";
 import { shown } from "../../subjects/roles/cells.js";
 import { nameOf, PURPOSE, readOwnSeats } from "../../subjects/roles/holders.js";
+import { loadWeek } from "../../subjects/week/week.js";
+import { yearTurnCard } from "../../subjects/week/year_turn.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -216,7 +218,9 @@ async function saveBoard(rows, unit, values) {
 }
 
 /** @type {Screen} */
-export default function newBoard({ unit }) {
+export default function newBoard(context) {
+  const { unit } = context;
+  const week = loadWeek(unit.code);
   const seats = loadOnce(async () => (await readOwnSeats(unit)).filter(isUpForElection).map(rowOf));
   let electedOn = today();
   const onChange = (/** @type {string} */ value) => {
@@ -241,5 +245,9 @@ export default function newBoard({ unit }) {
   });
   const back = { label: t("place.board"), address: addressOf("/roles") };
   const content = () => part(seats, () => form.view());
-  return () => page({ title: t("board.new"), subtitle: t("board.about"), back }, card({}, content()));
+  return () =>
+    page(
+      { title: t("board.new"), subtitle: t("board.about"), back },
+      html`<div class="new-board">${card({}, content())}${yearTurnCard(context, week.value?.chores)}</div>`,
+    );
 }

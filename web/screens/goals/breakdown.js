@@ -16,6 +16,7 @@ import {
   isShare,
   statusTag,
   valueLink,
+  withMembers,
 } from "../../subjects/goals/goal_card.js";
 import { t } from "../../texts/app/index.js";
 import { compareTexts, formatDay, formatNumber } from "../../texts/formats.js";
@@ -59,14 +60,6 @@ function unitTable(goal) {
     ],
   });
 }
-
-/**
- * Leaves out the units that have neither members nor a result. Before the register is imported, all are kept.
- * @template {{members?: number, value: number | null}} Result
- * @param {Result[]} results
- */
-export const withMembers = (results) =>
-  results.some((each) => each.members) ? results.filter((each) => each.members || each.value) : results;
 
 /** @param {Subject} subject */
 export function unitsBelow({ board, goal, request, load }) {

@@ -9,21 +9,16 @@ import { card, countBars, empty, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { averageAttendance, USAGE_COLUMNS } from "../../subjects/activities/template_usage.js";
 import { isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
+import { PATH_STEPS } from "../../subjects/path.js";
 import { readTopicsOfYear, topicBars } from "../../subjects/topics.js";
 import { loadYearMenu } from "../../subjects/years.js";
 import { t } from "../../texts/app/index.js";
 import { thisYear } from "../../texts/formats.js";
-import { programme } from "../../texts/programme.js";
 import { retentionCard } from "./retention.js";
 import { trialCards } from "./trials/cards.js";
 
 await loadStyles(new URL("lessons.css", import.meta.url));
 
-const STEPS = /** @type {const} */ (["prospects", "joined", "welcomed", "educated", "attended", "took_task"]);
-/** @param {string} step */
-const isPromised = (step) =>
-  (step !== "welcomed" || programme.obligations.welcome_call) &&
-  (step !== "educated" || programme.obligations.member_education);
 const FIRST_YEAR = 2000;
 const MAX_TOPICS = 8;
 const MAX_TEMPLATES = 6;
@@ -35,7 +30,7 @@ function pathView({ year, steps, imported }) {
     imported ? t("path.imported", { count: imported }) : "",
   ].join(" ");
   const bars = steps.prospects
-    ? countBars(STEPS.filter(isPromised).map((step) => ({ label: t(`path.step.${step}`), count: steps[step] })))
+    ? countBars(PATH_STEPS.map((step) => ({ label: t(`path.step.${step}`), count: steps[step] })))
     : empty(t(year === thisYear() ? "path.none_yet" : "path.none", { year: String(year) }));
   return html`${bars}${notes.trim() ? html`<small class="soft">${notes}</small>` : nothing}
     <details class="counting"><summary>${t("path.counting")}</summary>

@@ -2,18 +2,16 @@
 
 /** @import { Subject } from "./detail.js" */
 import { get } from "../../api/client.js";
-import { hasCode, send } from "../../api/requests.js";
+import { hasCode } from "../../api/requests.js";
 import { PARTY } from "../../api/session.js";
 import { addressWith } from "../../parts/address.js";
 import { html, nothing, svg } from "../../parts/html.js";
 import { card } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
-import { formatValue, STATES, stateOf } from "../../subjects/goals/goal_card.js";
+import { formatValue, STATES, stateOf, withMembers } from "../../subjects/goals/goal_card.js";
+import { readMap } from "../../subjects/goals/map_shapes.js";
 import { t } from "../../texts/app/index.js";
 import { programme } from "../../texts/programme.js";
-import { withMembers } from "./breakdown.js";
-
-const MARGIN = 0.08;
 
 /** @typedef {Omit<Metrics["ChildResponse"], "parent" | "members"> & {members?: number}} Result */
 
@@ -43,49 +41,6 @@ async function readDistricts({ board, goal, request: { path, query } }) {
     if (!hasCode(error, "forbidden")) throw error;
     return board.above.length === 1 ? [{ ...goal, unit: board.unit, name: board.name }] : [];
   }
-}
-
-/** The corners of a path that `scripts/make-map` wrote. @param {string} path */
-const cornersOf = (path) =>
-  path.split("M").flatMap((ring) => {
-    let [x, y] = [0, 0];
-    return [...ring.matchAll(/(-?\d+) ?(-?\d+)/g)].map(([, right, down]) => {
-      [x, y] = [x + Number(right), y + Number(down)];
-      return { x, y };
-    });
-  });
-
-/** The part of the map around these shapes. A single one is shown with its neighbours. @param {string[]} paths */
-function viewBoxOf(paths) {
-  const corners = paths.flatMap(cornersOf);
-  const [xs, ys] = [corners.map(({ x }) => x), corners.map(({ y }) => y)];
-  const [left, top] = [Math.min(...xs), Math.min(...ys)];
-  const [width, height] = [Math.max(...xs) - left, Math.max(...ys) - top];
-  const margin = Math.max(width, height) * (paths.length === 1 ? 1 : MARGIN);
-  return [left - margin, top - margin, width + 2 * margin, height + 2 * margin].join(" ");
-}
-
-/** Returns the shapes, and zooms in on the unit's own branch or on its district's. @param {Subject["board"]} board */
-async function readMap(board) {
-  /** @type {[{width: number, height: number, paths: Record<string, string>}, Metrics["MemberCountsResponse"]]} */
-  const [country, branches] = await Promise.all([
-    send(new URL("../../map.json", import.meta.url).href),
-    get("/metrics/member-counts", { query: { unit: PARTY, level: "branch" } }),
-  ]);
-  const byCode = new Map(branches.children.map((branch) => [branch.unit, branch]));
-  const all = Object.entries(country.paths).map(([code, path]) => {
-    const branch = byCode.get(code);
-    return { code, path, district: branch?.parent, name: branch?.name };
-  });
-  const lineage = [...board.above, board].map(({ unit }) => unit);
-  const own = all.filter(({ code }) => lineage.includes(code));
-  const chosen = own.length
-    ? own
-    : all.filter(({ district }) => district && district !== PARTY && lineage.includes(district));
-  return {
-    shapes: all.map((shape) => ({ ...shape, isOutside: chosen.length > 0 && !chosen.includes(shape) })),
-    viewBox: chosen.length ? viewBoxOf(chosen.map(({ path }) => path)) : `0 0 ${country.width} ${country.height}`,
-  };
 }
 
 /** @param {Set<Result>} results */
@@ -128,7 +83,7 @@ function drawMap(goal, { shapes, viewBox }, [results, districts]) {
 /** @param {Subject} subject */
 export function goalMap(subject) {
   if (!programme.has_map) return () => nothing;
-  const map = load(() => readMap(subject.board));
+  const map = load(() => readMap([...subject.board.above, subject.board].map(({ unit }) => unit)));
   const results = subject.load(() => Promise.all([readResults(subject), readDistricts(subject)]));
   return () =>
     card(

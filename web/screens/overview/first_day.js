@@ -4,7 +4,7 @@
 /** @import { Step } from "./first_steps.js" */
 import { PARTY } from "../../api/session.js";
 import { loadStyles } from "../../parts/drawing.js";
-import { html, nothing } from "../../parts/html.js";
+import { html } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
 import { bar, button, card, rows, tag } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
@@ -16,7 +16,7 @@ await loadStyles(new URL("first_day.css", import.meta.url));
 /** @param {Step[]} steps */
 function checklist(steps) {
   const next = steps.find((step) => !step.isDone);
-  if (!next) return nothing;
+  if (!next) return null;
   const done = steps.filter((step) => step.isDone).length;
   const entries = steps.map(({ key, isDone, address, words }, index) => ({
     lead: html`<span class="step ${isDone ? "done" : ""}">${isDone ? icon("check") : index + 1}</span>`,
@@ -32,13 +32,13 @@ function checklist(steps) {
 }
 
 /**
- * Returns the function that draws the checklist. Only chairs see it, and only until it is done.
+ * Returns the function that draws the checklist. That function returns null once every step is done.
  * @param {Context} context
  */
 export function firstDay({ session, unit }) {
   const hasList = unit.code === PARTY || unit.kind === "district" || unit.kind === "branch";
-  if (!hasList || !session.scopes.includes("access:settings")) return () => nothing;
+  if (!hasList) return () => null;
   const readUnitSteps = unit.kind === "district" ? readDistrictSteps : readBranchSteps;
   const steps = load(() => (unit.code === PARTY ? readPartySteps(session.subject) : readUnitSteps(unit.code)));
-  return () => (steps.value ? checklist(steps.value) : nothing);
+  return () => (steps.value ? checklist(steps.value) : null);
 }

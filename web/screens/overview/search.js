@@ -30,4 +30,4 @@ async function findMember({ session, unit }) {
 /** @param {Context} context */
 export const searchButton = (context) =>
   context.session.scopes.includes("membership:names") &&
-  button(t("overview.search"), () => findMember(context), { icon: "search" });
+  button(t("overview.search"), () => findMember(context), { icon: "search", isIconOnly: true });

@@ -30,6 +30,9 @@ const COLOURS = /** @type {const} */ ({
   too_close: "neutral",
 });
 
+/** @type {Partial<Record<Goal["status"], import("../../types.js").IconName>>} */
+const ICONS = { met: "check", on_pace: "trending-up", behind: "clock" };
+
 export const STATES = /** @type {(keyof typeof COLOURS)[]} */ (Object.keys(COLOURS));
 
 /** A page that is open while a goal is added has only its key. @param {string} key */
@@ -55,6 +58,14 @@ export const notMeasured = () => card({}, empty(t("goals.not_measured")));
  */
 export const appliesTo = (goal, { value, status } = goal) =>
   !["roles", "conference", "commitments"].includes(counterOf(goal) ?? "") || Boolean(value) || status !== "no_target";
+
+/**
+ * Leaves out the units that have neither members nor a result. Before the register is imported, all are kept.
+ * @template {{members?: number, value: number | null}} Result
+ * @param {Result[]} results
+ */
+export const withMembers = (results) =>
+  results.some((each) => each.members) ? results.filter((each) => each.members || each.value) : results;
 
 /** The name of a figure without a target, or of an arena, a source or a reason for leaving. @param {string} key */
 export function labelOf(key) {
@@ -94,9 +105,10 @@ export const isBehind = ({ status }) => status === "behind" || status === "misse
 export const stateOf = ({ status, target }) => (status === "no_target" && target !== null ? "nothing" : status);
 
 /** A success is not green while the number is provisional. @param {Result} result */
-export function statusTag(result) {
+export function statusTag(result, { hasIcon = false } = {}) {
   const [text, colour] = [t(`goals.state.${stateOf(result)}`), COLOURS[stateOf(result)]];
-  return result.provisional && colour === "success" ? tag(t("goals.so_far", { status: text })) : tag(text, colour);
+  if (result.provisional && colour === "success") return tag(t("goals.so_far", { status: text }));
+  return tag(text, colour, hasIcon ? ICONS[result.status] : undefined);
 }
 
 /**
@@ -166,7 +178,7 @@ const markOf = ({ expected, target, status }) =>
     : undefined;
 
 /** Like the status, the bar treats lapsed members as having left. @param {Result} result */
-const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
+export const withoutLapsed = ({ kind, value, lapsed = 0 }) => (value ?? 0) + (kind === "ceiling" ? lapsed : -lapsed);
 
 /** The bar ends at the target, so a goal without one has no bar. @param {Result} result */
 export const goalBar = (result) =>
@@ -204,14 +216,15 @@ function footnote(goal) {
 /**
  * @param {Board} board
  * @param {Goal} goal
+ * @param {{chart?: unknown, note?: unknown}} extras A `chart` takes the place of the bar and its footnote.
  */
-export const goalCard = (board, goal) => html`
+export const goalCard = (board, goal, { chart, note } = {}) => html`
   <section class="card goal goal-card" data-goal=${goal.key}>
-    <div class="heading"><h2>${goalLink(board, goal)}</h2>${statusTag(goal)}</div>
+    <div class="heading"><h2>${goalLink(board, goal)}</h2>${statusTag(goal, { hasIcon: true })}</div>
     <div class="values">
-      ${figure(goal, { isLarge: true })}${goalBar(goal)}${lapseNote(goal)}
+      ${figure(goal, { isLarge: true })}${chart ?? goalBar(goal)}${note}${lapseNote(goal)}
       ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}</small>` : nothing}
-      <small class="soft">${footnote(goal)}</small>
+      ${chart ? nothing : html`<small class="soft">${footnote(goal)}</small>`}
     </div>
   </section>`;
 

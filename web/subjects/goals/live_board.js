@@ -1,5 +1,6 @@
 /** A unit's goals, kept up to date while the page is visible. */
 
+/** @import { Resource } from "../../parts/loading.js" */
 /** @import { Board } from "./goal_card.js" */
 import { get } from "../../api/client.js";
 import { redraw } from "../../parts/drawing.js";
@@ -24,12 +25,31 @@ export function poll(task, intervalMs) {
   }, intervalMs);
 }
 
-/** @param {{unit: string, year: number}} query */
+/** Without a year, the board moves on to the new one at midnight. @param {{unit: string, year?: number}} query */
 export function loadBoard(query) {
   const board = load(() => get("/metrics/goals", { query }));
   // `load` itself tries again after a failure.
   poll(() => board.error || !board.value || board.reload(), BOARD_INTERVAL_MS);
   return board;
+}
+
+/**
+ * Loads something that follows the goal board, without polling it too. The returned function takes the board's values
+ * that it depends on. The first call starts to load, and a call with other values loads again.
+ * @template T
+ * @param {() => Promise<T>} read
+ * @returns {(values: unknown) => Resource<T>}
+ */
+export function loadFollowing(read) {
+  /** @type {Resource<T> | undefined} */
+  let resource;
+  let loadedFor = "";
+  return (values) => {
+    if (JSON.stringify(values) !== loadedFor) resource?.reload();
+    loadedFor = JSON.stringify(values);
+    resource ??= load(read);
+    return resource;
+  };
 }
 
 /** A warning if events wait to be counted. @param {Board} board */

@@ -1,12 +1,12 @@
-/** Three things this week, each a row that opens its list or its form. The rules are in services/mail/this_week/rules.py. */
+/** Three things this week, each with a button that opens its list or its form. The rules are in services/mail/this_week/rules.py. */
 
-/** @import { Content, Context, IconName, Unit } from "../../types.js" */
+/** @import { Content, IconName, Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { redraw } from "../../parts/drawing.js";
-import { html, keyed, nothing } from "../../parts/html.js";
+import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
-import { button, card, countLink, empty, rows } from "../../parts/layout.js";
+import { button, card, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
@@ -119,13 +119,14 @@ function actionOf({ kind, remedy, role, branches, member_id, year }, unit) {
   return async () => (await actions()).planActivity(unit);
 }
 
-/** @type {(thing: Thing, unit: Unit) => Content} */
-function opener(thing, unit) {
-  const [title, list] = [titleOf(thing), listOf(thing)];
-  if (list) return countLink(thing.count ?? 0, list, title);
-  const action = actionOf(thing, unit);
-  if (typeof action === "string") return html`<a href=${action}>${title}</a>`;
-  return keyed(title, html`<button type="button" @click=${action}>${title}</button>`);
+/** @type {(thing: Thing, unit: Unit, isMain: boolean) => Content} */
+function opener(thing, unit, isMain) {
+  const list = listOf(thing);
+  return button(t(`week.action.${thing.kind}`), list ?? actionOf(thing, unit), {
+    variant: isMain ? "primary" : "secondary",
+    about: titleOf(thing),
+    count: list ? thing.count : undefined,
+  });
 }
 
 /** @type {(thing: Thing) => Parameters<typeof rows>[0][number]} */
@@ -136,33 +137,37 @@ export const missingNotice = (missing) =>
   missing.length ? html`<p class="ds-alert" data-color="warning" role="status">${t("week.missing")}</p>` : nothing;
 
 /** @param {string} unit */
-const loadWeek = (unit) => load(() => get("/mail/week", { query: { unit } }));
+export const loadWeek = (unit) => load(() => get("/mail/week", { query: { unit } }));
 
-/** Loads the unit's things, and returns the function that draws their card. @param {Context} context */
-export function weekCard({ unit }) {
-  const week = loadWeek(unit.code);
+/**
+ * Returns the function that draws the card of a unit's things. With `hasMainButton`, the first thing gets the screen's.
+ * @param {Unit} unit
+ * @param {ReturnType<typeof loadWeek>} week
+ * @returns {(look: {hasMainButton: boolean}) => Content}
+ */
+export function weekCard(unit, week) {
   let showsAll = false;
   const toggle = () => {
     showsAll = !showsAll;
     redraw();
   };
-  /** @type {typeof thingRow} */
-  const row = (thing) => ({
+  /** @type {(thing: Thing, isMain: boolean) => ReturnType<typeof thingRow>} */
+  const row = (thing, isMain) => ({
     ...thingRow(thing),
-    ...(thing.may_act
-      ? { title: opener(thing, unit), end: icon("chevron-right") }
-      : { about: `${reasonOf(thing)} ${t("week.for_others")}` }),
+    ...(thing.may_act ? { end: opener(thing, unit, isMain) } : { about: `${reasonOf(thing)} ${t("week.for_others")}` }),
   });
-  /** @param {Mail["WeekResponse"]} value */
-  function view({ things, missing, not_started }) {
+  /** @type {(value: Mail["WeekResponse"], hasMainButton: boolean) => Content} */
+  function view({ things, missing, not_started }, hasMainButton) {
     if (!things.length && !missing.length) return empty(t(not_started ? "week.not_started" : "week.nothing"));
     const shown = showsAll ? things : things.slice(0, MAX_THINGS);
-    return html`${missingNotice(missing)}${shown.length ? rows(shown.map(row)) : nothing}`;
+    const entries = shown.map((thing, index) => row(thing, hasMainButton && index === 0));
+    return html`${missingNotice(missing)}${entries.length ? rows(entries) : nothing}`;
   }
-  return () => {
+  return ({ hasMainButton }) => {
     const count = (week.value?.things.length ?? 0) - MAX_THINGS;
     const label = showsAll ? t("week.fewer") : t("week.more", { count });
     const more = count > 0 && button(label, toggle, { variant: "tertiary" });
-    return card({ title: t("week.title") }, html`<div class="week">${part(week, view)}${more || nothing}</div>`);
+    const list = part(week, (value) => view(value, hasMainButton));
+    return card({ title: t("week.title") }, html`<div class="week">${list}${more || nothing}</div>`);
   };
 }

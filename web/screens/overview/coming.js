@@ -1,0 +1,66 @@
+/** The unit's next activities. */
+
+/** @import { Context } from "../../types.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { coverTile } from "../../parts/cover.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { startTimeOf } from "../../subjects/activities/times.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, formatDate } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+
+const MAX_ROWS = 3;
+/** More activities are read than shown, because a series gets only one row. */
+const MAX_READ = 20;
+
+/** @param {Campaign["ListedActivity"]} activity */
+const seriesOf = ({ series_id, id }) => series_id ?? id;
+
+/**
+ * @param {Campaign["ListedActivity"]} activity
+ * @param {string} unit The chosen unit. Activities of other units name their organiser.
+ */
+function activityRow(activity, unit) {
+  const count = activity.signed_up_members + activity.signed_up_prospects;
+  const day = capitalise(formatDate(activity.starts_at, { weekday: "short", day: "numeric", month: "short" }));
+  const kind = programme.activity_kinds[activity.kind];
+  return {
+    lead: coverTile(seriesOf(activity), kind?.at_doors ? "door-open" : kind?.decides ? "gavel" : "messages-square"),
+    title: html`<a href=${addressOf(`/activities/${activity.id}`)}>${activity.title}</a>`,
+    about: [
+      `${day}, ${startTimeOf(activity)}`,
+      activity.unit !== unit && activity.unit_name,
+      count && t("overview.signed_up", { count }),
+    ]
+      .filter(Boolean)
+      .join(" · "),
+  };
+}
+
+/**
+ * Returns the function that draws the card. A district and the party get only their own activities, if they have any.
+ * @param {Context} context
+ * @param {boolean} isAbove
+ */
+export function comingCard({ session, unit }, isAbove) {
+  const activities = load(async () => {
+    const query = /** @type {const} */ ({ unit: unit.code, stage: "upcoming", own: isAbove, limit: MAX_READ });
+    const { items } = await get("/campaign/activities", { query });
+    return items.filter((each) => items.find((first) => seriesOf(first) === seriesOf(each)) === each);
+  });
+  const canPlan = session.scopes.includes("campaign:activities");
+  const all = canPlan && html`<a href=${addressOf("/activities")}>${t("overview.all_activities")}</a>`;
+  const plan = canPlan ? button(t("overview.plan"), addressOf("/activities")) : nothing;
+  /** @param {Campaign["ListedActivity"][]} items */
+  const view = (items) =>
+    items.length
+      ? rows(items.slice(0, MAX_ROWS).map((activity) => activityRow(activity, unit.code)))
+      : empty(t("overview.nothing_planned"), plan);
+  return () =>
+    isAbove && !activities.value?.length && !activities.error
+      ? null
+      : card({ title: t("overview.coming"), actions: all }, part(activities, view));
+}

@@ -1,0 +1,73 @@
+/** The path from prospect to active member, and what voters bring up. A card without figures is left out. */
+
+/** @import { Context } from "../../types.js" */
+import { get } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { html, nothing, svg } from "../../parts/html.js";
+import { card, countBars } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { PATH_STEPS } from "../../subjects/path.js";
+import { readTopicCounts, topicBars } from "../../subjects/topics.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, formatDate, formatNumber, thisYear, today } from "../../texts/formats.js";
+
+const MAX_DOTS = 200;
+/** Up to this many people get larger dots. */
+const FEW_DOTS = 40;
+const MAX_TOPICS = 4;
+
+/** In January, the new year's path has hardly begun, so last year's is shown if there is one. @param {string} unit */
+async function readPath(unit) {
+  const read = (/** @type {number} */ year) => get("/membership/path", { query: { unit, year } });
+  const last = today().slice(5, 7) === "01" ? await read(thisYear() - 1) : null;
+  return last?.steps.prospects ? last : read(thisYear());
+}
+
+/** One dot for each person, piled from the bottom of a drawing that has room for `most`. @type {(count: number, most: number) => unknown} */
+function dots(count, most) {
+  const width = most > FEW_DOTS ? 10 : 5;
+  const height = Math.ceil(most / width);
+  const places = Array.from({ length: count }, (_, n) => `M${n % width} ${-Math.floor(n / width)}h0`);
+  return html`<svg viewBox="-0.5 ${0.5 - height} ${width} ${height}" aria-hidden="true">
+    ${count ? svg`<path d=${places.join("")} />` : nothing}</svg>`;
+}
+
+/** @param {Membership["PathResponse"]} path */
+function pathView({ year, steps, imported }) {
+  const entries = PATH_STEPS.map((step) => ({ label: t(`overview.step.${step}`), count: steps[step] }));
+  const hasDots = steps.prospects <= MAX_DOTS;
+  const piles = () =>
+    entries.map(
+      ({ label, count }) =>
+        html`<li>${dots(count, steps.prospects)}<b>${formatNumber(count)}</b> <span class="soft">${label}</span></li>`,
+    );
+  return html`${hasDots ? html`<ul class="piles">${piles()}</ul>` : countBars(entries)}
+    <p class="soft">${t("overview.path_about", { year: String(year) })} ${hasDots ? t("overview.dots") : nothing}
+      ${imported ? t("overview.imported", { count: imported }) : nothing}</p>`;
+}
+
+/** @param {Context} context */
+export function pathCard({ unit }) {
+  const path = load(() => readPath(unit.code));
+  return () => {
+    if (path.value && !path.value.steps.prospects) return null;
+    const address = addressOf("/goals/lessons", { year: path.value?.year === thisYear() ? null : path.value?.year });
+    const actions = html`<a href=${address}>${t("tab.lessons")}</a>`;
+    return card({ title: t("path.title"), actions }, part(path, pathView));
+  };
+}
+
+/** Topics are counted by month and are a day behind, so the card covers two months and is not polled. @param {Context} context */
+export function topicsCard({ session, unit }) {
+  const from = `${addDays(`${today().slice(0, 7)}-01`, -1).slice(0, 7)}-01`;
+  const topics = load(() => readTopicCounts(unit.code, from, today()));
+  const all = html`<a href=${addressOf("/doors/results")}>${t("lessons.all_topics")}</a>`;
+  const about = t("overview.topics_about", { day: formatDate(from, { day: "numeric", month: "long" }) });
+  return () =>
+    topics.value?.length === 0
+      ? null
+      : card(
+          { title: t("lessons.topics"), actions: session.scopes.includes("campaign:write") && all },
+          part(topics, (list) => html`${topicBars(list.slice(0, MAX_TOPICS))}<p class="soft">${about}</p>`),
+        );
+}

@@ -1,0 +1,123 @@
+/** How the units one level down are doing on a goal: as a map, and as a ranked chart. */
+
+/** @import { Content } from "../../types.js" */
+/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+import { addressOf } from "../../parts/address.js";
+import { html, nothing, repeat, svg } from "../../parts/html.js";
+import { bar } from "../../parts/layout.js";
+import { formatValue, isBehind, nameOf, STATES, stateOf, withoutLapsed } from "../../subjects/goals/goal_card.js";
+import { boundsOf, readMap } from "../../subjects/goals/map_shapes.js";
+import { t } from "../../texts/app/index.js";
+
+/** A unit with less than this share of today's expected value is far behind. */
+const FAR_BEHIND_SHARE = 0.75;
+/** The usual size of the map and of a pin's radius on the screen, in pixels. */
+const [MAP_WIDTH, MAP_HEIGHT, PIN_RADIUS] = [230, 520, 12];
+const ALL_STATES = STATES.flatMap((state) =>
+  state === "behind" ? /** @type {const} */ ([state, "far_behind"]) : state,
+);
+
+/** @typedef {ReturnType<typeof rank>[number]} Ranked */
+
+/**
+ * Returns the units with their states, the best first. `share` is the length of a unit's bar.
+ * @param {Board} board
+ * @param {Goal} goal
+ * @param {Metrics["ChildResponse"][]} results
+ */
+export function rank({ year, as_of }, { kind }, results) {
+  const newYear = Date.UTC(year, 0, 0);
+  const elapsed = (Date.parse(as_of) - newYear) / (Date.UTC(year, 11, 31) - newYear);
+  const most = Math.max(1, ...results.map(({ value }) => value ?? 0));
+  const hasTargets = results.some(({ target }) => target);
+  const ranked = results.map((result) => {
+    const scale = hasTargets ? result.target : most;
+    const share = scale ? withoutLapsed({ ...result, kind }) / scale : 0;
+    const isFar = kind === "flow" && result.status === "behind" && share < FAR_BEHIND_SHARE * elapsed;
+    return { ...result, share, state: isFar ? /** @type {const} */ ("far_behind") : stateOf(result) };
+  });
+  return ranked.sort((a, b) => (kind === "ceiling" ? a.share - b.share : b.share - a.share));
+}
+
+/** `103 of 228` @type {(goal: Goal, unit: Ranked) => string} */
+function resultText(goal, { value, target }) {
+  const part = formatValue(goal, value);
+  return target ? t("goals.part_of", { part, whole: formatValue(goal, target) }) : part;
+}
+
+/** A unit's name, result and bar, with a line of text between them. @type {(goal: Goal, unit: Ranked, name: Content, about: string) => Content} */
+export const unitProgress = (goal, unit, name, about) => html`
+  <div class="unit-progress">
+    <b>${name}</b> <span class="nowrap">${resultText(goal, unit)}</span> <span class="soft">${about}</span>
+    ${bar(unit.share, { isBehind: isBehind(unit) })}
+  </div>`;
+
+/** @type {(goal: Goal, units: Ranked[]) => Content} */
+export const rankedChart = (goal, units) => html`
+  <ol class="ranking" aria-label=${nameOf(goal.key)}>
+    ${repeat(
+      units,
+      ({ unit }) => unit,
+      (each) => {
+        const link = html`<a href=${addressOf("/", { unit: each.unit })}>${each.name}</a>`;
+        return html`<li>${unitProgress(goal, each, link, t(`goals.state.${each.state}`))}</li>`;
+      },
+    )}
+  </ol>`;
+
+/**
+ * Returns one area for each district of the party, or for each branch of a district.
+ * @param {import("../../types.js").Unit} unit
+ * @param {Parameters<typeof readMap>[1]} branches
+ */
+export async function readAreas(unit, branches) {
+  const { shapes, viewBox } = await readMap([unit.code], branches);
+  /** @type {Map<string, string>} */
+  const areas = new Map();
+  for (const { code, path, district } of shapes) {
+    const owner = unit.kind === "party" ? district : district === unit.code && code;
+    if (owner) areas.set(owner, (areas.get(owner) ?? "") + path);
+  }
+  const [, , width = 0, height = 0] = viewBox.split(" ").map(Number);
+  return { areas, viewBox, radius: PIN_RADIUS * Math.max(width / MAP_WIDTH, height / MAP_HEIGHT) };
+}
+
+/** @type {(path: string, number: number, radius: number) => Content} */
+function pin(path, number, radius) {
+  const { left, top, width, height } = boundsOf([path]);
+  return svg`<g class="map-pin" transform="translate(${left + width / 2} ${top + height / 2}) scale(${radius / PIN_RADIUS})">
+    <circle r=${PIN_RADIUS} /><text y="5">${number}</text></g>`;
+}
+
+/**
+ * @param {Goal} goal
+ * @param {Awaited<ReturnType<typeof readAreas>>} map
+ * @param {Ranked[]} units
+ * @param {Ranked[]} pinned The units that get a numbered pin.
+ */
+export function progressMap(goal, { areas, viewBox, radius }, units, pinned) {
+  const shapes = [...areas].map(([code, path]) => {
+    const result = units.find(({ unit }) => unit === code);
+    const about = result && `${result.name}: ${resultText(goal, result)}. ${t(`goals.state.${result.state}`)}`;
+    // The outline is drawn first, so that the area's own colour hides the borders between its branches.
+    return svg`<path class="outline" d=${path} /><path d=${path} data-unit=${code} data-state=${result?.state ?? nothing}
+      @click=${() => location.assign(addressOf("/", { unit: code }))}><title>${about}</title></path>`;
+  });
+  const pins = pinned.map(({ unit }, index) => {
+    const path = areas.get(unit);
+    return path ? pin(path, index + 1, radius) : nothing;
+  });
+  return html`<svg class="map" viewBox=${viewBox} role="img"
+    aria-label=${t("overview.map", { name: nameOf(goal.key) })}>${shapes}${pins}</svg>`;
+}
+
+/** @type {(map: Awaited<ReturnType<typeof readAreas>>, units: Ranked[]) => Content} */
+export function legend({ areas }, units) {
+  const blank = [...areas.keys()].filter((code) => !units.some(({ unit }) => unit === code)).length;
+  const entries = ALL_STATES.map((state) => {
+    const count = units.filter((each) => each.state === state).length;
+    return count ? html`<li data-state=${state}>${t(`goals.state.${state}`)} <b>${count}</b></li>` : nothing;
+  });
+  return html`<ul class="map-legend">${entries}
+    ${blank ? html`<li class="blank">${t("units.no_members")} <b>${blank}</b></li>` : nothing}</ul>`;
+}

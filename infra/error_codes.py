@@ -133,8 +133,10 @@ ConflictCode = Literal[
     "consultation_not_closed",
     "consultation_not_draft",
     "consultation_not_open",
-    "proposal_answered",
-    "proposal_lacks_consent",
+    "meeting_not_held",
+    "proposal_handled",
+    "proposal_in_consultation",
+    "too_many_proposals",
     # Training
     "course_always_open",
     "course_completed",

@@ -213,11 +213,12 @@ const CONSULTATIONS = {
       screen: () => import("./screens/consultations/page.js"),
     },
     {
-      path: "/consultations/inputs",
-      title: "tab.inputs",
+      path: "/consultations/proposals",
+      title: "tab.proposals",
       scope: "membership:organise mail:send",
-      tab: "tab.inputs",
-      screen: () => import("./screens/consultations/inputs.js"),
+      tab: "tab.proposals",
+      count: async (unit) => (await import("./screens/consultations/proposals/count.js")).count(unit),
+      screen: () => import("./screens/consultations/proposals/page.js"),
     },
     {
       path: "/consultations/panel",
@@ -545,6 +546,13 @@ const OUTSIDE_PLACES = [
     title: "me.title",
     scope: "me",
     screen: () => import("./screens/me/led_activity_page.js"),
+  },
+  {
+    path: "/me/say",
+    title: "me.say",
+    scope: "me",
+    ownIcon: "megaphone",
+    screen: () => import("./screens/me/say_page.js"),
   },
   {
     path: "/me/help",

@@ -21,6 +21,7 @@ class AdvisoryLock(Enum):
     CONNECTIONS = 20266701
     # Campaign
     MEMBER_MERGES = 20190906
+    PROPOSALS = 20261288
     YEARLY_COUNTS = 20180909
     # Mail
     MAIL_CHOICES = 20190907

@@ -49,7 +49,7 @@ class RetentionPeriods:
     officer's note on a support agreement or a canvass link, counted from when that ended."""
     nominations: timedelta = timedelta(days=365)
     proposals: timedelta = timedelta(days=_CHOSEN.proposals_days)
-    """A proposal with its author, answer and supporters, counted from the day it was received."""
+    """A proposal with its author and answer, counted from the Monday of the week it arrived."""
     harassment_reports: timedelta = timedelta(days=_CHOSEN.harassment_reports_days)
     door_outcomes: timedelta = timedelta(days=30)
     """The outcome at each door, counted from the end of the round's last assignment."""

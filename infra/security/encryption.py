@@ -57,7 +57,11 @@ class Cipher:
 
     def derive(self, label: str) -> str:
         """Derive a secret from the newest key and `label`, as 64 hexadecimal digits."""
-        return hmac.digest(self._keys[0].encode(), label.encode(), "sha256").hex()
+        return self.derive_all(label)[0]
+
+    def derive_all(self, label: str) -> list[str]:
+        """Derive a secret from each key, the newest first, to find values stored under any key."""
+        return [hmac.digest(key.encode(), label.encode(), "sha256").hex() for key in self._keys]
 
     def is_current(self, encrypted: bytes) -> bool:
         """Whether the data was encrypted with the newest key."""

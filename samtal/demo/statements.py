@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from random import Random
 
+from samtal.demo import proposals
 from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
@@ -47,35 +48,37 @@ FINISHED_BALLOTS, OPEN_BALLOTS = 110, 12
 PASS_PERCENT = 6
 
 
-def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+def consultations(plan: Plan, members: list[Member], author: Member) -> Iterator[Fact]:
     """Yield the requests that draft, open and answer both consultations, and close the first."""
     # Take the last members, so that those who visitors sign in as can still answer.
     voters = [each for each in members if not each.is_recruit and not each.left_on][::-1]
     path = f"/consultations/{plan.id('statements', FINISHED_QUESTION)}"
-    steps = _ask(plan, FINISHED_QUESTION, FINISHED, voters[:FINISHED_BALLOTS])
+    steps = _ask(plan, FINISHED_QUESTION, FINISHED, voters[:FINISHED_BALLOTS], author)
     steps.append(Request("campaign", f"{path}/close", {}))
     steps.append(Request("campaign", f"{path}/board-answer", {"text": BOARD_ANSWER}))
     yield Fact(plan.started_on, steps)
-    yield Fact(plan.started_on, _ask(plan, OPEN_QUESTION, OPEN, voters[:OPEN_BALLOTS]))
+    yield Fact(plan.started_on, _ask(plan, OPEN_QUESTION, OPEN, voters[:OPEN_BALLOTS], author))
 
 
-def _ask(plan: Plan, question: str, statements: Statements, voters: list[Member]) -> list[Step]:
+def _ask(
+    plan: Plan, question: str, statements: Statements, voters: list[Member], author: Member
+) -> list[Step]:
     consultation_id, rng = plan.id("statements", question), plan.random("statements", question)
     path = f"/consultations/{consultation_id}"
     draft = {"id": consultation_id, "unit": plan.demo.code, "question": question}
     steps: list[Step] = [Request("campaign", "/consultations", draft)]
     for text, *_ in statements:
-        body = {"id": plan.id("statement", text), "text": text}
-        steps.append(Request("campaign", f"{path}/statements", body))
+        if text in proposals.INCLUDED:
+            steps += proposals.include(plan, author, consultation_id, text)
+        else:
+            body = {"id": plan.id("statement", text), "text": text}
+            steps.append(Request("campaign", f"{path}/statements", body))
     term = {"opens_at": f"{plan.day(-7)}T08:00:00Z", "closes_at": f"{plan.day(90)}T20:00:00Z"}
     steps.append(Request("campaign", f"{path}/open", term))
     for member in voters:
         camp = rng.choices((0, 1), (3, 2))[0]
-        ballot = [
-            {"statement_id": plan.id("statement", text), "answer": _reaction(rng, percents[camp])}
-            for text, *percents in statements
-        ]
-        steps.append(partial(answer_as, member.id, consultation_id, {"ballot": ballot}))
+        ballot = {text: _reaction(rng, percents[camp]) for text, *percents in statements}
+        steps.append(partial(answer_as, member.id, consultation_id, ballot))
     return steps
 
 

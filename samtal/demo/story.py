@@ -11,6 +11,7 @@ from samtal.demo import (
     education,
     members,
     organisation,
+    proposals,
     replies,
     roles,
     statements,
@@ -40,6 +41,7 @@ def stages(plan: Plan) -> list[Stage]:
         if held_role.member.branch.is_demo and held_role.member.is_active
     ]
     other_roles = [held_role for held_role in held if held_role not in first_roles]
+    author = proposals.find_author(plan, own, held)
     calendar = activities.generate(plan)
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
     return [
@@ -77,8 +79,7 @@ def stages(plan: Plan) -> list[Stage]:
         stage(
             "Activities and doors",
             voice.consultations(plan, everybody),
-            statements.consultations(plan, own),
-            voice.policy_inputs(plan, own),
+            statements.consultations(plan, own, author),
             voice.nominations(plan, own),
             conversations.areas(plan),
             activities.series(plan, own),
@@ -90,6 +91,7 @@ def stages(plan: Plan) -> list[Stage]:
             "Activities and doors",
             activities.reports(plan, calendar, by_branch),
             activities.guests(plan, calendar),
+            proposals.proposals(plan, author, calendar),
             voice.leaders(plan, first_roles, activities.next_open(plan, calendar)),
         ),
         stage("Courses", education.offers(plan, everybody, held), after=("training",)),

@@ -1,4 +1,4 @@
-"""What members and their party tell each other: consultations, proposals and mailings."""
+"""What members and their party tell each other: consultations, nominations and mailings."""
 
 from collections.abc import Iterator, Mapping
 from functools import partial
@@ -31,20 +31,6 @@ CONSULTATIONS = (
 )
 """The demo's polls of members, as (asking unit, question, options, answers in a full-size demo)."""
 
-POLICY_INPUTS = (
-    (DISTRICT, "skola", "conversation", "Mindre klasser är det vi hör oftast vid dörren."),
-    (PARTY, "vård", "conversation", "Många väntar för länge på en tid hos vårdcentralen."),
-    (DISTRICT, "bostad", "meeting", "Mötet vill ha fler hyresrätter nära stationen."),
-    (BRANCH, "trygghet", "member", "Bättre belysning på vägen mellan torget och skolan."),
-    (DISTRICT, "kollektivtrafik", "consultation", "De flesta vill ha senare bussar på helgen."),
-    (PARTY, "äldre", "meeting", "Öppna en mötesplats för äldre även på kvällarna."),
-)
-"""The demo's policy proposals, as (receiving unit, topic, origin, text). The first is answered."""
-
-PUBLISHED_INPUTS = {0: 12, 2: 7}
-"""The indexes of the proposals that the demo branch publishes, with their numbers of supporters."""
-
-ANSWER = "Tack! Förslaget är med i förslaget till kommunalt handlingsprogram."
 NOMINATIONS = (
     ("Vice ordförande", "Har lett dörrknackningen hela hösten och får folk att komma tillbaka."),
     ("Ledamot i styrelsen", "Känner många på sjukhuset och lyssnar mer än hen pratar."),
@@ -89,44 +75,31 @@ def consultations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         asked = [member for member in staying if unit in member.path]
         for member in rng.sample(asked, min(len(asked) // 2, plan.scaled(answers))):
             (option,) = rng.choices(range(len(options)), range(len(options) + 1, 1, -1))
-            steps.append(partial(answer_as, member.id, consultation_id, {"option": option}))
+            steps.append(partial(answer_as, member.id, consultation_id, option))
         if number == 0:
             steps.append(Request("campaign", f"{path}/close", {}))
         yield Fact(plan.started_on, steps)
 
 
 def answer_as(
-    member_id: str, consultation_id: str, body: Mapping[str, object], client: Client
+    member_id: str, consultation_id: str, choice: int | Mapping[str, str], client: Client
 ) -> None:
-    """Answer a consultation as a member, unless it is closed or the member has already answered."""
+    """Answer a consultation as a member, unless it is closed or the member has already answered.
+
+    `choice` is the number of an option, or maps the text of each statement to an answer.
+    """
     token = Tokens(client.settings.secrets).sign(
         member_id, "campaign:answer", ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id
     )
     path, headers = f"/consultations/{consultation_id}", {"Authorization": f"Bearer {token}"}
     question = client.call("campaign", "GET", f"{path}/question", None, headers)
-    if question["status"] == "open" and not question["has_answered"]:
-        client.call("campaign", "POST", f"{path}/answers", body, headers)
-
-
-def policy_inputs(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield the requests that create the demo's proposals, which some of `members` support."""
-    staying = [member for member in members if not member.is_recruit and not member.left_on]
-    for number, (level, topic, origin, text) in enumerate(POLICY_INPUTS):
-        branch = plan.branches[number // 4]
-        body = {"id": plan.id("input", number), "unit": branch.code, "to_unit": branch.path[level]}
-        body |= {"topic": topic, "from": origin, "text": text}
-        steps = [Request("campaign", "/policy-inputs", body)]
-        if number == 0:
-            answer = {"text": ANSWER, "answered_on": plan.started_on}
-            steps.append(Request("campaign", f"/policy-inputs/{body['id']}/answer", answer))
-        if number in PUBLISHED_INPUTS:
-            path, audience = f"/policy-inputs/{body['id']}/audience", {"unit": branch.code}
-            steps.append(Request("campaign", path, audience, "PUT"))
-            path = f"/me/published-proposals/{body['id']}/support"
-            for member in staying[-PUBLISHED_INPUTS[number] :]:
-                token = partial(_own_token, member.id)
-                steps.append(Request("campaign", path, {"is_supported": True}, "PUT", token))
-        yield Fact(plan.started_on, steps)
+    if question["status"] != "open" or question["has_answered"]:
+        return
+    body: dict[str, object] = {"option": choice}
+    if not isinstance(choice, int):
+        ids = {each["text"]: each["id"] for each in question["statements"]}
+        body = {"ballot": [{"statement_id": ids[text], "answer": choice[text]} for text in choice]}
+    client.call("campaign", "POST", f"{path}/answers", body, headers)
 
 
 def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
@@ -136,7 +109,7 @@ def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         nominator, nominee = active[2 * number : 2 * number + 2]
         texts = {"name": nominee.person["name"], "role": role, "reason": reason}
         body = {"id": plan.id("nomination", number), "unit": plan.demo.code, **texts}
-        token = partial(_own_token, nominator.id)
+        token = partial(own_token, nominator.id)
         yield Fact(plan.started_on, [Request("membership", "/me/nominees", body, token=token)])
 
 
@@ -147,7 +120,7 @@ def harassment(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
     }
     reporter, *recipients = (chairs[unit] for unit in plan.demo.path)
     report = {"id": plan.id("harassment report"), "unit": ROOT, "text": HARASSMENT}
-    token = partial(_own_token, reporter)
+    token = partial(own_token, reporter)
     steps = [
         Request("membership", f"/units/{ROOT}/harassment-contacts", {"members": recipients}, "PUT"),
         Request("membership", "/me/harassment-reports", report, token=token),
@@ -162,7 +135,7 @@ def visibility(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
     for holder in sorted(
         {held_role.member.id for held_role in begun if held_role.path == plan.demo.path}
     ):
-        request = Request("membership", "/me/visibility", body, "PUT", partial(_own_token, holder))
+        request = Request("membership", "/me/visibility", body, "PUT", partial(own_token, holder))
         yield Fact(plan.started_on, [request])
 
 
@@ -172,7 +145,7 @@ def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) 
     chosen = [each for each in begun if ELECTED_IN_DEMO.get(each.title) == "public"]
     offer = {"is_offered": True, "topics": ["skola", "vård"]}
     steps = [
-        Request("campaign", "/me/leader-offer", offer, "PUT", partial(_own_token, each.member.id))
+        Request("campaign", "/me/leader-offer", offer, "PUT", partial(own_token, each.member.id))
         for each in chosen
     ]
     chosen += [each for each in begun if each.role == "activity_leader"]
@@ -181,14 +154,15 @@ def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) 
         hosts = {"leader_id": held_role.member.id, "partners": ["abf"]}
         path, token = (
             f"/me/led-activities/{activity.id}/answer",
-            partial(_own_token, held_role.member.id),
+            partial(own_token, held_role.member.id),
         )
         steps.append(Request("campaign", f"/activities/{activity.id}", hosts, "PATCH"))
         steps.append(Request("campaign", path, answer, token=token))
     yield Fact(plan.started_on, steps)
 
 
-def _own_token(member_id: str, tokens: Tokens) -> str:
+def own_token(member_id: str, tokens: Tokens) -> str:
+    """Return a token for a member's own pages."""
     person = Person(UUID(member_id), uuid4())
     return tokens.sign(member_id, "me", NO_UNIT, TOKEN_LIFE_SECONDS, person=person)
 

@@ -13,6 +13,7 @@ from samtal.installation.migrate import open_database
 from samtal.terminal import progress
 from services.access.webhooks.models import Webhook
 from services.campaign.consultations.ballots import BallotBox, rotate_sums
+from services.campaign.proposals.authors import rotate_authors
 from services.membership.privacy.index_rotation import advance_indexes, next_index_keys
 from services.membership.privacy.key_rotation import count_encrypted_rows, rotate_rows
 
@@ -39,7 +40,7 @@ def command() -> None:
             "Membership still encrypts with an older key. Stop the services, then run this command "
             "again."
         )
-    count += _rotate_ballots(settings, cipher)
+    count += _rotate_campaign(settings, cipher)
     count += _rotate_webhooks(settings)
     is_replaced = _rotate_indexes(settings, cipher)
     click.echo(f"{count} values encrypted again. All use the first key: remove the others.")
@@ -80,12 +81,12 @@ def _rotate_members(database: Database, cipher: Cipher, title: str) -> int:
     return count
 
 
-def _rotate_ballots(settings: Config, cipher: Cipher) -> int:
+def _rotate_campaign(settings: Config, cipher: Cipher) -> int:
     with open_database(settings, "campaign") as database, database.transaction() as session:
         if not inspect(session.connection()).has_table(BallotBox.__tablename__):
             return 0
         try:
-            return rotate_sums(session, cipher)
+            return rotate_sums(session, cipher) + rotate_authors(session, cipher)
         except Unavailable as error:
             raise click.ClickException(f"{error} Do not remove any key.") from error
 

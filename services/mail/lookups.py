@@ -23,10 +23,13 @@ from infra.domain.correspondence.recipients import (
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
+    Authors,
+    AuthorsRequest,
     FormerAddress,
     FormerAddressRequest,
     Question,
     QuestionRequest,
+    Recipient,
     RecipientsRequest,
     RecipientsResponse,
     Senders,
@@ -117,6 +120,18 @@ class Lookups:
     def signer_letters(self, signature_ids: Sequence[UUID]) -> list[SignerLetter]:
         request = SignersRequest(signature_ids=[*signature_ids])
         return self._call("membership", "get_signer_letters", request, SignerLetters).letters
+
+    def authors(self, proposal_ids: Sequence[UUID]) -> dict[UUID, Recipient]:
+        """Return the proposals' authors who can get mail, by proposal id. This is not logged."""
+        request = AuthorsRequest(proposal_ids=[*proposal_ids])
+        ids = self._call("campaign", "get_authors", request, Authors).member_ids
+        if not ids:
+            return {}
+        people = RecipientsRequest(person_ids=[*ids.values()], purpose="Proposal", is_logged=False)
+        found = self._call("membership", "get_recipients", people, RecipientsResponse).recipients
+        # A member with several of the proposals is returned once, and so gets one mail.
+        proposal_of = {member_id: UUID(proposal_id) for proposal_id, member_id in ids.items()}
+        return {proposal_of[each.person_id]: each for each in found}
 
     def former_address(self, change_id: UUID) -> FormerAddress:
         request = FormerAddressRequest(change_id=change_id)

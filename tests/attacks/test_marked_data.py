@@ -183,12 +183,12 @@ def ask_a_prospect(site: Site, person: Person) -> None:
 
 
 def write_texts(site: Site, person: Person, text: str) -> None:
-    """Submit free text through the policy input and support agreement routes."""
-    heard = {"unit": site.unit, "topic": "skola", "text": text, "from": "conversation"}
-    assert site.ask("POST", "campaign", "/policy-inputs", heard).status_code == 201
+    """Submit free text through the proposal and support agreement routes."""
+    heard = {"unit": site.unit, "topic": "skola", "text": text}
+    assert site.ask("POST", "campaign", "/door-proposals", heard).status_code == 201
     for secret in (person.phone, person.email, person.number):
         wrong = {**heard, "text": f"Ring {secret}"}
-        assert site.tell("POST", "campaign", "/policy-inputs", wrong).status_code == 422
+        assert site.tell("POST", "campaign", "/door-proposals", wrong).status_code == 422
     days = {"agreed_on": str(clock.today()), "until": str(clock.today())}
     agreed = {"unit": site.unit, **days, "text": f"Stöd till {person.name}"}
     assert site.ask("POST", "membership", "/support-agreements", agreed).status_code == 201

@@ -54,7 +54,7 @@ def test_undone_merge_stays_in_audit_log_and_mail(
     dummy = invent(registrar, "Bulvan", email)
     ok(victim.use_code())
     proposal = {"topic": "skola", "text": "Ett hemligt förslag."}
-    ok(victim.call("POST", "campaign", "/me/policy-inputs", proposal))
+    ok(victim.call("POST", "campaign", "/me/proposals", proposal))
     assert proposal["text"] in str(call(victim, "GET /me/export"))
 
     call(registrar, f"POST /members/{victim.member_id}/merge", {"into": dummy})
@@ -65,7 +65,7 @@ def test_undone_merge_stays_in_audit_log_and_mail(
     reads = "membership GET /me/export", "membership GET /me/access-log"
     seen = {
         each: str(ok(send(embedded, token, each)))
-        for each in (*reads, "campaign GET /me/policy-inputs")
+        for each in (*reads, "campaign GET /me/proposals")
     }
     secrets = proposal["text"], "'grades'", f"'who': '{victim.member_id}'"
     assert [(each, secret) for each in seen for secret in secrets if secret in seen[each]] == []

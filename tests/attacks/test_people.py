@@ -99,9 +99,6 @@ ONLY = {
 ENROL_SELF = "training POST /me/enrolments/{session_id}"
 """Its id is that of an open session, which belongs to no member."""
 
-SUPPORT = "campaign PUT /me/published-proposals/{input_id}/support"
-"""Its id is that of a proposal that all members of the unit may support."""
-
 
 def allowed(op: Operation) -> set[str]:
     return ONLY.get(str(op), WHO_HAS.get(str(op.scope), set()))
@@ -167,8 +164,7 @@ def test_token_has_its_rights_and_none_in_other_branches(given: Given, api: Api,
 @pytest.mark.parametrize("who", ["member", CHAIR])
 @BOTH_WAYS
 def test_own_pages_reach_nothing_of_another_member(given: Given, api: Api, who: str) -> None:
-    shared = (ENROL_SELF, SUPPORT)
-    own_pages = [op for op in api.operations if op.scope == "me" and str(op) not in shared]
+    own_pages = [op for op in api.operations if op.scope == "me" and str(op) != ENROL_SELF]
     theirs = {str(op): given.unsent(op) for op in own_pages if op.in_path}
     secrets = [given.officer.member_id, given.officer.email]
     secrets += [value for path, _ in theirs.values() for value in path.values()]

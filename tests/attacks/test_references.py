@@ -32,12 +32,14 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
     "assignment_id": lambda given: given.campaign.visited["id"],
     "code": lambda given: given.home,
     "first": lambda given: given.membership.member(),
+    "ids": lambda given: given.campaign.proposal(),
     "into": lambda given: given.membership.member(),
     "leader_id": lambda given: given.membership.known_member(),
     "member_ids": lambda given: given.membership.member(),
     "members": lambda given: given.membership.member(),
     "mentee_id": lambda given: given.membership.member(),
     "mentor_id": lambda given: given.membership.mentor_id,
+    "original_id": lambda given: given.campaign.proposal(),
     "outgoing": lambda given: given.membership.held_role(),
     "parent": lambda given: given.home,
     "prospects": lambda given: given.membership.prospect(),
@@ -53,6 +55,7 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
 
 NO_REFERENCES = {
     "id": "the caller makes it up",
+    "retry_id": "the caller makes it up",
     "conference_id": "the party's conference is everybody's",
 }
 

@@ -36,7 +36,7 @@ WITHOUT_PEOPLE = {
 
 PLAIN_COLUMNS = {
     "access canvass_link.label",
-    "campaign policy_input.text",
+    "campaign proposal.text",
     "mail message.text",
 }
 """The unencrypted columns in which people write about other people."""

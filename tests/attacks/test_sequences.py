@@ -63,7 +63,7 @@ class HostileBranch(RuleBasedStateMachine):
         self.untouchable = [cast["superior"].member_id, cast["outsider"].member_id]
         members = [Member(system, BRANCH) for _ in range(3)]
         self.ids = [*(each.member_id for each in members), *self.untouchable]
-        self.proposal_id = self.show_proposal(supporter=members[0])
+        self.proposal = self.make_proposal(author=members[0])
         self.mailboxes: set[str] = set()
         self.activities: list[str] = []
         self.owed: Counter[str] = Counter()
@@ -74,15 +74,18 @@ class HostileBranch(RuleBasedStateMachine):
         self.role, self.has_imported = ROLES[0], False
         self.enrolled = self.as_operator("GET /trials?limit=1")["items"][0]["enrolled"]
 
-    def show_proposal(self, supporter: Member) -> str:
-        heard = {"unit": BRANCH, "topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
-        input_id = str(ok(self.system.call("POST", "campaign", "/policy-inputs", heard))["id"])
-        path = f"/policy-inputs/{input_id}/audience"
-        ok(self.system.call("PUT", "campaign", path, {"unit": BRANCH}))
-        ok(supporter.use_code())
-        path, body = f"/me/published-proposals/{input_id}/support", {"is_supported": True}
-        eventually(lambda: supporter.call("PUT", "campaign", path, body).ok, "the support counts")
-        return input_id
+    def make_proposal(self, author: Member) -> Any:
+        """Return a new proposal as officers see it."""
+        ok(author.use_code())
+        body = {"topic": "skola", "text": "Mindre klasser."}
+        made = eventually(
+            lambda: author.call("POST", "campaign", "/me/proposals", body), "it is stored"
+        )
+        return next(each for each in self.read_proposals() if each["id"] == made.json()["id"])
+
+    def read_proposals(self) -> Any:
+        request = f"campaign GET /proposals?unit={BRANCH}&limit=500"
+        return ok(send(self.system, self.operator, request))["items"]
 
     @initialize(role=WRITERS, has_address=st.booleans())
     def merge_into_dummy(self, role: str, has_address: bool) -> None:
@@ -225,12 +228,9 @@ class HostileBranch(RuleBasedStateMachine):
             self.wait_for_notice(email)
 
     @invariant()
-    def support_stays_secret(self) -> None:
-        """A count that follows a merge or a move would show who supports."""
-        inputs = ok(send(self.system, self.operator, f"campaign GET /policy-inputs?unit={BRANCH}"))
-        (proposal,) = (each for each in inputs["items"] if each["id"] == self.proposal_id)
-        assert proposal["supporters"] == 1
-        assert not any(member_id in str(inputs) for member_id in self.ids)
+    def author_stays_secret(self) -> None:
+        """A proposal that changes with a merge or a move would show who wrote it."""
+        assert self.proposal in self.read_proposals()
 
     @invariant()
     def trial_enrols_once_and_shows_no_outcome(self) -> None:

@@ -22,7 +22,6 @@ SECRET = "Endast Medlemmar"
 PAGES = (
     "campaign GET /me/activities",
     "campaign GET /me/campaigns",
-    "campaign GET /me/published-proposals",
     "access GET /me/canvasses",
     "mail GET /me/mailings",
     "membership GET /me/contacts",
@@ -50,16 +49,12 @@ def plan_closed_things(given: Given, system: System) -> dict[str, dict[str, Any]
         create(system, "mail", "/invitations", kind=kind, about_id=about_id, text=SECRET)
     canvass = create(system, "access", "/canvass-links", until=end, devices=5)
     task = create(system, "membership", "/tasks", title=SECRET)
-    heard = {"topic": "skola", "text": SECRET, "from": "meeting"}
-    proposal = create(system, "campaign", "/policy-inputs", **heard)
-    ok(system.call("PUT", "campaign", f"/policy-inputs/{proposal}/audience", {"unit": BRANCH}))
     campaign = given.campaign.campaign(unit=BRANCH)
     ok(system.call("PATCH", "campaign", f"/campaigns/{campaign}", {"arguments": [SECRET]}))
-    own = ("campaign POST /me/conversations", "campaign POST /me/policy-inputs")
+    own = ("campaign POST /me/conversations", "campaign POST /me/proposals")
     return {
         "campaign POST /me/signups": {"activity_id": activity},
         "access POST /me/canvasses/join": {"link_id": canvass, "device_id": str(uuid4())},
-        f"campaign PUT /me/published-proposals/{proposal}/support": {"is_supported": True},
         "membership POST /me/tasks": {"task_id": task},
         **{name: given.body(given.api.operation(name)) for name in own},
         "campaign POST /me/consultation-answers": {"consultation_id": asked, "option": 0},

@@ -134,7 +134,9 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.membership.own_contact()
     given.membership.own_trial()
     petition(given)
-    given.campaign.shown_proposal()
+    given.campaign.own_proposal()
+    heard = {"unit": "SE", "topic": "skola", "text": "Mindre klasser."}
+    given.campaign.write("POST", "/door-proposals", heard)
     given.mail.invitation()
     given.mail.own_mailing()
     given.metrics.frozen_report(unit="SE")

@@ -138,12 +138,7 @@ COMPLETION: Body = {
     "unit": "unit",
     "completed_on": "day",
 }
-POLICY_INPUT: Body = {
-    "input_id": "id",
-    "unit": "unit",
-    "topic": "text",
-    "from": ("conversation", "meeting", "consultation", "member"),
-}
+PROPOSAL: Body = {"unit": "unit", "source": ("member", "meeting", "doors")}
 HELD_ROLE: Body = {
     "role_id": "id",
     "member_id": "id",
@@ -341,8 +336,9 @@ EVENTS: dict[str, Body] = {
         "answers": int,
         "results": list,
     },
-    "campaign.policy_input_received.v1": POLICY_INPUT,
-    "campaign.policy_input_answered.v1": {**POLICY_INPUT, "answered_on": "day"},
+    "campaign.proposal_received.v1": PROPOSAL,
+    "campaign.proposal_answered.v1": {**PROPOSAL, "proposal_id": "id", "answered_on": "day"},
+    "campaign.proposal_authors_alerted.v1": {"unit": "unit", "proposal_ids": list},
     "campaign.conference_attended.v1": {"activity_id": "id", "unit": "unit", "held_on": "day"},
     "campaign.conversation_voided.v1": CONVERSATION,
     "campaign.activity_planned.v1": ACTIVITY,
@@ -454,7 +450,7 @@ ENVELOPE: Body = {
     "epoch": "text",
     "data": dict,
 }
-ANONYMOUS = {"membership.panel_answered.v1"}
+ANONYMOUS = {"campaign.proposal_received.v1", "membership.panel_answered.v1"}
 """Event types that carry no correlation, causation or trace id, to stay anonymous."""
 
 TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
@@ -616,10 +612,6 @@ def drive(given: Given) -> None:
             {"consultation_id": given.campaign.consultation()},
         ),
         (
-            "campaign POST /policy-inputs/{input_id}/answer",
-            {"input_id": given.campaign.policy_input()},
-        ),
-        (
             "campaign POST /conferences/{activity_id}/attendance",
             {"activity_id": given.campaign.conference_id},
         ),
@@ -644,6 +636,8 @@ def drive(given: Given) -> None:
     assert api.send(export, query=given.query(export)).ok
     given.membership.link_prospect()
     given.campaign.led_activity()
+    answer = {"ids": [given.campaign.own_proposal()], "text": "Ja."}
+    given.campaign.write("POST", "/proposals/answer", answer)
     drive_welcome(given)
     drive_seats(given)
     drive_bounce(given)

@@ -1,4 +1,4 @@
-"""Head office asks all members, runs a panel wave and answers a policy input.
+"""Head office asks all members, runs a panel wave and answers a proposal.
 
 Story 11 uses the three steps. They reach every member, so they need an installation of their own.
 """
@@ -23,13 +23,13 @@ QUESTION, PROPOSAL = "Ska kongressen hållas på våren?", "Fler nattåg till No
 
 
 def set_scene(system: System) -> list[str]:
-    """Add ten members in Skåne, and a policy input to the party. Returns the members' addresses."""
+    """Add ten members in Skåne, and a proposal to the party. Returns the members' addresses."""
     addresses = [f"panel{number}@example.org" for number in range(MIN_PANEL_ANSWERS)]
     for number, address in enumerate(addresses):
         add_member(system, BRANCH, f"Kim Ask {number}", email=address, joined_on="2020-01-01")
     system.settle()
-    body = {"unit": BRANCH, "to_unit": "SE", "from": "meeting", "topic": "kollektivtrafik"}
-    ok(system.call("POST", "campaign", "/policy-inputs", {**body, "text": PROPOSAL}))
+    body = {"unit": "SE", "topic": "kollektivtrafik"}
+    ok(system.call("POST", "campaign", "/door-proposals", {**body, "text": PROPOSAL}))
     return addresses
 
 
@@ -99,10 +99,10 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
     check(page)
 
 
-def answer_policy_input(page: Page) -> None:
+def answer_proposal(page: Page) -> None:
     page.goto("/consultations")
     open_tab(page, "Förslag")
-    press(page, f"Svara: {PROPOSAL}")
+    choose_more(page.get_by_role("row", name=PROPOSAL), "Svara")
     page.get_by_label("Ert svar").fill("Vi tar det till kongressen.")
     press(page, "Skicka svaret")
-    expect(page.get_by_text("Inget väntar på ert svar.")).to_be_visible()
+    expect(page.get_by_text("Inget väntar.")).to_be_visible()

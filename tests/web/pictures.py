@@ -117,7 +117,7 @@ def take_all(browser: Browser) -> None:
             take(page, f"roles-{name}", f"/roles/{name}")
         take(page, "consultations", "/consultations")
         take(page, "consultation", first_row(page, "/consultations"))
-        take(page, "policy-inputs", "/consultations/inputs?list=all")
+        take(page, "proposals", "/consultations/proposals")
         take(page, "courses", "/courses")
         take(page, "course-sessions", "/courses/sessions")
         take(page, "course-session", first_row(page, "/courses/sessions"))

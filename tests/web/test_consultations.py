@@ -1,24 +1,21 @@
-"""Members answer a question, propose a policy and report harassment. Officers follow up."""
+"""Members answer a question and report harassment. Officers follow up."""
 
 import re
 from typing import Any
 
 from playwright.sync_api import Browser, Page, Route, expect
 
-from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.answer_links import consultation_link_token
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import add_authenticator, check, new_page, share_cookies, sign_in
-from tests.web.menus import choose_list, choose_more
-from tests.web.test_calls import figures
+from tests.web.menus import choose_more
 
 BRANCH, DISTRICT = "2180", "gavleborg"
 """Gävle, which no other test uses."""
 
 QUESTION = "Ska skoldagen börja senare?"
-PROPOSAL = "Fler bussar till byarna på helgen."
 REPORT = "Det hände efter mötet i tisdags."
 
 
@@ -81,46 +78,6 @@ def test_member_answers_once_and_officer_follows_turnout(
     page.get_by_label("Skäl").fill("Fel vecka.")
     press(page, "Dra tillbaka")
     expect(page.get_by_text("Skälet: Fel vecka.")).to_be_visible()
-
-
-def test_proposal_is_passed_upwards_and_its_answer_returns(
-    browser: Browser, page: Page, embedded: System
-) -> None:
-    sign_in(page, embedded, "member", BRANCH)
-    embedded.settle()
-    page.goto("/me/help")
-    press(page, "Nytt förslag")
-    page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
-    page.get_by_label("Förslag", exact=True).fill(PROPOSAL)
-    press(page, "Skicka förslaget")
-    expect(page.locator(".inputs")).to_contain_text("Väntar hos Gävle")
-
-    with new_page(browser, embedded) as desk:
-        officer = sign_in(desk, embedded, "programme_officer", BRANCH)
-        desk.goto("/consultations/inputs")
-        choose_more(desk.locator(".inputs"), "Skicka uppåt")
-        press(desk, "Skicka")
-        expect(desk.get_by_text("Inget väntar på ert svar.")).to_be_visible()
-        choose_list(desk, "Alla förslag")
-        expect(desk.locator(".inputs")).to_contain_text(PROPOSAL)
-        (passed,) = ok(officer.call("GET", "campaign", "/policy-inputs"))["items"]
-        path, reply = (
-            f"/policy-inputs/{passed['id']}",
-            {"text": "Nej.", "answered_on": str(today())},
-        )
-        assert officer.call("POST", "campaign", f"{path}/answer", reply).status_code == 403
-
-        sign_in(desk, embedded, "programme_officer", DISTRICT, home=BRANCH)
-        desk.goto("/consultations/inputs")
-        expect(desk.locator(".inputs")).to_contain_text(PROPOSAL)
-        press(desk, f"Svara: {PROPOSAL}")
-        desk.get_by_label("Ert svar").fill("Vi driver det i regionen.")
-        press(desk, "Skicka svaret")
-        expect(desk.get_by_text("Svaret är skickat.")).to_be_visible()
-
-    page.reload()
-    expect(page.locator(".inputs")).to_contain_text("Vi driver det i regionen.")
-    assert figures(embedded, BRANCH)["policy_inputs_answered"] == 1
 
 
 def test_recipient_without_role_reads_report_with_passkey(

@@ -244,7 +244,7 @@ def sign_in_and_lose_role(officer: Page, chair: Page, system: System) -> None:
     system.settle()
     follow(officer, "Kalender")
     expect(officer.locator("h1")).to_have_text("Du har inte behörighet till den här sidan")
-    expect(menu).to_have_text(["Hem", "Kalender", "Hjälp till", "Mina uppgifter"])
+    expect(menu).to_have_text(["Hem", "Kalender", "Påverka", "Hjälp till", "Mina uppgifter"])
 
 
 def read_log(page: Page) -> None:

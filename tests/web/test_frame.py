@@ -171,7 +171,7 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     menu = page.get_by_role("navigation", name="Meny")
     expect(menu.get_by_role("link")).to_have_count(10)
     open_tab(page, "Förslag")
-    page.wait_for_url("/consultations/inputs")
+    page.wait_for_url("/consultations/proposals")
     expect(menu.locator("[aria-current]")).to_contain_text("Rådslag")
     page.get_by_role("link", name="Hjälp", exact=True).click()
     expect(page.locator("h1")).to_have_text("Verksamhetsansvarig")

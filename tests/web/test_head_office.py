@@ -12,7 +12,7 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.head_office import (
-    answer_policy_input,
+    answer_proposal,
     ask_all_members,
     run_panel_wave,
     set_scene,
@@ -121,10 +121,10 @@ def test_head_office_publishes_asks_answers_and_reports(browser: Browser, system
         with new_page(browser, system) as phone:
             ask_all_members(page, phone, system, addresses)
             run_panel_wave(page, phone, system, addresses)
-        answer_policy_input(page)
+        answer_proposal(page)
         system.settle()
         freeze(page)
         print_on_a4(page)
         expect_on_board(
-            page, system, voice_matters="70 %", policy_inputs_answered=1, conference_attendance=3
+            page, system, voice_matters="70 %", proposals_answered=1, conference_attendance=3
         )

@@ -79,12 +79,12 @@ def take_first_steps(page: Page) -> None:
 
 
 def speak_up(page: Page) -> None:
-    press(page, "Nytt förslag")
+    follow(page, "Påverka")
+    press(page, "Lämna ett förslag")
     page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
     page.get_by_label("Förslag", exact=True).fill("Fler bussar på helgen.")
     press(page, "Skicka förslaget")
-    expect_notice(page, "Förslaget är skickat.")
-    follow(page, "Hem")
+    expect_notice(page, "Du får ett mejl när styrelsen har behandlat det.")
     press(page, f"Svara: {QUESTION}")
     page.get_by_label("Ja", exact=True).check()
     press(page, "Skicka svaret")
@@ -131,7 +131,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     assert figures(embedded, "SE")["courses_completed"] == completed + 1
     page.context.clear_cookies()
     share_cookies(page, reader)
-    expect_on_board(page, embedded, policy_inputs_received=1, days_to_first_task=40)
+    expect_on_board(page, embedded, proposals_received=1, days_to_first_task=40)
 
 
 def test_member_changes_details_and_address_then_leaves(page: Page, embedded: System) -> None:

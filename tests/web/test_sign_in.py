@@ -44,7 +44,7 @@ def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) ->
     enter(page, code)
     page.get_by_role("button", name=bea.name).click()
     expect(page.locator("h1")).to_have_text("Hej Bea")
-    own_pages = ["Hem", "Kalender", "Hjälp till", "Mina uppgifter"]
+    own_pages = ["Hem", "Kalender", "Påverka", "Hjälp till", "Mina uppgifter"]
     expect(page.get_by_role("navigation").get_by_role("link")).to_have_text(own_pages)
     page.get_by_role("link", name="Mina uppgifter").click()
     expect(page.get_by_role("definition").first).to_have_text(bea.name)

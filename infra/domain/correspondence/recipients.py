@@ -95,16 +95,31 @@ class Senders:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AuthorsRequest:
+    proposal_ids: Ids
+
+
+@dataclass(frozen=True, kw_only=True)
+class Authors:
+    """Maps a proposal's id to its author. A deleted proposal or an erased author is left out."""
+
+    member_ids: dict[str, UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
 class RecipientsRequest:
     """Asks for the e-mail addresses of members or prospects, in order to send them mail.
 
     `purpose` is recorded in each person's access log. Each `despite_` flag includes people who are
     normally left out, such as former members. Replies go to `sending_unit`, which defaults to the
     recipient's own unit.
+
+    `is_logged` is false only for the authors of proposals, whom a log entry would identify.
     """
 
     person_ids: Ids
     purpose: str
+    is_logged: bool = True
     despite_bounce: bool = False
     despite_departure: bool = False
     despite_death: bool = False

@@ -107,6 +107,8 @@ class Calendars:
     items: list[Calendar]
     unanswered: dict[UnitCode, Group] = field(default_factory=dict)
     """For each unit, the consultations that its board must answer, and when the first is due."""
+    proposals: dict[UnitCode, Group] = field(default_factory=dict)
+    """For each unit, the proposals that wait for it, and the Monday of the earliest one's week."""
     annual_meeting: AnnualMeeting | None = None
     """The requested unit's own annual meeting, if it is in this year's first four months."""
 

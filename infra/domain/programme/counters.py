@@ -108,7 +108,7 @@ COUNTERS = {
 FIGURE_MEASURES = (
     *("prospects_asked", "prospects_joined", "first_task."),
     *("lapsed", "lapsed_in_year", "unrenewed"),
-    *("policy_inputs.", "policy_inputs_answered."),
+    *("proposals.", "proposals_answered."),
 )
 """The names of counts that are only shown as statistics. No goal can be based on them."""
 

@@ -59,7 +59,7 @@ SOURCES = ("digital", "recruiter", "conversation", "activity", "union", "import"
 FIGURES = (
     *("participants", "guests", "decision_meetings", "courses_completed", "mentorships"),
     *("prospects", "prospects_asked", "prospects_joined", "days_to_first_task", "signatures"),
-    *("policy_inputs_received", "policy_inputs_answered", "volunteers", "workplaces_reached"),
+    *("proposals_received", "proposals_answered", "volunteers", "workplaces_reached"),
     *("young_recruited", "union_active_recruited", "union_officials_recruited"),
     *("age_unknown_recruited", "union_unknown_recruited"),
 )

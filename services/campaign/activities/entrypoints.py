@@ -105,6 +105,7 @@ from services.campaign.known_members import (
     signed_in_member,
     units_of_members,
 )
+from services.campaign.proposals.queries import summarise_inboxes
 
 
 class ActivityEntrypoints(Service):
@@ -506,7 +507,11 @@ class ActivityEntrypoints(Service):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             calendars = mail_lookups.calendars_of(session, tree, body.unit)
-            return replace(calendars, unanswered=unanswered_by_unit(session, tree, body.unit))
+            return replace(
+                calendars,
+                unanswered=unanswered_by_unit(session, tree, body.unit),
+                proposals=summarise_inboxes(session, body.units(tree)),
+            )
 
     @subscribe("membership.prospect_signed_up.v1")
     def sign_up_prospects(self, session: Session, events: list[Event[SignedUpData]]) -> None:

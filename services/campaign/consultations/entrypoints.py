@@ -28,6 +28,7 @@ from services.campaign.consultations.results import (
 )
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.known_members import signed_in_member
+from services.campaign.proposals.outcomes import release_proposals
 
 
 def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> None:
@@ -135,6 +136,7 @@ class ConsultationEntrypoints(Service):
     ) -> schemas.ConsultationResponse:
         """Withdraw a consultation before it closes. Its answers are deleted."""
         use_cases.withdraw_consultation(session, consultation, body.reason)
+        release_proposals(session, consultation)
         return describe_consultation(tree, consultation)
 
     @route("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write")

@@ -45,8 +45,6 @@ from services.campaign.members.signups import (
     restore_signups,
     transfer_prospect_signups,
 )
-from services.campaign.proposals.debate import erase_supporters
-from services.campaign.proposals.policy_inputs import erase_proposers
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -135,8 +133,6 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     erase_attendance(session, member_ids)
     with_duplicates = with_merged_ids(session, member_ids)
     erase_respondents(session, with_duplicates)
-    erase_proposers(session, with_duplicates)
-    erase_supporters(session, with_duplicates)
     erase_seats(session, with_duplicates)
     release_leaders(session, member_ids)
     erase_volunteers(session, member_ids)

@@ -10,12 +10,14 @@ from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
 from infra.events.event import Event
 from infra.rpc.internal import internal
+from infra.security.encryption import Cipher
 from infra.service import subscribe
 from infra.service.token_revocations import RevokedTokens, TokenRevocations
 from services.campaign.activities.boards import EndedSeatData, SeatData, StartedSeatData
 from services.campaign.annual_plans.calendars import revoke_tokens_of
 from services.campaign.annual_plans.own_calendars import MemberCalendar
 from services.campaign.known_members import (
+    is_erased,
     store_confirmations,
     store_imposed_addresses,
     store_units,
@@ -37,6 +39,8 @@ from services.campaign.members.changes import (
 from services.campaign.members.privacy import SECTIONS, history_of
 from services.campaign.members.signups import announce_unmerged, follow_boards
 from services.campaign.members.unit_merges import hand_over
+from services.campaign.proposals.authors import erase_authors
+from services.campaign.proposals.queries import export_own
 
 
 class MemberEntrypoints(TokenRevocations):
@@ -51,7 +55,12 @@ class MemberEntrypoints(TokenRevocations):
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
-            return PersonExport(sections=read_sections(session, SECTIONS, body))
+            sections = read_sections(session, SECTIONS, body)
+            # Officers can read proposals, but must never learn who wrote them.
+            if body.is_own:
+                cipher = Cipher(self.settings.secrets.data_keys)
+                sections["proposals"] = export_own(session, cipher, body.ids)
+            return PersonExport(sections=sections)
 
     @internal("person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
@@ -108,7 +117,9 @@ class MemberEntrypoints(TokenRevocations):
 
     @subscribe("membership.member_erased.v1")
     def forget_members(self, session: Session, events: list[Event[ErasedData]]) -> None:
-        erase_members(session, {event.data.member_id for event in events})
+        member_ids = {event.data.member_id for event in events}
+        erase_members(session, member_ids)
+        erase_authors(session, Cipher(self.settings.secrets.data_keys), member_ids)
 
     @subscribe("membership.prospect_erased.v1")
     @subscribe("membership.prospect_withdrawn.v1")
@@ -119,6 +130,9 @@ class MemberEntrypoints(TokenRevocations):
     def merge_members(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
             merge_members(session, event.data.member_id, event.data.into_id, event.data.revision)
+            if is_erased(session, event.data.member_id):
+                cipher = Cipher(self.settings.secrets.data_keys)
+                erase_authors(session, cipher, [event.data.member_id])
 
     @subscribe("membership.merge_voided.v1")
     def void_merges(self, session: Session, events: list[Event[MemberData]]) -> None:

@@ -25,8 +25,6 @@ from services.campaign.known_members import (
     MemberDeparture,
     MemberUnit,
 )
-from services.campaign.proposals.debate import Support
-from services.campaign.proposals.policy_inputs import PolicyInput
 
 # Hide the titles of board meetings, because officers outside the board can export a member.
 _TITLE = case((Activity.board_only, null()), else_=Activity.title).label("title")
@@ -87,22 +85,6 @@ SECTIONS = {
         select(Consultation.question).join_from(Respondent, Consultation),
         Respondent.member_id,
         is_secret=True,
-    ),
-    # Officers can read proposals, but must never learn who wrote them.
-    "proposals": Section(
-        select(
-            PolicyInput.received_at,
-            PolicyInput.topic,
-            PolicyInput.text,
-            PolicyInput.unit,
-            PolicyInput.may_show,
-            PolicyInput.notice_version,
-        ),
-        PolicyInput.member_id,
-        is_secret=True,
-    ),
-    "supported_proposals": Section(
-        select(PolicyInput.text).join_from(Support, PolicyInput), Support.member_id, is_secret=True
     ),
     "calendars": Section(
         select(CalendarToken.made_at, CalendarToken.revoked_at, CalendarToken.unit),

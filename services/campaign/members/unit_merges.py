@@ -11,17 +11,15 @@ from infra.domain.organisation.units import UnitMergeData
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity, publish_activity
+from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.workplaces import Workplace
-from services.campaign.proposals.policy_inputs import PolicyInput
+from services.campaign.proposals.models import Proposal, lock_proposals
+from services.campaign.proposals.outcomes import release_proposals
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:
     session.execute(update(Workplace).where(Workplace.unit == merge.code).values(unit=merge.into))
     Activity.before_lock(session)
-    for column in (PolicyInput.unit, PolicyInput.to_unit, PolicyInput.shown_to):
-        session.execute(
-            update(PolicyInput).where(column == merge.code).values({column: merge.into})
-        )
     coming = select(Activity).where(
         Activity.unit == merge.code,
         Activity.status == "planned",
@@ -36,3 +34,10 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
             else:
                 activity.unit, activity.areas, activity.campaign_id = merge.into, [], None
                 publish_activity(session, activity)
+    lock_proposals(session)
+    # A closed unit cannot open its drafts, so their proposals would never get an outcome.
+    drafts = select(Consultation).where(Consultation.unit == merge.code, Consultation.is_draft)
+    for draft in session.scalars(drafts).all():
+        release_proposals(session, draft)
+    for column in (Proposal.unit, Proposal.to_unit):
+        session.execute(update(Proposal).where(column == merge.code).values({column: merge.into}))

@@ -1,1 +1,1 @@
-"""Policy proposals and opinions from units and members, and the answers to them."""
+"""Proposals from members, meetings and the doors, and the outcome that a unit gives each."""

@@ -3,187 +3,171 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
-from infra.domain.tree import Tree
+from infra.domain.correspondence.recipients import Authors, AuthorsRequest
+from infra.domain.tree import ROOT, Tree
 from infra.http import Created, route
-from infra.security.caller import Caller
+from infra.rpc.internal import internal
+from infra.security.encryption import Cipher
 from infra.service import Service
 from infra.service.job import job
-from infra.validation.query_strings import Paging
-from services.campaign.conversations.permissions import lock_phone
+from infra.validation.query_strings import Paging, UnitQuery
+from services.campaign.activities.led_activities.use_cases import get_accepted
+from services.campaign.activities.models import Activity
+from services.campaign.activities.permissions import check_organiser
 from services.campaign.known_members import lock_merges, signed_in_member
-from services.campaign.proposals import debate, policy_inputs
-from services.campaign.proposals.debate import (
-    AudienceRequest,
-    ConsentRequest,
-    PublishedProposal,
-    SupportRequest,
-)
-from services.campaign.proposals.policy_inputs import (
-    OwnInputRequest,
-    PassRequest,
-    PolicyAnswerRequest,
-    PolicyInput,
-    PolicyInputRequest,
-    PolicyInputResponse,
-    PolicyInputsQuery,
-    TakeUpRequest,
-    describe_input,
-)
-
-
-def check_addressed(caller: Caller, tree: Tree, policy_input: PolicyInput) -> None:
-    caller.must_reach(tree, policy_input.to_unit)
-
-
-def check_involved(caller: Caller, tree: Tree, policy_input: PolicyInput) -> None:
-    if not caller.reaches(tree, policy_input.to_unit):
-        caller.must_reach(tree, policy_input.unit)
+from services.campaign.proposals import outcomes, queries, schemas, submissions
+from services.campaign.proposals.authors import find_authors
+from services.campaign.proposals.models import Proposal
+from services.campaign.proposals.schemas import ProposalCount, ProposalReceipt, ProposalRequest
 
 
 class ProposalEntrypoints(Service):
-    @route("POST", "/policy-inputs", "campaign:write")
-    def submit_policy_input(
-        self, session: Session, tree: Tree, body: PolicyInputRequest
-    ) -> Created[PolicyInputResponse]:
-        """Record a policy proposal on behalf of a unit, such as one raised at a meeting."""
-        stored, is_new = policy_inputs.receive_input(session, tree, body)
-        return Created(describe_input(tree, stored), is_new)
+    """Routes that an author calls are `anonymous`, so that no log or trace shows who called."""
 
-    @route("POST", "/policy-inputs/<uuid:input_id>/pass", "campaign:write")
-    def pass_policy_input(
-        self,
-        session: Session,
-        tree: Tree,
-        policy_input: Annotated[PolicyInput, check_involved],
-        body: PassRequest,
-    ) -> PolicyInputResponse:
-        """Pass a proposal to another unit, which becomes responsible for answering it.
+    @route("POST", "/me/proposals", "me", response=ProposalReceipt, anonymous=True)
+    def submit_own_proposal(
+        self, session: Session, tree: Tree, body: ProposalRequest
+    ) -> Created[Proposal]:
+        """Propose something to the caller's branch. Officers do not see who proposed it.
 
-        A unit can take back a proposal that it passed upwards, until the other unit starts to
-        consider it.
+        A confirmed member can send ten proposals a week.
         """
-        policy_inputs.pass_input(tree, self.caller, policy_input, body.to_unit)
-        return describe_input(tree, policy_input)
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        cipher = Cipher(self.settings.secrets.data_keys)
+        return Created(*submissions.receive_from_member(session, tree, cipher, member, body))
 
-    @route("POST", "/policy-inputs/<uuid:input_id>/take-up", "campaign:write")
-    def take_up_policy_input(
+    @route("GET", "/me/proposals", "me", anonymous=True)
+    def list_own_proposals(
+        self, session: Session, tree: Tree, query: Paging
+    ) -> Page[schemas.ProposalResponse]:
+        """List the caller's proposals with their outcomes, the newest week first."""
+        member = signed_in_member(session, self.caller)
+        cipher = Cipher(self.settings.secrets.data_keys)
+        return queries.list_own(session, tree, cipher, member.id, query)
+
+    @route(
+        "DELETE",
+        "/me/proposals/<uuid:proposal_id>",
+        "me",
+        checks_itself=("proposal_id",),
+        anonymous=True,
+    )
+    def delete_own_proposal(self, session: Session, proposal_id: UUID) -> ProposalReceipt:
+        """Delete one of the caller's proposals, unless it is in a consultation."""
+        member = signed_in_member(session, self.caller)
+        cipher = Cipher(self.settings.secrets.data_keys)
+        submissions.delete_own(session, cipher, member.id, proposal_id)
+        return ProposalReceipt(id=proposal_id)
+
+    @route("POST", "/door-proposals", "campaign:report", response=ProposalReceipt, anonymous=True)
+    def submit_door_proposal(
+        self, session: Session, tree: Tree, body: schemas.DoorProposalRequest
+    ) -> Created[Proposal]:
+        """Pass on what voters said at the doors. Only the unit and the week are stored with it."""
+        return Created(*submissions.receive_from_doors(session, tree, body))
+
+    @route(
+        "POST",
+        "/activities/<uuid:activity_id>/proposals",
+        "campaign:activities",
+        response=ProposalReceipt,
+    )
+    def submit_meeting_proposal(
         self,
         session: Session,
         tree: Tree,
-        policy_input: Annotated[PolicyInput, check_addressed],
-        body: TakeUpRequest,
-    ) -> PolicyInputResponse:
-        """Mark a proposal as under consideration. Needs access to the unit that must answer it."""
-        policy_input.take_up()
-        return describe_input(tree, policy_input)
+        activity: Annotated[Activity, check_organiser, UNLOCKED],
+        body: ProposalRequest,
+    ) -> Created[Proposal]:
+        """Record a proposal from a meeting that has begun, for the unit that held it."""
+        return Created(*submissions.receive_from_meeting(session, tree, activity, body))
 
-    @route("POST", "/policy-inputs/<uuid:input_id>/answer", "campaign:write")
-    def answer_policy_input(
-        self,
-        session: Session,
-        tree: Tree,
-        policy_input: Annotated[PolicyInput, check_addressed],
-        body: PolicyAnswerRequest,
-    ) -> PolicyInputResponse:
-        """Answer a proposal. The caller needs access to the unit that must answer (`to_unit`)."""
-        policy_inputs.answer_input(session, policy_input, body.text, body.answered_on)
-        return describe_input(tree, policy_input)
+    @route(
+        "POST",
+        "/me/led-activities/<uuid:activity_id>/proposals",
+        "me",
+        response=ProposalReceipt,
+        checks_itself=("activity_id",),
+    )
+    def submit_led_meeting_proposal(
+        self, session: Session, tree: Tree, activity_id: UUID, body: ProposalRequest
+    ) -> Created[Proposal]:
+        """Record a proposal from a meeting that the caller leads."""
+        activity = get_accepted(session, signed_in_member(session, self.caller).id, activity_id)
+        return Created(*submissions.receive_from_meeting(session, tree, activity, body))
 
-    @route("PUT", "/policy-inputs/<uuid:input_id>/audience", "campaign:write")
-    def show_policy_input(
-        self,
-        session: Session,
-        tree: Tree,
-        policy_input: Annotated[PolicyInput, check_involved],
-        body: AudienceRequest,
-    ) -> PolicyInputResponse:
-        """Show a proposal and its answer to the confirmed members of `unit`. Null hides it.
+    @route("GET", "/proposals", "campaign:read")
+    def list_proposals(
+        self, session: Session, tree: Tree, query: schemas.ProposalsQuery
+    ) -> Page[schemas.ProposalResponse]:
+        """List the proposals that wait for a unit, or those that it has handled."""
+        return queries.list_proposals(session, tree, query)
 
-        If a member wrote the proposal, that member must have consented. The caller needs access to
-        `unit`, and to any unit whose members already see the proposal.
+    @route("GET", "/proposals/waiting", "campaign:read")
+    def count_waiting_proposals(self, session: Session, query: UnitQuery) -> ProposalCount:
+        """Count the proposals that wait for a unit. Joined duplicates count as one."""
+        waiting = queries.summarise_inboxes(session, [query.unit]).get(query.unit)
+        return ProposalCount(count=waiting.count if waiting else 0)
+
+    @route("POST", "/proposals/answer", "campaign:write")
+    def answer_proposals(
+        self, session: Session, tree: Tree, body: schemas.ProposalAnswerRequest
+    ) -> ProposalCount:
+        """Answer proposals, or decline them with a reason. This is final."""
+        return ProposalCount(count=outcomes.answer_proposals(session, tree, self.caller, body))
+
+    @route("POST", "/proposals/pass", "campaign:write")
+    def pass_proposals(
+        self, session: Session, tree: Tree, body: schemas.ProposalPassRequest
+    ) -> ProposalCount:
+        """Pass proposals to a unit above, which then gives the outcome."""
+        return ProposalCount(count=outcomes.pass_proposals(session, tree, self.caller, body))
+
+    @route("POST", "/proposals/include", "campaign:write")
+    def include_proposals(
+        self, session: Session, tree: Tree, body: schemas.ProposalInclusionRequest
+    ) -> ProposalCount:
+        """Make proposals statements in a draft consultation.
+
+        A proposal waits again if its statement is removed, or the consultation is withdrawn.
         """
-        debate.set_audience(tree, self.caller, policy_input, body.unit)
-        return describe_input(tree, policy_input)
+        return ProposalCount(count=outcomes.include_proposals(session, tree, self.caller, body))
 
-    @route("DELETE", "/policy-inputs/<uuid:input_id>", "campaign:write")
-    def delete_policy_input(
-        self, session: Session, tree: Tree, policy_input: Annotated[PolicyInput, check_addressed]
-    ) -> PolicyInputResponse:
-        """Delete a proposal with its answer, for example because it names a person, and return it.
+    @route("POST", "/proposals/join", "campaign:write")
+    def join_proposals(
+        self, session: Session, tree: Tree, body: schemas.ProposalJoinRequest
+    ) -> ProposalCount:
+        """Join duplicates to a waiting proposal, so that they get its outcome, or separate them."""
+        return ProposalCount(count=outcomes.join_proposals(session, tree, self.caller, body))
 
-        The caller needs access to the unit that must answer (`to_unit`).
-        """
-        response = describe_input(tree, policy_input)
-        debate.delete_proposals(session, [policy_input.id])
-        return response
+    @route("POST", "/proposals/delete", "campaign:write")
+    def delete_proposals(
+        self, session: Session, tree: Tree, body: schemas.ProposalSelection
+    ) -> ProposalCount:
+        """Delete proposals before they expire, for example because they name a person."""
+        return ProposalCount(count=outcomes.delete_proposals(session, tree, self.caller, body.ids))
+
+    @internal("campaign:mail")
+    def internal_get_authors(self, body: AuthorsRequest) -> Authors:
+        """Get the members who wrote proposals, in order to mail them about the outcome."""
+        with self.database.read_only() as session:
+            self.authorise_unit(session, ROOT)
+            cipher = Cipher(self.settings.secrets.data_keys)
+            return Authors(member_ids=find_authors(session, cipher, body.proposal_ids))
+
+    @job(5)
+    def announce_included_proposals(self) -> bool:
+        with self.database.read_only() as session:
+            is_due = bool(outcomes.find_newly_opened(session))
+        if is_due:
+            with self.database.transaction() as session:
+                outcomes.announce_opened(session)
+        return False
 
     @job(3600)
     def delete_expired_proposals(self) -> bool:
         with self.database.transaction() as session:
-            return debate.delete_expired_proposals(session)
-
-    @route("GET", "/policy-inputs", "campaign:read")
-    def list_policy_inputs(
-        self, session: Session, tree: Tree, query: PolicyInputsQuery
-    ) -> Page[PolicyInputResponse]:
-        """List the proposals of a unit and the units below it, newest first."""
-        page = policy_inputs.list_inputs(session, tree, query)
-        return Page([describe_input(tree, each) for each in page.items], page.next)
-
-    @route("POST", "/me/policy-inputs", "me")
-    def submit_own_policy_input(
-        self, session: Session, tree: Tree, body: OwnInputRequest
-    ) -> Created[PolicyInputResponse]:
-        """Propose something to the caller's branch. Officers do not see who proposed it.
-
-        A member can send ten proposals in 24 hours.
-        """
-        lock_phone(session, str(self.caller.require_person().member_id))
-        lock_merges(session)
-        member = signed_in_member(session, self.caller)
-        stored, is_new = policy_inputs.receive_own_input(
-            session, tree, body, member.id, member.require_confirmed_unit()
-        )
-        return Created(describe_input(tree, stored), is_new)
-
-    @route("GET", "/me/policy-inputs", "me")
-    def list_own_policy_inputs(
-        self, session: Session, tree: Tree, query: Paging
-    ) -> Page[PolicyInputResponse]:
-        """List the caller's proposals with their answers, newest first."""
-        page = policy_inputs.list_own_inputs(
-            session, signed_in_member(session, self.caller).id, query
-        )
-        return Page([describe_input(tree, each) for each in page.items], page.next)
-
-    @route("PUT", "/me/policy-inputs/<uuid:input_id>/consent", "me", checks_itself=("input_id",))
-    def set_own_input_consent(
-        self, session: Session, tree: Tree, input_id: UUID, body: ConsentRequest
-    ) -> PolicyInputResponse:
-        """Let officers show the caller's proposal to members, or withdraw that consent.
-
-        Withdrawing consent hides the proposal, and deletes other members' votes of support.
-        """
-        lock_merges(session)
-        member = signed_in_member(session, self.caller)
-        proposal = debate.set_consent(session, member.id, input_id, **vars(body))
-        return describe_input(tree, proposal)
-
-    @route("GET", "/me/published-proposals", "me")
-    def list_published_proposals(
-        self, session: Session, tree: Tree, query: Paging
-    ) -> Page[PublishedProposal]:
-        """List the proposals that officers have made visible to the caller, latest first."""
-        return debate.list_published(session, tree, signed_in_member(session, self.caller), query)
-
-    @route(
-        "PUT", "/me/published-proposals/<uuid:input_id>/support", "me", checks_itself=("input_id",)
-    )
-    def set_own_support(
-        self, session: Session, tree: Tree, input_id: UUID, body: SupportRequest
-    ) -> PublishedProposal:
-        """Give or withdraw the caller's support for a proposal. Others see only the total."""
-        lock_merges(session)
-        member = signed_in_member(session, self.caller)
-        return debate.set_support(session, tree, member, input_id, is_supported=body.is_supported)
+            return submissions.delete_expired(session)

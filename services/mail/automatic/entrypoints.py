@@ -78,6 +78,12 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             queue_notice(session, event, "petition_outcome", event.data.signature_ids)
 
+    @subscribe("campaign.proposal_authors_alerted.v1")
+    def notify_authors(self, session: Session, events: list[Event[schemas.AuthorsData]]) -> None:
+        for event in new_events(session, events):
+            # The deliveries have the proposals' ids, so that this service never stores an author.
+            queue_notice(session, event, "proposal_outcome", event.data.proposal_ids)
+
     @subscribe("membership.panel_sample_drawn.v1")
     def invite_panel(self, session: Session, events: list[Event[schemas.DrawData]]) -> None:
         for event in new_events(session, events):

@@ -74,6 +74,11 @@ class SignatureData:
 
 
 @dataclass(frozen=True, kw_only=True)
+class AuthorsData:
+    proposal_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
 class OutcomeData:
     signature_ids: list[UUID]
 

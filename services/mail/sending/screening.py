@@ -84,6 +84,8 @@ def screen(
         return _screen_applicants(reader, person_ids)
     if message.kind in TO_SIGNERS:
         return _screen_signers(reader, message.kind, person_ids)
+    if message.kind == "proposal_outcome":
+        return _screen_authors(reader, person_ids)
     return _screen_people(reader, message, person_ids, unsubscribed)
 
 
@@ -200,6 +202,20 @@ def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UU
             screening.letters[recipient.person_id] = recipient, Content(values)
     for each in set(signature_ids) - screening.letters.keys():
         screening.suppress(each, "outdated")
+    return screening
+
+
+def _screen_authors(reader: ContentReader, proposal_ids: Sequence[UUID]) -> Screening:
+    """Address the mail about proposals. It quotes none, so it does not show who wrote which."""
+    screening = Screening()
+    authors = reader.lookups.authors(proposal_ids) if proposal_ids else {}
+    for each in proposal_ids:
+        if author := authors.get(each):
+            values = {"site": reader.site, "first_name": author.first_name or ""}
+            screening.letters[each] = author, Content(values)
+        else:
+            # The true reason, such as a missing e-mail address, would point to the author.
+            screening.suppress(each, "outdated")
     return screening
 
 

@@ -25,6 +25,7 @@ PAGES = {
     "confirm_board": "/roles/new-board?",
     "end_lapses": "/fees?list=lapsed&",
     "answer_consultation": "/consultations?",
+    "handle_proposals": "/consultations/proposals?",
     "call": "/calls?list=prospects&",
     "knock": "/doors?",
     "talk": "/doors/reports?",

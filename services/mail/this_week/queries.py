@@ -124,6 +124,7 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
         calendar=calendar,
         branches=branches,
         unanswered=calendars and calendars.unanswered.get(unit),
+        proposals=calendars and calendars.proposals.get(unit),
         goals=goals.items if goals else (),
         targets_year=goals and goals.targets_year,
         report_year=goals and goals.report_year,

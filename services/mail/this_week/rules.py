@@ -37,6 +37,7 @@ Kind = Literal[
     "confirm_departure",
     "end_lapses",
     "answer_consultation",
+    "handle_proposals",
     "plan_activity",
     "support_branches",
     "catch_up",
@@ -124,6 +125,7 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
     "confirm_departure": (LEADERSHIP,),
     "end_lapses": ("register",),
     "answer_consultation": ("campaigns", "union"),
+    "handle_proposals": ("campaigns", "union"),
     "plan_activity": ("activities", "union"),
     "support_branches": (LEADERSHIP,),
     "call": ("welcome",),
@@ -135,7 +137,7 @@ RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
 """Maps each kind of suggested action to the permission sets (responsibilities) that allow it."""
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
-    *("freeze_report", "set_targets", "answer_consultation"),
+    *("freeze_report", "set_targets", "answer_consultation", "handle_proposals"),
     *("confirm_board", "confirm_boards_below", "confirm_departure"),
 )
 """The only actions that Monday's mail tells the leaders of the party and the districts about."""
@@ -156,6 +158,7 @@ class Facts:
     calendar: Calendar | None = None
     branches: Sequence[Calendar] = ()
     unanswered: Group | None = None
+    proposals: Group | None = None
     goals: Sequence[GoalPace] = ()
     targets_year: int | None = None
     report_year: int | None = None
@@ -269,6 +272,14 @@ def answer_consultation(facts: Facts) -> Thing | None:
     return Thing(kind="answer_consultation", count=owed.count, day=owed.first_on, is_undone=is_late)
 
 
+def handle_proposals(facts: Facts) -> Thing | None:
+    """Suggest giving the waiting proposals an outcome, within the period for a board's answer."""
+    if not (waiting := facts.proposals):
+        return None
+    is_undone = waiting.first_on + WEEK + timedelta(PROGRAMME.board_answer_days) < facts.today
+    return Thing(kind="handle_proposals", count=waiting.count, is_undone=is_undone)
+
+
 def plan_activity(facts: Facts) -> Thing | None:
     """Suggest planning an activity, if nothing is planned for the next 30 days."""
     if not facts.calendar or not _is_empty(facts.calendar, facts.today):
@@ -307,6 +318,7 @@ RULES = (
     answer_consultation,
     offer_course,
     call_prospects,
+    handle_proposals,
     end_lapses,
     plan_activity,
     fill_role,

@@ -1,6 +1,7 @@
 """Stateless counting rules for statistics that are not tied to a goal."""
 
 from collections.abc import Callable, Iterator, Sequence
+from datetime import timedelta
 from typing import Any
 
 from infra.events.event import Event
@@ -12,8 +13,8 @@ from services.metrics.counting.schemas import (
     LapsesData,
     MentorshipEndedData,
     MentorshipStartedData,
-    PolicyAnswerData,
-    PolicyInputData,
+    ProposalAnswerData,
+    ProposalData,
     ProspectData,
     SignaturesData,
     TaskData,
@@ -29,8 +30,8 @@ LAPSED_IN_YEAR = claim_measure("lapsed_in_year")
 UNRENEWED = claim_measure("unrenewed")
 MENTORSHIPS = claim_measure("mentorships")
 COURSES = MeasureFamily("courses.")
-POLICY_INPUTS = MeasureFamily("policy_inputs.")
-POLICY_ANSWERS = MeasureFamily("policy_inputs_answered.")
+PROPOSALS = MeasureFamily("proposals.")
+PROPOSAL_ANSWERS = MeasureFamily("proposals_answered.")
 FIRST_TASKS = MeasureFamily(FIRST_TASK)
 
 
@@ -80,14 +81,16 @@ def course_completion_voided(event: Event[CourseData]) -> Iterator[Increment]:
         yield completed._replace(amount=-completed.amount)
 
 
-def policy_input_received(event: Event[PolicyInputData]) -> Iterator[Increment]:
-    yield Increment(event.data.unit, POLICY_INPUTS.of(event.data.origin), event.day, 1)
+def proposal_received(event: Event[ProposalData]) -> Iterator[Increment]:
+    """Count a proposal on the first day of its week in that year, so no figure shows its day."""
+    monday = event.day - timedelta(days=event.day.weekday())
+    day = max(monday, event.day.replace(month=1, day=1))
+    yield Increment(event.data.unit, PROPOSALS.of(event.data.source), day, 1)
 
 
-def policy_input_answered(event: Event[PolicyAnswerData]) -> Iterator[Increment]:
+def proposal_answered(event: Event[ProposalAnswerData]) -> Iterator[Increment]:
     data = event.data
-    day = data.answered_on
-    yield Increment(data.unit, POLICY_ANSWERS.of(data.origin), day, 1)
+    yield Increment(data.unit, PROPOSAL_ANSWERS.of(data.source), data.answered_on, 1)
 
 
 def task_started(event: Event[TaskData]) -> Iterator[Increment]:
@@ -114,8 +117,8 @@ RULES: Rules = {
     "membership.mentorship_voided.v1": mentorship_voided,
     "training.course_completed.v1": course_completed,
     "training.course_completion_voided.v1": course_completion_voided,
-    "campaign.policy_input_received.v1": policy_input_received,
-    "campaign.policy_input_answered.v1": policy_input_answered,
+    "campaign.proposal_received.v1": proposal_received,
+    "campaign.proposal_answered.v1": proposal_answered,
 }
 TASK_RULES: Rules = {
     "membership.role_started.v1": task_started,

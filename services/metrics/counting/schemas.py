@@ -189,12 +189,12 @@ class CourseData(UnitFact):
 
 
 @dataclass(frozen=True, kw_only=True)
-class PolicyInputData(UnitFact):
-    origin: Annotated[str, Text(1, 40, data_key="from")]
+class ProposalData(UnitFact):
+    source: Annotated[str, Text(1, 40)]
 
 
 @dataclass(frozen=True, kw_only=True)
-class PolicyAnswerData(PolicyInputData):
+class ProposalAnswerData(ProposalData):
     answered_on: date
 
 

@@ -256,16 +256,16 @@ SUMMED_MEASURES = {
     "prospects_joined": ("prospects_joined",),
     "mentorships": ("mentorships",),
     "courses_completed": ("courses.",),
-    "policy_inputs_received": ("policy_inputs.",),
-    "policy_inputs_answered": ("policy_inputs_answered.",),
+    "proposals_received": ("proposals.",),
+    "proposals_answered": ("proposals_answered.",),
 }
 """Maps each figure without a target to the counters it sums. `name.` means all `name.*`."""
 
 SPLIT_FIGURES = (
     "prospects",
     "courses_completed",
-    "policy_inputs_received",
-    "policy_inputs_answered",
+    "proposals_received",
+    "proposals_answered",
 )
 
 DAYS_OF_A_RECRUIT = 365

@@ -1,4 +1,4 @@
-"""HTTP tests for the consultation, policy input and conference routes."""
+"""HTTP tests for the consultation and conference routes."""
 
 import json
 import sqlite3
@@ -142,26 +142,6 @@ def test_invalid_consultation_returns_422_with_field_error(
     assert (status, list(refused["errors"])) == (422, [field])
 
 
-def test_branch_can_list_only_its_own_policy_inputs(campaign: Client) -> None:
-    body = {"topic": "skola", "text": "Mindre klasser.", "from": "meeting"}
-    inputs = [
-        campaign.post("/policy-inputs", {**body, "unit": unit})[1]["id"]
-        for unit in ("0001", "0002")
-    ]
-    statuses = [campaign.post(f"/policy-inputs/{each}/take-up", {})[0] for each in inputs]
-    reply = {"text": "Det står i manifestet.", "answered_on": str(TODAY)}
-    answered = campaign.post(f"/policy-inputs/{inputs[0]}/answer", reply)
-    another = campaign.post(f"/policy-inputs/{inputs[0]}/answer", {**reply, "text": "Nej."})
-    branch = campaign.token(unit="0001")
-    _, listed = campaign.get("/policy-inputs?unit=0001", token=branch)
-    foreign, _ = campaign.get("/policy-inputs?unit=0002", token=branch)
-
-    assert (*statuses, answered[0], another[0], foreign) == (200, 200, 200, 409, 403)
-    assert listed["items"] == [answered[1]]
-    assert answered[1]["answer"] == reply["text"]
-    assert (answered[1]["status"], answered[1]["from"]) == ("answered", "meeting")
-
-
 def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Client) -> None:
     midnight = datetime.combine(TODAY, time(), clock.TIME_ZONE)
     times = {
@@ -184,3 +164,16 @@ def test_conference_attendance_is_recorded_and_shown_by_year(campaign: Client) -
     assert list(local[1]["errors"]) == ["units.0"]
     for year in ("2015", "0", "9" * 40):
         assert campaign.get(f"/conferences/{year}")[0] == 404
+
+
+def test_proposal_waits_again_when_its_draft_is_withdrawn(campaign: Client) -> None:
+    heard = {"unit": "0001", "topic": "skola", "text": "Mindre klasser."}
+    ids = [campaign.create("/door-proposals", heard)]
+    draft = campaign.create("/consultations", {"unit": "0001", "question": "Vad?"})
+    assert campaign.post("/proposals/include", {"ids": ids, "consultation_id": draft})[0] == 200
+    assert campaign.read("/proposals/waiting?unit=0001") == {"count": 0}
+
+    _, withdrawn = campaign.post(f"/consultations/{draft}/withdraw", {"reason": "Fel."})
+
+    assert withdrawn["statements"] == []
+    assert campaign.read("/proposals/waiting?unit=0001") == {"count": 1}

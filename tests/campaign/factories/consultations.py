@@ -1,4 +1,4 @@
-"""Sample data and helpers for the consultation, policy input and conference tests."""
+"""Sample data and helpers for the consultation and conference tests."""
 
 from collections.abc import Sequence
 from dataclasses import replace

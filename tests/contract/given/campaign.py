@@ -45,9 +45,7 @@ class CampaignFactory(Factory):
         self.activity_id = self.activity()
         self.conference_id = self.conference()
         self.consultation()
-        self.policy_input()
-        self.own_policy_input()
-        self.shown_proposal()
+        self.proposal()
         self.write("PATCH", f"/campaigns/{self.campaign_id}", ONLINE_TEXTS)
         self.write("POST", f"/annual-plans/{self.plan_id}/publish", {})
         self.calendar()
@@ -97,18 +95,13 @@ class CampaignFactory(Factory):
         self.write("POST", f"/consultations/{consultation_id}/close", {})
         return consultation_id
 
-    def policy_input(self) -> str:
-        """Create a policy input and return its id."""
-        return str(self.write("POST", "/policy-inputs", _policy_input(self.given))["id"])
+    def proposal(self) -> str:
+        """Create a waiting proposal and return its id."""
+        return str(self.write("POST", "/door-proposals", _door_proposal(self.given))["id"])
 
-    def own_policy_input(self) -> str:
-        op = self.api.operation("campaign POST /me/policy-inputs")
-        return str(self.api.send(op, body=self.given.body(op)).json()["id"])
-
-    def shown_proposal(self) -> str:
-        input_id = self.policy_input()
-        self.write("PUT", f"/policy-inputs/{input_id}/audience", {"unit": self.given.home})
-        return input_id
+    def own_proposal(self) -> str:
+        op = self.api.operation("campaign POST /me/proposals")
+        return str(self.api.send(op, body=_proposal(self.given)).json()["id"])
 
     def activity(self, **changes: Any) -> str:
         """Create an ongoing activity and return its id."""
@@ -335,13 +328,20 @@ def _consultation_answer(_: Given) -> Body:
     return {"option": 0}
 
 
-def _own_policy_input(_: Given) -> Body:
-    return {"id": str(uuid4()), "topic": "skola", "text": "Mindre klasser."}
+def _proposal(_: Given) -> Body:
+    return {"retry_id": str(uuid4()), "topic": "skola", "text": "Mindre klasser."}
 
 
-def _policy_input(given: Given) -> Body:
-    units = {"unit": given.home, "to_unit": given.home}
-    return {**_own_policy_input(given), **units, "from": "conversation"}
+def _door_proposal(given: Given) -> Body:
+    return {**_proposal(given), "unit": given.home}
+
+
+def _selection(given: Given) -> Body:
+    return {"ids": [given.campaign.proposal()]}
+
+
+def _inclusion(given: Given) -> Body:
+    return {**_selection(given), "consultation_id": given.campaign.draft(), "text": "Högst 24."}
 
 
 def _area(given: Given) -> Body:
@@ -432,7 +432,7 @@ IN_PATHS: PathValues = {
     "consultation_id": lambda given: given.campaign.consultation(),
     "conversation_id": lambda given: given.campaign.conversation(),
     "entry_id": lambda given: given.campaign.entry_id,
-    "input_id": lambda given: given.campaign.policy_input(),
+    "proposal_id": lambda given: given.campaign.own_proposal(),
     "signup_id": lambda given: given.campaign.signup(),
     "statement_id": lambda given: given.campaign.statement_id,
     "tally_id": lambda given: given.campaign.tally(),
@@ -630,42 +630,36 @@ EXAMPLES = {
         path={"activity_id": lambda given: given.campaign.led_activity()},
         replay="harmless",
     ),
-    "campaign POST /me/policy-inputs": Example(
-        lambda given: _own_policy_input(given) | {"may_show": True},
+    "campaign POST /me/led-activities/{activity_id}/proposals": Example(
+        _proposal,
+        path={"activity_id": lambda given: given.campaign.led_activity()},
         conflict={"text": "Större klasser."},
     ),
-    "campaign PUT /me/policy-inputs/{input_id}/consent": Example(
-        lambda _: {"may_show": False},
-        path={"input_id": lambda given: given.campaign.own_policy_input()},
-        replay="harmless",
-    ),
-    "campaign PUT /me/published-proposals/{input_id}/support": Example(
-        lambda _: {"is_supported": True},
-        path={"input_id": lambda given: given.campaign.shown_proposal()},
-        replay="harmless",
-    ),
+    "campaign POST /me/proposals": Example(_proposal, conflict={"text": "Större klasser."}),
+    "campaign DELETE /me/proposals/{proposal_id}": Example(replay="differs"),
     "campaign POST /me/signups": Example(
         lambda given: {"activity_id": given.campaign.activity(), "remote": False}, replay="harmless"
     ),
     "campaign POST /me/signups/{signup_id}/cancel": Example(
         empty, path={"signup_id": lambda given: given.campaign.own_signup()}, replay="harmless"
     ),
-    "campaign POST /policy-inputs": Example(_policy_input, conflict={"text": "Större klasser."}),
-    "campaign DELETE /policy-inputs/{input_id}": Example(replay="differs"),
-    "campaign POST /policy-inputs/{input_id}/answer": Example(
-        lambda _: {
-            "text": "Det står i valmanifestet.",
-            "answered_on": str(TODAY),
-        },
+    "campaign POST /activities/{activity_id}/proposals": Example(
+        _proposal, conflict={"text": "Större klasser."}
+    ),
+    "campaign POST /door-proposals": Example(_door_proposal, conflict={"text": "Större klasser."}),
+    "campaign POST /proposals/answer": Example(
+        lambda given: {**_selection(given), "text": "Det står i programmet.", "is_declined": False},
         conflict={"text": "Ett annat svar."},
     ),
-    "campaign PUT /policy-inputs/{input_id}/audience": Example(
-        lambda given: {"unit": given.home}, replay="harmless"
+    "campaign POST /proposals/delete": Example(_selection, replay="differs"),
+    "campaign POST /proposals/include": Example(_inclusion, replay="harmless"),
+    "campaign POST /proposals/join": Example(
+        lambda given: {**_selection(given), "original_id": given.campaign.proposal()},
+        replay="harmless",
     ),
-    "campaign POST /policy-inputs/{input_id}/pass": Example(
-        lambda given: {"to_unit": given.branch}, replay="harmless"
+    "campaign POST /proposals/pass": Example(
+        lambda given: {**_selection(given), "to_unit": given.branch}, replay="harmless"
     ),
-    "campaign POST /policy-inputs/{input_id}/take-up": Example(empty, replay="harmless"),
     "campaign POST /tallies/{tally_id}/void": Example(
         lambda _: {"reason": "mistake"}, replay="harmless"
     ),

@@ -158,6 +158,13 @@ def test_unanswered_result_is_undone_after_its_due_day(days_left: int, is_undone
     assert things == [Thing(kind="answer_consultation", count=2, day=due_on, is_undone=is_undone)]
 
 
+@pytest.mark.parametrize(("weeks", "is_undone"), [(4, False), (5, True)])
+def test_proposals_are_undone_after_the_period_for_an_answer(weeks: int, is_undone: bool) -> None:
+    waiting = Group(count=2, first_on=TODAY - timedelta(weeks=weeks))
+    things = things_to_do(Facts(today=TODAY, proposals=waiting))
+    assert things == [Thing(kind="handle_proposals", count=2, is_undone=is_undone)]
+
+
 def test_buttons_go_to_the_roles_with_their_scope() -> None:
     def roles_with(scope: str) -> set[str]:
         """A screen opens for its own scope only, not for a broader one."""
@@ -174,7 +181,7 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
             "confirm_departure",
         ),
         "campaign:activities": ("plan_activity", "plan"),
-        "campaign:write": ("knock", "talk", "answer_consultation"),
+        "campaign:write": ("knock", "talk", "answer_consultation", "handle_proposals"),
         "membership:write": ("end_lapses",),
         "metrics:targets": ("support_branches", "set_targets", "freeze_report"),
     }

@@ -168,19 +168,12 @@ def test_own_choices_are_exported_with_the_current_version(embedded: System) -> 
         "/me/visibility": {"shows_name": True, "shows_phone": True, "shows_email": False},
     }.items():
         ok(embedded.call("PUT", "membership", path, body, token))
-    proposal = {
-        "topic": "skola",
-        "text": "Fler lärare.",
-        "may_show": True,
-        "notice_version": version,
-    }
-    ok(embedded.call("POST", "campaign", "/me/policy-inputs", proposal, token))
 
     export = ok(embedded.call("GET", "membership", "/me/export", token=token))
 
     consents = [export[name][0] for name in ("willingness", "union_contact", "visibility")]
-    consents += [export["member"]["personal"]["union"], *export["campaign"]["proposals"]]
-    assert [each["notice_version"] for each in consents] == [version] * 5
+    consents.append(export["member"]["personal"]["union"])
+    assert [each["notice_version"] for each in consents] == [version] * 4
 
 
 def test_interest_form_mails_a_link_that_confirms_mailings(embedded: System) -> None:

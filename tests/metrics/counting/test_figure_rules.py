@@ -5,13 +5,16 @@ from datetime import date
 from statistics import median
 from tempfile import TemporaryDirectory
 from typing import Any
+from unittest.mock import Mock
 from uuid import UUID
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from infra import clock
 from infra.domain.organisation import units
+from services.metrics.counting.figure_rules import proposal_received
 from services.metrics.goals.board import GoalReader, days_to_first_task
 from services.metrics.goals.pace import Period
 from services.metrics.rebuilds.use_cases import Rebuilds
@@ -38,7 +41,7 @@ IDS = [str(UUID(int=number)) for number in range(1, 4)]
 PUBLISHED = date(2026, 1, 1)
 """The publication date of every event in the test feeds."""
 
-MEASURES = ("prospects", "mentorships", "courses.", "policy_inputs")
+MEASURES = ("prospects", "mentorships", "courses.", "proposals")
 
 Row = tuple[str, str, date, int]
 """An expected increment: unit, measure, day and amount."""
@@ -113,6 +116,15 @@ def test_prospects_are_counted_at_each_recruitment_stage(metrics: Metrics) -> No
     assert result["SE"]["splits"]["prospects"] == {"conversation": 2, "digital": 1}
     past = numbers(metrics, "SE", day=date(2026, 2, 15))
     assert [past[name] for name in names] == [3, 1, 0]
+
+
+@pytest.mark.parametrize(
+    ("day", "counted_on"),
+    [(date(2026, 2, 5), date(2026, 2, 2)), (date(2026, 1, 2), date(2026, 1, 1))],
+)
+def test_proposal_counts_on_first_day_of_its_week_in_that_year(day: date, counted_on: date) -> None:
+    event = Mock(day=day, data=Mock(unit="1001", source="doors"))
+    assert [each[2] for each in proposal_received(event)] == [counted_on]
 
 
 def test_days_to_first_task_is_exact_median(metrics: Metrics) -> None:
@@ -192,13 +204,11 @@ def _facts(draw: st.DrawFn) -> tuple[SampleEvent, list[Row]]:
         event_data = {**at, "kind": "academy", "completed_on": str(day)}
         return ("course_completion_voided", event_data), [(unit, "courses.academy", day, -1)]
     if kind == "heard":
-        event_data = {**at, "from": "member"}
-        return ("policy_input_received", event_data), [(unit, "policy_inputs.member", PUBLISHED, 1)]
+        event_data = {**at, "source": "member"}
+        return ("proposal_received", event_data), [(unit, "proposals.member", PUBLISHED, 1)]
     if kind == "answered":
-        event_data = {**at, "from": "member", "answered_on": str(day)}
-        return ("policy_input_answered", event_data), [
-            (unit, "policy_inputs_answered.member", day, 1)
-        ]
+        event_data = {**at, "source": "member", "answered_on": str(day)}
+        return ("proposal_answered", event_data), [(unit, "proposals_answered.member", day, 1)]
     event_data = {**at, "joined_on": str(day), "source": "union", "was_prospect": True}
     return ("member_joined", event_data), [(unit, "prospects_joined", day, 1)]
 

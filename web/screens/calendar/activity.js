@@ -1,7 +1,7 @@
 /** One activity: its details and sign-ups, and what became of it. */
 
 /** @import { Content, Screen } from "../../types.js" */
-import { get, getAll } from "../../api/client.js";
+import { get, getAll, post } from "../../api/client.js";
 import { hasCode } from "../../api/requests.js";
 import { holdsScope } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
@@ -17,6 +17,7 @@ import { readDates, seriesCard } from "../../subjects/activities/series.js";
 import { hoursOf } from "../../subjects/activities/times.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
+import { meetingCard } from "../../subjects/proposals/form.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, dayOf, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { addresses } from "../../texts/programme.js";
@@ -167,7 +168,14 @@ function cards(activity, context) {
           [detailsCard(activity, context), signups, template],
           [isUpcoming && activity.open ? shareCard(activity) : nothing, series],
         ];
-  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${context.picture?.()}</div></div>`;
+  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${canChange ? proposalsCard(activity) : nothing}${context.picture?.()}</div></div>`;
+}
+
+/** @param {Activity} activity */
+function proposalsCard(activity) {
+  if (activity.status === "cancelled" || !hasBegun(activity)) return nothing;
+  const path = { activity_id: activity.id };
+  return meetingCard((body) => post("/campaign/activities/{activity_id}/proposals", { path, body }));
 }
 
 /**

@@ -14,7 +14,6 @@ import { guideCards } from "./guides.js";
 import { offerCard } from "./leading.js";
 import { nominateCard } from "./nominate.js";
 import { onlineCards } from "./online.js";
-import { proposalsCard, shownProposalsCard } from "./proposals.js";
 import { tasksCard, willingnessCard } from "./tasks.js";
 import { unconfirmedNotice } from "./unconfirmed.js";
 
@@ -27,7 +26,7 @@ export default function help() {
   /** @type {Card[]} */
   const first = [canvassCard(), offerCard(), tasksCard(ownGuides), friends, onlineCards(), conversationsCard()];
   /** @type {Card[]} */
-  const second = [shownProposalsCard(), proposalsCard(), guides, willingness, nominateCard()];
+  const second = [guides, willingness, nominateCard()];
   return () =>
     page(
       { title: t("me.help"), subtitle: t("me.help_about") },

@@ -11,6 +11,7 @@ import { act, askAndAct } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { askLine } from "../../subjects/members/contacts.js";
+import { meetingCard } from "../../subjects/proposals/form.js";
 import { t } from "../../texts/app/index.js";
 import { activityFacts, answer, canTick, explain, guideLink, postAnswer, readLedActivities } from "./leading.js";
 
@@ -102,6 +103,10 @@ export default function ledActivityPage({ path }) {
     },
   });
 
+  /** @type {import("../../subjects/proposals/form.js").Send} */
+  const sendProposal = (body) =>
+    post("/campaign/me/led-activities/{activity_id}/proposals", { path: { activity_id }, body });
+
   /** @param {NonNullable<typeof led.value>} value */
   function cards({ activity, sheet, email }) {
     const isLeading = activity.leader_answer === "accepted" && activity.status === "planned";
@@ -112,7 +117,8 @@ export default function ledActivityPage({ path }) {
       ${isLeading && activity.open ? publicSwitch(activity) : nothing}${guideLink()}`;
     return html`<div class="split">
       ${canTick(activity) ? card({ title: t("activities.who_came") }, form.view()) : isLeading ? card(signups, list) : nothing}
-      ${card({ title: t("activities.details") }, about)}</div>`;
+      <div class="stack">${card({ title: t("activities.details") }, about)}
+        ${canTick(activity) ? meetingCard(sendProposal) : nothing}</div></div>`;
   }
 
   return () => {

@@ -9,6 +9,7 @@ import { areaProgress, isDone, outcomeButtons } from "./area.js";
 import { afterConversation, reportForm } from "./conversations.js";
 import { header } from "./menu.js";
 import { notices, queueState, refusedReports, unreachable, withdrawn } from "./notices.js";
+import { isProposing, proposalButton, proposalForm } from "./proposal.js";
 import { start, status } from "./sender.js";
 import * as day from "./today.js";
 
@@ -98,15 +99,17 @@ function page() {
       <p class="hint" role="status">${refusal ? t(`refusal.${refusal}`) : hint || nothing}</p>
       ${notices(unsent, isEnded(session))}
       ${refusedReports(refused, correct, (entry) => act(() => day.removeRefused(entry)))}
-      ${isEnded(session) || access === "closed" ? nothing : reports(session)}
+      ${access === "closed" ? nothing : reports(session)}
     </main>`;
 }
 
 /**
- * The doors of the area, or the form for conversations elsewhere.
+ * The doors of the area, or the form for conversations elsewhere. Afterwards, the volunteer can say what they heard.
  * @param {Session} session
  */
 function reports(session) {
+  if (isProposing()) return proposalForm(session.unit, ask);
+  if (isEnded(session)) return proposalButton(ask);
   const area = day.heldArea();
   if (area && !form.isElsewhere) return doors(area, session);
   if (awaitsArea) return nothing;
@@ -118,7 +121,7 @@ function reports(session) {
   const toArea = area
     ? html`<button @click=${switchPlace}>${t("area.back", { area: area.name })}</button>`
     : html`<button @click=${() => ask(() => day.beginArea(session))}>${t("area.get")}</button>`;
-  return html`${toArea}${reportForm(form, lastReport(), () => report(save), redraw)}`;
+  return html`${toArea}${proposalButton(ask)}${reportForm(form, lastReport(), () => report(save), redraw)}`;
 }
 
 /**

@@ -14,6 +14,7 @@ const FILES = [
   "/web/screens/volunteer/notices.js",
   "/web/screens/volunteer/page.css",
   "/web/screens/volunteer/page.js",
+  "/web/screens/volunteer/proposal.js",
   "/web/canvass/outline.js",
   "/web/canvass/queue.js",
   "/web/screens/volunteer/sender.js",

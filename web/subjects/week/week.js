@@ -34,6 +34,7 @@ const ICONS = {
   confirm_departure: "key-round",
   end_lapses: "users",
   answer_consultation: "megaphone",
+  handle_proposals: "inbox",
   plan_activity: "calendar-days",
   support_branches: "network",
   catch_up: "target",
@@ -86,6 +87,7 @@ function reasonOf(thing) {
   if (kind === "end_lapses") return t("week.why.lapsed");
   if (kind === "answer_consultation" && day)
     return t(day < today() ? "week.why.answer_late" : "week.why.answer_due", { day: dayText(day) });
+  if (kind === "handle_proposals") return t("week.why.proposals");
   if (kind === "support_branches") return t("week.why.quiet");
   if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
   if (kind !== "call_newcomers" && kind !== "call_prospects") return courseReason(thing);
@@ -98,6 +100,7 @@ function listOf({ kind }) {
   if (kind === "call_newcomers") return addressOf("/calls", { list: "newcomers" });
   if (kind === "call_prospects") return addressOf("/calls", { list: "prospects" });
   if (kind === "end_lapses") return addressOf("/fees", { list: "lapsed" });
+  if (kind === "handle_proposals") return addressOf("/consultations/proposals");
   if (kind === "support_branches") return addressOf("/", { list: "unplanned" });
   return kind === "offer_course" ? addressOf("/courses") : null;
 }

@@ -152,16 +152,6 @@ export default {
 
   "import.title": "Import members",
 
-  "inputs.answered_on": "Answer, {day}",
-  "inputs.shown_to": "Shown to the members of {unit}",
-  "inputs.supporters": "{count} in favour",
-  "inputs.status.answered": "Answered by {unit}",
-  "inputs.status.received": "Waiting at {unit}",
-  "inputs.status.taken_up": "Taken up by {unit}",
-  "inputs.text": "Proposal",
-  "inputs.text_hint": "Leave out names and contact details.",
-  "inputs.topic": "Topic",
-
   "privacy.link": "How we use your personal data",
   "privacy.title": "Privacy notice",
   "join.title": "Join",
@@ -192,6 +182,7 @@ export default {
   "me.help": "Help out",
   "me.home": "Home",
   "me.introduction": "Digital introduction",
+  "me.say": "Have your say",
   "me.title": "My page",
 
   "meet.title": "Meet us",
@@ -367,8 +358,10 @@ export default {
   "refusal.petition_signed":
     "Somebody has signed, so the demand, the text and the recipient cannot change. Start a new petition to demand something else.",
   "refusal.prerequisite_missing": "This course builds on another course, which must be completed first.",
-  "refusal.proposal_answered": "The proposal has already been answered.",
-  "refusal.proposal_lacks_consent": "The proposal cannot be shown without the member's consent.",
+  "refusal.meeting_not_held": "The meeting is cancelled or has not begun.",
+  "refusal.proposal_handled": "Somebody has already handled one of the proposals, so nothing was changed.",
+  "refusal.proposal_in_consultation": "The proposal is in a consultation, and can no longer be deleted.",
+  "refusal.too_many_proposals": "The limit on proposals for this week has been reached. Send this one next week.",
   "refusal.prospect_joined_or_declined": "The person has already joined or declined.",
   "refusal.prospect_without_request":
     "The person has sent no request from the public page. Record that they declined instead.",
@@ -453,7 +446,7 @@ export default {
   "tab.members": "Lists",
 
   "tab.mailings": "Mail",
-  "tab.inputs": "Proposals",
+  "tab.proposals": "Proposals",
   "tab.panel": "Panel",
 
   "tab.conference": "Conference",

@@ -153,16 +153,6 @@ export default {
 
   "import.title": "Läs in medlemmar",
 
-  "inputs.answered_on": "Svar {day}",
-  "inputs.shown_to": "Visas för medlemmarna i {unit}",
-  "inputs.supporters": "{count} stöder",
-  "inputs.status.answered": "Besvarat av {unit}",
-  "inputs.status.received": "Väntar hos {unit}",
-  "inputs.status.taken_up": "Behandlas av {unit}",
-  "inputs.text": "Förslag",
-  "inputs.text_hint": "Skriv inga namn eller kontaktuppgifter.",
-  "inputs.topic": "Ämne",
-
   "privacy.link": "Så använder vi dina personuppgifter",
   "privacy.title": "Integritetspolicy",
   "join.title": "Bli medlem",
@@ -194,6 +184,7 @@ export default {
   "me.help": "Hjälp till",
   "me.home": "Hem",
   "me.introduction": "Digital introduktion",
+  "me.say": "Påverka",
   "me.title": "Min sida",
 
   "meet.title": "Möt oss",
@@ -372,8 +363,10 @@ export default {
   "refusal.petition_signed":
     "Någon har skrivit under, så kravet, texten och mottagaren kan inte ändras. Starta ett nytt upprop om ni vill kräva något annat.",
   "refusal.prerequisite_missing": "Kursen bygger på en annan kurs, som måste vara avklarad först.",
-  "refusal.proposal_answered": "Förslaget är redan besvarat.",
-  "refusal.proposal_lacks_consent": "Förslaget får inte visas utan medlemmens samtycke.",
+  "refusal.meeting_not_held": "Mötet är inställt eller har inte börjat.",
+  "refusal.proposal_handled": "Någon har redan behandlat ett av förslagen, så inget ändrades.",
+  "refusal.proposal_in_consultation": "Förslaget är med i ett rådslag och kan inte längre raderas.",
+  "refusal.too_many_proposals": "Veckans gräns för antalet förslag är nådd. Skicka det här nästa vecka.",
   "refusal.prospect_joined_or_declined": "Personen har redan gått med eller tackat nej.",
   "refusal.prospect_without_request":
     "Personen har inte anmält sig på den öppna sidan. Registrera i stället att hen tackat nej.",
@@ -458,7 +451,7 @@ export default {
   "tab.members": "Listor",
 
   "tab.mailings": "Mejl och brev",
-  "tab.inputs": "Förslag",
+  "tab.proposals": "Förslag",
   "tab.panel": "Panelen",
 
   "tab.conference": "Konferens",

@@ -96,6 +96,14 @@ def _get_led(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
     raise NotFound("You lead no such activity. Choose one from your list.")
 
 
+def get_accepted(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
+    """Return an activity that the member has agreed to lead, without locking it."""
+    activity = session.scalar(_select_led(member_id).filter_by(id=activity_id))
+    if activity is None or not activity.has_leader:
+        raise NotFound("You lead no such activity. Choose one from your list.")
+    return activity
+
+
 def _has_sheet(activity: Activity) -> bool:
     is_near = activity.starts_at - SHEET_PERIOD <= clock.now()
     return is_near and activity.has_leader and activity.status != "cancelled"

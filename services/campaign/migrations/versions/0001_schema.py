@@ -409,36 +409,31 @@ def upgrade() -> None:
     )
     op.create_index("participation_by_volunteer", "participation", ["volunteer"])
     op.create_table(
-        "policy_input",
+        "proposal",
         sa.Column("id", sa.Uuid, primary_key=True),
         sa.Column("unit", sa.String(64), nullable=False),
         sa.Column("to_unit", sa.String(64), nullable=False),
-        sa.Column("member_id", sa.Uuid),
+        sa.Column("source", sa.String(20), nullable=False),
         sa.Column("topic", sa.String(50), nullable=False),
         sa.Column("text", sa.Text, nullable=False),
-        sa.Column("origin", sa.String(20), nullable=False),
-        sa.Column("received_at", INSTANT, nullable=False),
-        sa.Column("taken_up_at", INSTANT),
+        sa.Column("week", sa.Date, nullable=False),
+        sa.Column("meeting_on", sa.Date),
+        sa.Column("author", sa.LargeBinary),
+        sa.Column("author_index", sa.String(64)),
+        sa.Column("original_id", sa.Uuid, sa.ForeignKey("proposal.id", ondelete="SET NULL")),
+        sa.Column(
+            "statement_id", sa.Uuid, sa.ForeignKey("consultation_statement.id", ondelete="SET NULL")
+        ),
         sa.Column("answer", sa.Text),
-        sa.Column("answered_on", sa.Date),
-        sa.Column("sender", sa.LargeBinary),
-        sa.Column("may_show", sa.Boolean, nullable=False),
-        sa.Column("notice_version", sa.Integer),
-        sa.Column("shown_to", sa.String(64)),
-        sa.Column("shown_at", INSTANT),
-        sa.Column("supporters", sa.Integer, nullable=False),
+        sa.Column("is_declined", sa.Boolean, nullable=False),
+        sa.Column("handled_on", sa.Date),
+        sa.Column("is_counted", sa.Boolean, nullable=False),
     )
-    op.create_index("policy_input_by_audience", "policy_input", ["shown_to", "shown_at", "id"])
-    op.create_index("policy_input_by_member", "policy_input", ["member_id"])
-    op.create_index("policy_input_by_time", "policy_input", ["received_at", "id"])
-    op.create_index("policy_input_by_unit", "policy_input", ["unit", "received_at", "id"])
-    op.create_index("policy_input_by_topic", "policy_input", ["topic", "received_at", "id"])
-    op.create_table(
-        "policy_input_support",
-        sa.Column("input_id", sa.Uuid, sa.ForeignKey("policy_input.id"), primary_key=True),
-        sa.Column("member_id", sa.Uuid, primary_key=True),
-    )
-    op.create_index("support_by_member", "policy_input_support", ["member_id"])
+    op.create_index("proposal_by_addressee", "proposal", ["to_unit", "week", "id"])
+    op.create_index("proposal_by_author", "proposal", ["author_index"])
+    op.create_index("proposal_by_original", "proposal", ["original_id"])
+    op.create_index("proposal_by_statement", "proposal", ["statement_id", "handled_on"])
+    op.create_index("proposal_by_week", "proposal", ["week", "unit"])
     op.create_table(
         "prospect_attendance",
         sa.Column("activity_id", sa.Uuid, sa.ForeignKey("activity.id"), primary_key=True),

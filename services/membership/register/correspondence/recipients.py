@@ -137,7 +137,8 @@ def get_recipients(
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
     reached = (people[each.person_id] for each in recipients)
     members = {person.id for person in reached if person.is_member}
-    log_access(session, who=who, members=members, purpose=request.purpose, what="mail")
+    if request.is_logged:
+        log_access(session, who=who, members=members, purpose=request.purpose, what="mail")
     return RecipientsResponse(recipients=recipients, unreachable=unreachable)
 
 

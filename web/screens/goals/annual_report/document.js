@@ -38,8 +38,8 @@ addEventListener("afterprint", () => Object.assign(dataset, { colorScheme }));
 const FIGURES = {
   members: `young_recruited age_unknown_recruited union_active_recruited union_officials_recruited
     union_unknown_recruited prospects prospects_asked prospects_joined mentorships days_to_first_task`,
-  activities: `participants guests signatures decision_meetings volunteers workplaces_reached policy_inputs_received
-    policy_inputs_answered`,
+  activities: `participants guests signatures decision_meetings volunteers workplaces_reached proposals_received
+    proposals_answered`,
   education: "courses_completed",
   organisation: "",
 };

@@ -1,0 +1,183 @@
+"""What officers do with proposals: answer, decline, pass up, include in a consultation, or join.
+
+Each action applies to the named proposals and to the duplicates that are joined to them, and
+returns how many proposals that is. Repeating an action changes nothing.
+"""
+
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from sqlalchemy import delete, select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.chunks import in_chunks
+from infra.domain.tree import Tree
+from infra.errors import Conflict, based_on_copy, invalid
+from infra.events import outbox
+from infra.security.caller import Caller
+from infra.validation.schema import from_attributes
+from services.campaign.consultations.drafts import add_statement
+from services.campaign.consultations.models import Consultation, Statement
+from services.campaign.proposals import schemas
+from services.campaign.proposals.events import MAX_IDS, ProposalAnswered, ProposalAuthorsAlerted
+from services.campaign.proposals.models import Proposal, lock_proposals
+
+
+def answer_proposals(
+    session: Session, tree: Tree, caller: Caller, request: schemas.ProposalAnswerRequest
+) -> int:
+    proposals = _lock_reachable(session, tree, caller, request.ids)
+    outcome = (request.text, request.is_declined)
+    new = [each for each in proposals if (each.answer, each.is_declined) != outcome]
+    _check_waiting(new)
+    for proposal in new:
+        proposal.answer, proposal.is_declined = outcome
+    _announce_outcome(session, new)
+    return len(proposals)
+
+
+def pass_proposals(
+    session: Session, tree: Tree, caller: Caller, request: schemas.ProposalPassRequest
+) -> int:
+    proposals = _lock(session, request.ids)
+    new = [each for each in proposals if each.to_unit != request.to_unit]
+    for proposal in proposals:
+        # After the first request, the caller's token no longer covers `to_unit`.
+        caller.must_reach(tree, proposal.to_unit if proposal in new else proposal.unit)
+        if not tree.within(proposal.to_unit, request.to_unit):
+            raise based_on_copy(invalid("to_unit", "Choose a unit above the one that has it now."))
+    _check_waiting(new)
+    _separate_from_others(new)
+    for proposal in new:
+        proposal.to_unit = request.to_unit
+    _alert_authors(session, new)
+    return len(proposals)
+
+
+def include_proposals(
+    session: Session, tree: Tree, caller: Caller, request: schemas.ProposalInclusionRequest
+) -> int:
+    """Add statements to a draft. The authors are not mailed until the consultation opens."""
+    draft = session.get(Consultation, request.consultation_id, with_for_update=True)
+    proposals = _lock_reachable(session, tree, caller, request.ids)
+    if draft is None or any(each.to_unit != draft.unit for each in proposals):
+        raise invalid("consultation_id", "Choose a draft of the unit that has the proposals.")
+    included = {statement.id for statement in draft.statements}
+    new = [each for each in proposals if each.statement_id not in included]
+    _check_waiting(new)
+    originals = [each for each in new if each.original_id is None]
+    for original in originals[:1] if request.text else originals:
+        statement = add_statement(
+            session,
+            draft,
+            request.text or original.text,
+            origin=original.source,
+            origin_unit=None if original.source == "member" else original.unit,
+            origin_on=original.meeting_on,
+        )
+        for proposal in new:
+            if request.text or original.id in (proposal.id, proposal.original_id):
+                proposal.statement_id = statement.id
+    return len(proposals)
+
+
+def join_proposals(
+    session: Session, tree: Tree, caller: Caller, request: schemas.ProposalJoinRequest
+) -> int:
+    original_id = request.original_id
+    ids = [*request.ids, original_id] if original_id else request.ids
+    proposals = _lock_reachable(session, tree, caller, ids)
+    _check_waiting(proposals)
+    if len({each.to_unit for each in proposals}) > 1:
+        raise invalid("ids", "The proposals wait for different units. Choose from one inbox.")
+    for proposal in proposals:
+        proposal.original_id = None if proposal.id == original_id else original_id
+    return len(proposals)
+
+
+def delete_proposals(session: Session, tree: Tree, caller: Caller, ids: Collection[UUID]) -> int:
+    """Delete only the named proposals. Their duplicates, statements and counts stay."""
+    _lock_reachable(session, tree, caller, ids)
+    session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
+    return len(set(ids))
+
+
+def release_proposals(session: Session, consultation: Consultation) -> None:
+    """Return a withdrawn consultation's proposals to the inbox, since no answer will come."""
+    lock_proposals(session)
+    ids = [each.id for each in consultation.statements]
+    included = update(Proposal).where(Proposal.statement_id.in_(ids))
+    session.execute(included.values(statement_id=None, handled_on=None))
+    if consultation.opened_at is None:
+        # No member has seen these copies, and they must not outlive the proposals.
+        consultation.statements = [
+            each for each in consultation.statements if each.origin == "board"
+        ]
+
+
+def find_newly_opened(session: Session) -> Sequence[Proposal]:
+    """Return the proposals whose consultation has opened, but whose outcome is not announced."""
+    query = select(Proposal).join(Statement).join(Consultation)
+    query = query.where(Proposal.handled_on.is_(None), Consultation.opened_at.is_not(None))
+    return session.scalars(query).all()
+
+
+def announce_opened(session: Session) -> None:
+    lock_proposals(session)
+    _announce_outcome(session, find_newly_opened(session))
+
+
+def _lock(session: Session, ids: Collection[UUID]) -> list[Proposal]:
+    """Return the proposals in the order of `ids`, followed by the duplicates joined to them."""
+    lock_proposals(session)
+    query = select(Proposal).where(Proposal.id.in_(ids) | Proposal.original_id.in_(ids))
+    found = {each.id: each for each in session.scalars(query)}
+    if not found.keys() >= set(ids):
+        raise invalid("ids", "A proposal does not exist, or was deleted. Read the list again.")
+    return [found[each] for each in dict.fromkeys([*ids, *found])]
+
+
+def _lock_reachable(
+    session: Session, tree: Tree, caller: Caller, ids: Collection[UUID]
+) -> list[Proposal]:
+    proposals = _lock(session, ids)
+    for proposal in proposals:
+        caller.must_reach(tree, proposal.to_unit)
+    _separate_from_others(proposals)
+    return proposals
+
+
+def _separate_from_others(proposals: Sequence[Proposal]) -> None:
+    """Turn each duplicate that is handled without its original into a separate proposal."""
+    ids = {each.id for each in proposals}
+    for proposal in proposals:
+        if proposal.original_id not in ids:
+            proposal.original_id = None
+
+
+def _check_waiting(proposals: Sequence[Proposal]) -> None:
+    if any(each.status != "waiting" for each in proposals):
+        raise Conflict(
+            "proposal_handled", "A proposal already has another outcome. Read the list again."
+        )
+
+
+def _announce_outcome(session: Session, proposals: Sequence[Proposal]) -> None:
+    today = clock.today()
+    for proposal in proposals:
+        if not proposal.is_counted:
+            event = from_attributes(
+                ProposalAnswered, proposal, proposal_id=proposal.id, answered_on=today
+            )
+            outbox.append(session, event)
+        proposal.handled_on, proposal.is_counted = today, True
+    _alert_authors(session, proposals)
+
+
+def _alert_authors(session: Session, proposals: Sequence[Proposal]) -> None:
+    # Proposals whose authors were erased are included, or the event would show which they are.
+    written = [each for each in proposals if each.source == "member"]
+    for unit in sorted({each.to_unit for each in written}):
+        for ids in in_chunks([each.id for each in written if each.to_unit == unit], MAX_IDS):
+            outbox.append(session, ProposalAuthorsAlerted(unit=unit, proposal_ids=[*ids]))

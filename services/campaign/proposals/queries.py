@@ -1,0 +1,95 @@
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from infra.database.paging import Page, page
+from infra.database.queries import is_within, matches, rows_by_id
+from infra.domain.correspondence.weeks import Group
+from infra.domain.privacy.schemas import Rows
+from infra.domain.tree import Tree
+from infra.security.encryption import Cipher
+from infra.validation.query_strings import Paging
+from infra.validation.schema import from_attributes
+from services.campaign.consultations.models import Statement
+from services.campaign.known_members import own_ids
+from services.campaign.proposals.authors import is_written_by
+from services.campaign.proposals.models import Proposal
+from services.campaign.proposals.schemas import ProposalResponse, ProposalsQuery, ProposalSummary
+
+_ORDER = (Proposal.week, Proposal.id)
+"""Within a week the order is random, so that it does not show when a proposal arrived."""
+
+
+def _is_in_inbox() -> ColumnElement[bool]:
+    return Proposal.is_waiting() & Proposal.original_id.is_(None)
+
+
+def list_proposals(session: Session, tree: Tree, query: ProposalsQuery) -> Page[ProposalResponse]:
+    """Return a unit's inbox with the oldest week first, or what it handled with the newest."""
+    is_addressed = Proposal.to_unit == query.unit
+    on_topic = select(Proposal).where(*matches(Proposal, query, "topic"))
+    if query.view == "handled":
+        above = set(tree.path(query.unit)) - {query.unit}
+        is_passed = is_within(Proposal.unit, tree, query.unit) & Proposal.to_unit.in_(above)
+        handled = on_topic.where((is_addressed & ~Proposal.is_waiting()) | is_passed)
+        return _describe(session, tree, page(session, handled, _ORDER, query), query.unit)
+    waiting = on_topic.where(is_addressed, _is_in_inbox())
+    inbox = page(session, waiting, _ORDER, query, ascending=True)
+    joined = select(Proposal).where(Proposal.original_id.in_([each.id for each in inbox.items]))
+    duplicates = session.scalars(joined.order_by(*_ORDER)).all()
+    return _describe(session, tree, inbox, query.unit, duplicates)
+
+
+def list_own(
+    session: Session, tree: Tree, cipher: Cipher, member_id: UUID, query: Paging
+) -> Page[ProposalResponse]:
+    own = select(Proposal).where(is_written_by(cipher, own_ids(session, member_id)))
+    return _describe(session, tree, page(session, own, _ORDER, query), None)
+
+
+def summarise_inboxes(session: Session, units: Collection[str]) -> dict[str, Group]:
+    """Return the size and the first week of each unit's inbox. Empty inboxes are left out."""
+    query = select(Proposal.to_unit, func.count(), func.min(Proposal.week))
+    query = query.where(Proposal.to_unit.in_(units), _is_in_inbox()).group_by(Proposal.to_unit)
+    return {unit: Group(count=count, first_on=week) for unit, count, week in session.execute(query)}
+
+
+def export_own(session: Session, cipher: Cipher, member_ids: Collection[UUID]) -> Rows:
+    """Return a member's proposals for the export that the member makes, and never an officer."""
+    query = select(Proposal.week, Proposal.topic, Proposal.text, Proposal.unit, Proposal.answer)
+    query = query.where(is_written_by(cipher, member_ids)).order_by(*_ORDER)
+    return [{str(key): row[key] for key in row} for row in session.execute(query).mappings()]
+
+
+def _describe(
+    session: Session,
+    tree: Tree,
+    proposals: Page[Proposal],
+    reading_unit: str | None,
+    duplicates: Sequence[Proposal] = (),
+) -> Page[ProposalResponse]:
+    # Only the unit that writes a draft may read it.
+    visible = [each for each in proposals.items if each.handled_on or each.to_unit == reading_unit]
+    ids = [each.statement_id for each in visible if each.statement_id]
+    statements = rows_by_id(session, Statement, ids)
+    items = []
+    for proposal in proposals.items:
+        statement = statements.get(proposal.statement_id) if proposal.statement_id else None
+        response = from_attributes(
+            ProposalResponse,
+            proposal,
+            unit_name=tree.check_known(proposal.unit).name,
+            to_unit_name=tree.check_known(proposal.to_unit).name,
+            consultation_id=statement and statement.consultation_id,
+            statement_id=statement and statement.id,
+            wording=statement and statement.text,
+            duplicates=[
+                from_attributes(ProposalSummary, each, unit_name=tree.check_known(each.unit).name)
+                for each in duplicates
+                if each.original_id == proposal.id
+            ],
+        )
+        items.append(response)
+    return Page(items, proposals.next)

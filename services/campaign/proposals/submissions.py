@@ -1,0 +1,131 @@
+"""Receives proposals from members, meetings and the doors, and deletes them."""
+
+from datetime import date
+from operator import attrgetter
+from uuid import UUID
+
+from sqlalchemy import delete, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database.idempotent_create import create_one
+from infra.domain.retention import RETENTION
+from infra.domain.tree import Tree
+from infra.errors import Conflict, NotFound, invalid
+from infra.events import outbox
+from infra.security.encryption import Cipher
+from services.campaign.activities.models import Activity
+from services.campaign.campaigns.topics import known_topics
+from services.campaign.known_members import SignedInMember, own_ids
+from services.campaign.proposals.authors import is_written_by, set_author
+from services.campaign.proposals.events import ProposalReceived
+from services.campaign.proposals.models import Proposal, lock_proposals, this_week
+from services.campaign.proposals.schemas import (
+    DoorProposalRequest,
+    ProposalRequest,
+    derive_proposal_id,
+)
+
+MAX_PER_WEEK = {"member": 10, "meeting": 500, "doors": 500}
+"""How many proposals a member can send in a week, and a unit's meetings or volunteers together."""
+
+DELETE_BATCH_SIZE = 500
+
+_request_values = attrgetter("source", "unit", "topic", "text", "meeting_on", "author_index")
+
+
+def receive_from_member(
+    session: Session, tree: Tree, cipher: Cipher, member: SignedInMember, request: ProposalRequest
+) -> tuple[Proposal, bool]:
+    """Store a confirmed member's proposal for their branch. Return it, and whether it is new.
+
+    Naming a smaller unit, such as the member's club, could reveal who wrote it.
+    """
+    unit = member.require_confirmed_unit()
+    branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
+    proposal = _build(request, "member", next(branches, unit))
+    set_author(cipher, proposal, member.id)
+    return _store(session, tree, proposal)
+
+
+def receive_from_meeting(
+    session: Session, tree: Tree, activity: Activity, request: ProposalRequest
+) -> tuple[Proposal, bool]:
+    """Store a proposal from a meeting that has begun. Return it, and whether it is new."""
+    if activity.status == "cancelled" or activity.starts_at > clock.now():
+        raise Conflict(
+            "meeting_not_held", "The meeting is cancelled or has not begun. Choose another."
+        )
+    # Officers outside the board read proposals, and must not learn when the board meets.
+    meeting_on = None if activity.board_only else activity.held_on
+    return _store(session, tree, _build(request, "meeting", activity.unit, meeting_on))
+
+
+def receive_from_doors(
+    session: Session, tree: Tree, request: DoorProposalRequest
+) -> tuple[Proposal, bool]:
+    """Store what a volunteer heard at the doors. Return the proposal, and whether it is new."""
+    return _store(session, tree, _build(request, "doors", request.unit))
+
+
+def _build(
+    request: ProposalRequest, source: str, unit: str, meeting_on: date | None = None
+) -> Proposal:
+    return Proposal(
+        id=derive_proposal_id(request.retry_id),
+        unit=unit,
+        to_unit=unit,
+        source=source,
+        topic=request.topic,
+        text=request.text,
+        week=this_week(),
+        meeting_on=meeting_on,
+        is_declined=False,
+        is_counted=False,
+    )
+
+
+def _store(session: Session, tree: Tree, proposal: Proposal) -> tuple[Proposal, bool]:
+    lock_proposals(session)
+    stored, is_new = create_one(
+        session,
+        proposal,
+        check=lambda: _check(session, tree, proposal),
+        is_replay=lambda stored: _request_values(stored) == _request_values(proposal),
+    )
+    if is_new:
+        outbox.append(session, ProposalReceived(unit=stored.unit, source=stored.source))
+    return stored, is_new
+
+
+def _check(session: Session, tree: Tree, proposal: Proposal) -> None:
+    tree.check_active_on(proposal.unit, clock.today())
+    if not known_topics(session, [proposal.topic]):
+        raise invalid("topic", "There is no such topic. `GET /topics` lists them.")
+    alike = {name: getattr(proposal, name) for name in ("unit", "week", "source", "author_index")}
+    count = session.scalar(select(func.count(Proposal.id)).filter_by(**alike)) or 0
+    if count >= (limit := MAX_PER_WEEK[proposal.source]):
+        raise Conflict("too_many_proposals", f"The limit is {limit} a week. Send it next week.")
+
+
+def delete_own(session: Session, cipher: Cipher, member_id: UUID, proposal_id: UUID) -> None:
+    """Delete a member's own proposal. Raises Conflict if it is in a consultation."""
+    lock_proposals(session)
+    is_own = is_written_by(cipher, own_ids(session, member_id))
+    proposal = session.scalar(select(Proposal).where(Proposal.id == proposal_id, is_own))
+    if proposal is None:
+        raise NotFound("You have no such proposal. Choose one from your list.")
+    if proposal.status == "included":
+        raise Conflict(
+            "proposal_in_consultation", "The proposal is in a consultation, and cannot be deleted."
+        )
+    session.delete(proposal)
+
+
+def delete_expired(session: Session) -> bool:
+    """Delete a batch of proposals past their retention period. Returns whether more may remain."""
+    lock_proposals(session)
+    expired = select(Proposal.id).where(Proposal.week < clock.today() - RETENTION.proposals)
+    ids = session.scalars(expired.limit(DELETE_BATCH_SIZE)).all()
+    session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
+    return len(ids) == DELETE_BATCH_SIZE

@@ -1,0 +1,196 @@
+"""The outcomes that officers give proposals, and the link to consultations."""
+
+from datetime import timedelta
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.organisation.units import UnitMergeData, load_tree
+from infra.domain.tree import Tree
+from infra.errors import Conflict, Forbidden, Invalid
+from services.campaign.consultations import drafts, use_cases
+from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.schemas import ConsultationRequest, OpenConsultationRequest
+from services.campaign.members.unit_merges import hand_over
+from services.campaign.proposals import outcomes, queries, schemas, submissions
+from tests.campaign.factories.organisation import ANNA
+from tests.campaign.factories.outbox import published_data
+from tests.campaign.factories.proposals import CIPHER, hear, listed, officer, own, propose
+
+
+def answer(session: Session, *ids: UUID, by: str = "1280", is_declined: bool = False) -> int:
+    request = schemas.ProposalAnswerRequest(ids=[*ids], text="Därför.", is_declined=is_declined)
+    return outcomes.answer_proposals(session, load_tree(session), officer(by), request)
+
+
+def pass_up(session: Session, *ids: UUID, to: str, by: str = "1280") -> None:
+    request = schemas.ProposalPassRequest(ids=[*ids], to_unit=to)
+    outcomes.pass_proposals(session, load_tree(session), officer(by), request)
+
+
+def join(session: Session, *ids: UUID, to: UUID | None, by: str = "1280") -> None:
+    request = schemas.ProposalJoinRequest(ids=[*ids], original_id=to)
+    outcomes.join_proposals(session, load_tree(session), officer(by), request)
+
+
+def new_draft(session: Session, unit: str = "1280") -> Consultation:
+    request = ConsultationRequest(unit=unit, question="Vad ska vi driva?")
+    use_cases.plan_consultation(session, load_tree(session), request)
+    return session.get_one(Consultation, request.id)
+
+
+def include(session: Session, draft: Consultation, *ids: UUID, text: str | None = None) -> None:
+    request = schemas.ProposalInclusionRequest(ids=[*ids], consultation_id=draft.id, text=text)
+    outcomes.include_proposals(session, load_tree(session), officer(draft.unit), request)
+
+
+def open_and_announce(session: Session, draft: Consultation) -> None:
+    for text in ("Ett.", "Två."):
+        drafts.add_statement(session, draft, text)
+    term = OpenConsultationRequest(opens_at=clock.now(), closes_at=clock.now() + timedelta(days=1))
+    use_cases.open_draft(session, load_tree(session), draft, term)
+    for _ in range(2):
+        outcomes.announce_opened(session)
+
+
+def alerted(session: Session) -> list[list[str]]:
+    return [each["proposal_ids"] for each in published_data(session, "proposal_authors_alerted")]
+
+
+@pytest.mark.parametrize(("is_declined", "status"), [(False, "answered"), (True, "declined")])
+def test_answer_is_final_and_announced_once(
+    session: Session, is_declined: bool, status: str
+) -> None:
+    written, heard = propose(session), hear(session)
+
+    assert [answer(session, written, heard, is_declined=is_declined) for _ in range(2)] == [2, 2]
+
+    assert [(each.status, each.answer) for each in own(session)] == [(status, "Därför.")]
+    assert (listed(session), len(listed(session, view="handled"))) == ([], 2)
+    assert alerted(session) == [[str(written)]]
+    assert len(published_data(session, "proposal_answered")) == 2
+    with pytest.raises(Conflict):
+        answer(session, written, is_declined=not is_declined)
+    with pytest.raises(Conflict):
+        pass_up(session, written, to="SE")
+
+
+def test_one_bad_id_refuses_the_whole_request(session: Session) -> None:
+    ours, theirs = hear(session), hear(session, unit="1281")
+    with pytest.raises(Forbidden):
+        answer(session, ours, theirs)
+    with pytest.raises(Invalid):
+        answer(session, ours, uuid4())
+    assert len(listed(session)) == 1
+
+
+def test_unit_above_gives_the_outcome_of_a_passed_proposal(session: Session) -> None:
+    proposal_id = propose(session)
+    for unit in ("1281", "1280-rosengard"):
+        with pytest.raises(Invalid):
+            pass_up(session, proposal_id, to=unit)
+
+    for _ in range(2):
+        pass_up(session, proposal_id, to="skane")
+
+    assert (listed(session), len(listed(session, "skane")), len(alerted(session))) == ([], 1, 1)
+    assert published_data(session, "proposal_answered") == []
+    with pytest.raises(Forbidden):
+        answer(session, proposal_id)
+    with pytest.raises(Forbidden):
+        pass_up(session, proposal_id, to="SE")
+    answer(session, proposal_id, by="skane")
+    assert [each.status for each in listed(session, view="handled")] == ["answered"]
+
+
+def test_joined_duplicates_count_as_one_and_share_the_outcome(session: Session) -> None:
+    first, second, third = hear(session), propose(session), hear(session)
+    join(session, third, to=second)
+    join(session, second, to=first)
+
+    [original] = listed(session)
+    assert {each.id for each in original.duplicates} == {second, third}
+    assert queries.summarise_inboxes(session, ["1280", "SE"])["1280"].count == 1
+    join(session, third, to=None)
+    assert answer(session, first) == 2
+    assert ([each.id for each in listed(session)], own(session)[0].status) == ([third], "answered")
+
+
+def test_duplicate_returns_when_its_original_is_deleted(session: Session, tree: Tree) -> None:
+    original, duplicate = hear(session), propose(session)
+    join(session, duplicate, to=original)
+    outcomes.delete_proposals(session, tree, officer(), [original])
+    assert [each.id for each in listed(session)] == [duplicate]
+
+
+def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Session) -> None:
+    ours, theirs = hear(session), hear(session, "Deras.", "1281")
+    with pytest.raises(Invalid):
+        join(session, theirs, to=ours, by="skane")
+    pass_up(session, ours, theirs, to="skane", by="skane")
+    join(session, theirs, to=ours, by="skane")
+    include(session, new_draft(session, "skane"), ours, text="Utkast.")
+
+    [seen] = listed(session, view="handled")
+    assert (seen.status, seen.duplicates, seen.wording) == ("included", [], None)
+    assert {each.wording for each in listed(session, "skane", "handled")} == {"Utkast."}
+
+
+def test_included_proposals_become_statements_with_their_origin(session: Session) -> None:
+    heard, written, duplicate = hear(session), propose(session), hear(session, "Samma sak.")
+    join(session, duplicate, to=heard)
+    with pytest.raises(Invalid):
+        include(session, new_draft(session, "skane"), heard)
+    draft = new_draft(session)
+
+    for _ in range(2):
+        include(session, draft, heard, written)
+
+    assert [(each.text, each.origin, each.origin_unit) for each in draft.statements] == [
+        ("Senare bussar.", "doors", "1280"),
+        ("Mindre klasser.", "member", None),
+    ]
+    assert {each.status for each in listed(session, view="handled")} == {"included"}
+    with pytest.raises(Conflict):
+        submissions.delete_own(session, CIPHER, ANNA, written)
+
+
+def test_author_sees_both_wordings_and_is_mailed_when_it_opens(session: Session) -> None:
+    proposal_id, draft = propose(session), new_draft(session)
+    include(session, draft, proposal_id, text="Högst 24 elever.")
+    outcomes.announce_opened(session)
+    assert (own(session)[0].wording, alerted(session)) == (None, [])
+
+    open_and_announce(session, draft)
+
+    [seen] = own(session)
+    assert (seen.text, seen.wording) == ("Mindre klasser.", "Högst 24 elever.")
+    assert (seen.consultation_id, alerted(session)) == (draft.id, [[str(proposal_id)]])
+
+
+def test_proposal_waits_again_when_its_statement_is_removed(session: Session) -> None:
+    proposal_id, draft = propose(session), new_draft(session)
+    include(session, draft, proposal_id)
+    drafts.remove_statement(draft, draft.statements[0].id)
+    assert [each.id for each in listed(session)] == [proposal_id]
+
+
+def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) -> None:
+    proposal_id, draft = propose(session), new_draft(session)
+    include(session, draft, proposal_id)
+    open_and_announce(session, draft)
+
+    outcomes.release_proposals(session, draft)
+    assert [(each.status, each.handled_on) for each in own(session)] == [("waiting", None)]
+    answer(session, proposal_id)
+
+    assert (len(alerted(session)), len(published_data(session, "proposal_answered"))) == (2, 1)
+
+
+def test_merged_unit_hands_over_its_proposals_also_from_drafts(session: Session) -> None:
+    hear(session, unit="1281")
+    include(session, new_draft(session, "1281"), hear(session, unit="1281"))
+    hand_over(session, UnitMergeData(code="1281", into="1280", merged_on=clock.today()))
+    assert [each.unit for each in listed(session)] == ["1280"] * 2

@@ -1,0 +1,169 @@
+"""Receiving proposals, keeping their authors secret, and deleting them."""
+
+from dataclasses import replace
+from datetime import timedelta
+from unittest.mock import Mock
+from uuid import UUID, uuid4
+
+import pytest
+from cryptography.fernet import Fernet
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.retention import RETENTION
+from infra.domain.tree import Tree
+from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
+from infra.ids import new_id
+from infra.security.encryption import Cipher
+from services.campaign.activities.led_activities.use_cases import get_accepted
+from services.campaign.known_members import FormerMember, SignedInMember
+from services.campaign.members.changes import merge_members
+from services.campaign.proposals import submissions
+from services.campaign.proposals.authors import find_authors, rotate_authors
+from services.campaign.proposals.models import Proposal
+from services.campaign.proposals.queries import list_proposals
+from services.campaign.proposals.schemas import ProposalRequest, ProposalsQuery
+from services.campaign.service import CampaignService
+from tests.campaign.factories.activities import make_activity
+from tests.campaign.factories.organisation import ANNA, BO, CONFIRMED_AT
+from tests.campaign.factories.outbox import published_data
+from tests.campaign.factories.proposals import CIPHER, hear, listed, own, propose
+from tests.support.process import DATA_KEY
+
+REQUEST = ProposalRequest(retry_id=new_id(), topic="skola", text="Mindre klasser.")
+
+
+def submit(session: Session, tree: Tree, member_id: UUID, request: ProposalRequest) -> bool:
+    member = SignedInMember(member_id, "1280", CONFIRMED_AT)
+    return submissions.receive_from_member(session, tree, CIPHER, member, request)[1]
+
+
+def test_proposal_shows_only_branch_and_week(session: Session) -> None:
+    propose(session)
+
+    [proposal] = listed(session)
+    assert (proposal.unit, proposal.source, proposal.week.weekday()) == ("1280", "member", 0)
+    assert 0 <= (clock.today() - proposal.week).days < 7
+    assert published_data(session, "proposal_received") == [{"unit": "1280", "source": "member"}]
+
+
+def test_stored_row_has_no_author_and_no_time(session: Session, tree: Tree) -> None:
+    submit(session, tree, ANNA, REQUEST)
+
+    row = session.execute(select(Proposal.__table__)).one()
+    assert ANNA.hex not in str(row).replace("-", "")
+    assert row.id.version == 5
+    assert Fernet(DATA_KEY).extract_timestamp(row.author) == 0
+
+
+def test_inbox_can_be_limited_to_a_topic(session: Session, tree: Tree) -> None:
+    hear(session)
+    asked = (ProposalsQuery(unit="1280", topic=topic) for topic in ("skola", "vård"))
+    assert [len(list_proposals(session, tree, query).items) for query in asked] == [1, 0]
+
+
+def test_only_the_author_can_repeat_a_request(session: Session, tree: Tree) -> None:
+    assert [submit(session, tree, ANNA, REQUEST) for _ in range(2)] == [True, False]
+    for member_id, request in ((BO, REQUEST), (ANNA, replace(REQUEST, text="Annat."))):
+        with pytest.raises(Conflict):
+            submit(session, tree, member_id, request)
+    assert len(published_data(session, "proposal_received")) == 1
+
+
+def test_unconfirmed_member_and_unknown_topic_are_refused(session: Session, tree: Tree) -> None:
+    unconfirmed = SignedInMember(ANNA, "1280", None)
+    with pytest.raises(Forbidden):
+        submissions.receive_from_member(session, tree, CIPHER, unconfirmed, REQUEST)
+    with pytest.raises(Invalid):
+        submit(session, tree, ANNA, replace(REQUEST, topic="okänt"))
+
+
+def test_weekly_limit_is_each_members_own(session: Session) -> None:
+    for _ in range(10):
+        propose(session)
+    with pytest.raises(Conflict):
+        propose(session)
+
+    propose(session, author=BO)
+    hear(session)
+    assert len(listed(session)) == 12
+
+
+def test_meeting_takes_proposals_once_it_has_begun(session: Session, tree: Tree) -> None:
+    start = clock.now() + timedelta(hours=1)
+    meeting = make_activity(session, starts_at=start, ends_at=start + timedelta(hours=1))
+    with pytest.raises(Conflict):
+        submissions.receive_from_meeting(session, tree, meeting, REQUEST)
+
+    meeting.starts_at = clock.now()
+    submissions.receive_from_meeting(session, tree, meeting, REQUEST)
+    meeting.board_only = True
+    submissions.receive_from_meeting(session, tree, meeting, replace(REQUEST, retry_id=uuid4()))
+    assert {each.meeting_on for each in listed(session)} == {meeting.held_on, None}
+
+    meeting.leader_id, meeting.leader_answer = ANNA, "asked"
+    with pytest.raises(NotFound):
+        get_accepted(session, ANNA, meeting.id)
+
+
+def test_only_the_author_reads_and_deletes_a_proposal_as_their_own(session: Session) -> None:
+    proposal_id = propose(session)
+    assert (len(own(session)), own(session, BO)) == (1, [])
+    with pytest.raises(NotFound):
+        submissions.delete_own(session, CIPHER, BO, proposal_id)
+
+    submissions.delete_own(session, CIPHER, ANNA, proposal_id)
+    assert listed(session) == []
+
+
+@pytest.mark.parametrize("steps", [("erase", "merge"), ("merge", "erase")])
+def test_erasure_removes_only_the_author(
+    session: Session, service: CampaignService, steps: tuple[str, str]
+) -> None:
+    service.settings.secrets.data_keys = [DATA_KEY]
+    ids = [propose(session), propose(session, author=BO)]
+    before = listed(session)
+
+    for step in steps:
+        if step == "erase":
+            service.forget_members(session, [Mock(data=Mock(member_id=BO))])
+        else:
+            service.merge_members(
+                session, [Mock(data=Mock(member_id=ANNA, into_id=BO, revision=0))]
+            )
+
+    assert set(session.execute(select(Proposal.author, Proposal.author_index))) == {(None, None)}
+    assert (listed(session), find_authors(session, CIPHER, ids)) == (before, {})
+
+
+def test_merge_hands_over_proposals_only_when_it_is_final(session: Session) -> None:
+    ids = [propose(session)]
+    merge_members(session, ANNA, BO)
+    assert (own(session, BO), find_authors(session, CIPHER, ids)) == ([], {})
+
+    merged_on = clock.today() - RETENTION.merged_duplicates - timedelta(days=1)
+    session.execute(update(FormerMember).values(merged_on=merged_on))
+    assert (len(own(session, BO)), find_authors(session, CIPHER, ids)) == (1, {str(ids[0]): BO})
+
+
+def test_authors_survive_a_key_rotation(session: Session) -> None:
+    ids, key = [propose(session), hear(session)], Fernet.generate_key().decode()
+    new, both = Cipher([key]), Cipher([key, DATA_KEY])
+    assert len(own(session, cipher=both)) == 1
+    with pytest.raises(Unavailable):
+        rotate_authors(session, new)
+
+    assert [rotate_authors(session, both) for _ in range(2)] == [1, 0]
+    assert (len(own(session, cipher=new)), own(session)) == (1, [])
+    assert find_authors(session, new, ids) == {str(ids[0]): ANNA}
+
+
+def test_proposals_expire(session: Session) -> None:
+    old, kept = propose(session), hear(session)
+    session.get_one(Proposal, old).week = clock.today() - RETENTION.proposals - timedelta(days=1)
+    session.get_one(Proposal, kept).original_id = old
+
+    submissions.delete_expired(session)
+
+    assert [each.id for each in listed(session)] == [kept]

@@ -1,0 +1,51 @@
+"""Members talk online for a campaign."""
+
+from playwright.sync_api import Page, expect
+
+from infra.clock import today
+from tests.access.client import ok
+from tests.conftest import System
+from tests.web.conftest import check, sign_in
+from tests.web.test_union_work import conversations_on_board, press, save
+
+BRANCH = "2039"
+"""Älvdalen, which no other browser test uses."""
+
+
+def test_one_tap_reports_a_campaigns_online_conversation(page: Page, embedded: System) -> None:
+    body = {
+        "unit": BRANCH,
+        "name": "Simhallen",
+        "method": "social_media",
+        "starts_on": str(today()),
+    }
+    campaign_id = ok(embedded.call("POST", "campaign", "/campaigns", body))["id"]
+    sign_in(page, embedded, "programme_officer", BRANCH)
+    page.goto(f"/doors/campaigns/{campaign_id}")
+    press(page, "Skriv texter")
+    page.get_by_label("Texter att dela").fill(
+        "Vill du simma på söndag?\n\nSkriv till bo@example.se"
+    )
+    page.get_by_label("Argument att använda").fill("Alla barn ska kunna simma.")
+    press(page, "Spara")
+    expect(page.get_by_text("Skriv högst fem").first).to_be_visible()
+    page.get_by_label("Texter att dela").fill("Vill du simma på söndag?\n\nVad tycker du?")
+    save(page)
+    embedded.settle()
+
+    page.goto("/me/help")
+    card = page.locator(".card").filter(has_text="På nätet: Simhallen")
+    expect(card.get_by_role("button", name="Dela texten")).to_have_count(2)
+    card.get_by_text("Argument att använda").click()
+    expect(card.get_by_text("Alla barn ska kunna simma.")).to_be_visible()
+    for count in (1, 2):
+        press(page, "Jag har haft ett samtal: Simhallen")
+        expect(page.get_by_text(f"Du har rapporterat {count} samtal i år.")).to_be_visible()
+    check(page)
+    press(page, "Ångra")
+    expect(page.get_by_text("Du har rapporterat 1 samtal i år.")).to_be_visible()
+    page.goto("/doors/results")
+    expect(page.get_by_role("row").filter(has_text="Simhallen").locator(".number")).to_have_text(
+        "1"
+    )
+    assert conversations_on_board(embedded, BRANCH) == 1

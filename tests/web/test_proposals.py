@@ -1,0 +1,102 @@
+"""Proposals from a member, a meeting and the doors, and the officers' inbox."""
+
+from datetime import timedelta
+
+from playwright.sync_api import Browser, Page, expect
+
+from infra.clock import now, rfc3339
+from tests.access.client import ok
+from tests.conftest import System
+from tests.web.conftest import check, join_canvass, new_page, sign_in
+from tests.web.menus import choose_list, choose_more
+from tests.web.test_calls import figures, press
+
+BRANCH, DISTRICT, OTHER_BRANCH = "2026", "dalarna", "2021"
+"""Gagnef and Vansbro, which no other browser test uses."""
+
+PROPOSAL, HEARD = "Fler bussar till byarna på helgen.", "Bussen går för sällan."
+
+
+def fill_in(page: Page, text: str) -> None:
+    page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
+    page.get_by_role("dialog").get_by_label("Förslag", exact=True).fill(text)
+    press(page, "Skicka förslaget")
+
+
+def test_members_proposal_is_passed_up_and_its_answer_returns(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    sign_in(page, embedded, "member", BRANCH)
+    embedded.settle()
+    page.goto("/me/say")
+    press(page, "Lämna ett förslag")
+    fill_in(page, PROPOSAL)
+    expect(page.locator(".proposal")).to_contain_text("Väntar hos Gagnef")
+
+    with new_page(browser, embedded) as desk:
+        sign_in(desk, embedded, "programme_officer", BRANCH)
+        desk.goto("/consultations/proposals")
+        choose_more(desk.get_by_role("row", name=PROPOSAL), "Skicka uppåt")
+        desk.get_by_role("dialog").get_by_role("button", name="Skicka uppåt").click()
+        expect(desk.get_by_text("Inget väntar.")).to_be_visible()
+        choose_list(desk, "Behandlade")
+        expect(desk.locator(".proposal")).to_contain_text("Skickat uppåt")
+
+        sign_in(desk, embedded, "programme_officer", DISTRICT, home=BRANCH)
+        desk.goto("/consultations/proposals")
+        choose_more(desk.get_by_role("row", name=PROPOSAL), "Svara")
+        desk.get_by_label("Ert svar").fill("Vi driver det i regionen.")
+        press(desk, "Skicka svaret")
+        expect(desk.get_by_text("Förslaget är besvarat.")).to_be_visible()
+
+    page.reload()
+    expect(page.locator(".proposal")).to_contain_text("Vi driver det i regionen.")
+    check(page)
+    assert figures(embedded, BRANCH)["proposals_answered"] == 1
+    press(page, f"Radera: {PROPOSAL}")
+    page.get_by_role("dialog").get_by_role("button", name="Radera").click()
+    expect(page.locator(".proposal")).to_have_count(0)
+
+
+def test_proposals_from_doors_and_meeting_are_joined_and_included(
+    browser: Browser, page: Page, embedded: System
+) -> None:
+    sign_in(page, embedded, "programme_officer", OTHER_BRANCH)
+    start, end = (rfc3339(now() + timedelta(hours=hours)) for hours in (-1, 1))
+    meeting = {"unit": OTHER_BRANCH, "kind": "theme_meeting", "title": "Bussen", "mode": "physical"}
+    meeting |= {"starts_at": start, "ends_at": end}
+    page.goto(f"/activities/{ok(embedded.call('POST', 'campaign', '/activities', meeting))['id']}")
+    press(page, "Lägg till ett förslag")
+    fill_in(page, PROPOSAL)
+    expect(page.get_by_text("Förslaget ligger i styrelsens inkorg.")).to_be_visible()
+
+    link = ok(
+        embedded.call("POST", "access", "/canvass-links", {"unit": OTHER_BRANCH, "until": end})
+    )
+    with new_page(browser, embedded) as phone:
+        join_canvass(phone, embedded, link)
+        phone.goto("/ute")
+        press(phone, "Berätta för styrelsen vad du hörde")
+        phone.get_by_label("Vad ville folk förändra?").fill(HEARD)
+        phone.get_by_label("Ämne").select_option("kollektivtrafik")
+        press(phone, "Skicka till styrelsen")
+        expect(phone.get_by_text("Tack! Styrelsen läser det.")).to_be_visible()
+
+    page.goto("/consultations/proposals")
+    page.locator("thead").get_by_role("checkbox").check()
+    check(page)
+    press(page, "Slå ihop dubbletter")
+    page.get_by_role("dialog").get_by_label(HEARD).check()
+    page.get_by_role("dialog").get_by_role("button", name="Slå ihop").click()
+    expect(page.locator(".duplicate")).to_contain_text(PROPOSAL)
+    page.locator(".toolbar").get_by_role("button", name="Ta med i rådslag").click()
+    page.get_by_label("Formulering").fill("Bussen ska gå varje timme.")
+    page.get_by_label("Rådslagets fråga").fill("Vad ska vi driva?")
+    press(page, "Lägg till i utkastet")
+    expect(page.get_by_text("2 förslag är med i utkastet.")).to_be_visible()
+
+    choose_list(page, "Behandlade")
+    expect(page.get_by_text("Bussen ska gå varje timme.")).to_have_count(2)
+    choose_more(page.get_by_role("row", name=HEARD), "Radera")
+    page.get_by_role("dialog").get_by_role("button", name="Radera").click()
+    expect(page.locator(".proposal")).to_have_count(1)

@@ -1,0 +1,103 @@
+/** The unit's inbox of proposals, and those that it has handled. */
+
+/** @import { Content, Screen, Unit } from "../../../types.js" */
+/** @import { Proposal } from "../../../subjects/proposals/views.js" */
+import { get } from "../../../api/client.js";
+import { PARTY } from "../../../api/session.js";
+import { addressOf } from "../../../parts/address.js";
+import { html, nothing } from "../../../parts/html.js";
+import { button, card, empty, page } from "../../../parts/layout.js";
+import { load, loadPages, part } from "../../../parts/loading.js";
+import { listMenu, moreMenu } from "../../../parts/menus.js";
+import { Table } from "../../../parts/table.js";
+import { nameOf, outcomeOf, sourceOf } from "../../../subjects/proposals/views.js";
+import { t } from "../../../texts/app/index.js";
+import { capitalise } from "../../../texts/formats.js";
+import { topicName } from "../../../texts/names.js";
+import { count } from "./count.js";
+import { answer, deleteAll, include, join, passUp, separate } from "./outcomes.js";
+
+const VIEWS = /** @type {const} */ (["waiting", "handled"]);
+const MAX_SELECTED = 100;
+
+/** Returns the buttons for the four outcomes. @type {(proposals: Proposal[], unit: Unit) => Content[]} */
+const outcomeButtons = (proposals, unit) => [
+  button(t("proposals.include"), () => include(proposals, unit), { icon: "megaphone" }),
+  unit.code !== PARTY ? button(t("proposals.pass"), () => passUp(proposals, unit), { icon: "arrow-up" }) : nothing,
+  button(t("proposals.answer"), () => answer(proposals, "answer"), { icon: "reply" }),
+  button(t("proposals.decline"), () => answer(proposals, "decline"), { icon: "x" }),
+];
+
+/** @param {Proposal[]} proposals */
+const deleteButton = (proposals) => button(t("proposals.delete"), () => deleteAll(proposals), { icon: "trash" });
+
+/** @type {(proposal: Proposal, unit: Unit) => Content} */
+function rowMenu(proposal, unit) {
+  const { to_unit, status, consultation_id, duplicates } = proposal;
+  if (to_unit !== unit.code) return nothing;
+  const entries = [
+    ...(status === "waiting" ? outcomeButtons([proposal], unit) : []),
+    consultation_id && button(t("proposals.see_consultation"), addressOf(`/consultations/${consultation_id}`)),
+    duplicates.length > 0 && button(t("proposals.separate"), () => separate(proposal), { icon: "split" }),
+    deleteButton([proposal]),
+  ];
+  return moreMenu(entries, nameOf(proposal));
+}
+
+/** @type {(selected: Proposal[], unit: Unit) => Content} */
+function selectionBar(selected, unit) {
+  if (!selected.length) return html`<p class="soft">${t("proposals.select")}</p>`;
+  if (selected.length > MAX_SELECTED)
+    return html`<p class="soft">${t("proposals.too_many", { count: MAX_SELECTED })}</p>`;
+  return html`${outcomeButtons(selected, unit)}
+    ${selected.length > 1 ? button(t("proposals.join"), () => join(selected), { icon: "link" }) : nothing}
+    ${moreMenu([deleteButton(selected)])}`;
+}
+
+/** @type {(proposal: Proposal, isInbox: boolean) => Content} */
+const describe = (proposal, isInbox) => html`<div class="proposal">
+  <p><b>${proposal.text}</b><small class="detail">${sourceOf(proposal)}</small></p>
+  ${proposal.duplicates.map((each) => html`<p class="duplicate">${each.text}<small class="detail">${sourceOf(each)}</small></p>`)}
+  ${isInbox ? nothing : outcomeOf(proposal)}</div>`;
+
+/** @type {Screen} */
+export default function proposals({ unit, query }) {
+  const view = query.get("list") === "handled" ? "handled" : "waiting";
+  const isInbox = view === "waiting";
+  const list = loadPages((cursor) => get("/campaign/proposals", { query: { unit: unit.code, view, cursor } }));
+  const waiting = load(() => count(unit));
+  /** @type {Table<Proposal>} */
+  const table = new Table({
+    label: t(`proposals.list.${view}`),
+    key: ({ id }) => id,
+    ...(isInbox && { selectAs: nameOf }),
+    empty: empty(t(`proposals.none.${view}`)),
+    columns: [
+      { label: t("proposals.text"), cell: (proposal) => describe(proposal, isInbox) },
+      {
+        label: t("proposals.topic"),
+        cell: ({ topic }) => capitalise(topicName(topic)),
+        sortBy: ({ topic }) => topicName(topic),
+      },
+      { cell: (proposal) => rowMenu(proposal, unit) },
+    ],
+  });
+  return () => {
+    const lists = VIEWS.map((name) => ({
+      label: t(`proposals.list.${name}`),
+      address: addressOf("/consultations/proposals", { list: name }),
+      isCurrent: name === view,
+      count: name === "waiting" ? waiting.value : undefined,
+    }));
+    const shown = list.value?.items ?? [];
+    const selected = shown.filter(({ id }) => table.selected.has(id));
+    const rows = part(list, ({ items, more }) =>
+      table.view(items, { more, total: isInbox ? waiting.value : undefined }),
+    );
+    return page(
+      { title: t("consultations.title"), tabTitle: t("tab.proposals") },
+      html`<div class="toolbar">${listMenu(t("frame.list"), lists)}
+        ${isInbox && shown.length ? selectionBar(selected, unit) : nothing}</div>${card({}, rows)}`,
+    );
+  };
+}

@@ -1,0 +1,67 @@
+/** One sentence on what voters said, for the board. It is sent at once, and is not stored with the phone's reports. */
+
+import { ApiError, newId, sendSigned } from "../../api/requests.js";
+import { html } from "../../lib/lit-html/lit-html.js";
+import { translate } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
+import { t } from "../../texts/volunteer/index.js";
+import { keepSession } from "./sender.js";
+
+/** @typedef {(request: () => Promise<unknown>) => void} Ask Runs what needs coverage, and shows the text that it returns. */
+
+/** Identifies the sentence that is being written, so that a retry counts once. Null while the form is closed. @type {string | null} */
+let retryId = null;
+
+export const isProposing = () => retryId !== null;
+
+/** @type {(id: string | null) => Promise<void>} */
+async function setForm(id) {
+  retryId = id;
+}
+
+/** @param {Ask} ask */
+export const proposalButton = (ask) =>
+  html`<button @click=${() => ask(() => setForm(newId()))}>${t("proposal.open")}</button>`;
+
+/** @type {(unit: string, values: FormData) => Promise<string>} */
+async function send(unit, values) {
+  const body = { retry_id: retryId, unit, topic: values.get("topic"), text: String(values.get("text")).trim() };
+  try {
+    await sendSigned(keepSession, "/campaign/door-proposals", body);
+  } catch (error) {
+    if (error instanceof ApiError && "text" in error.errors) return t("proposal.impersonal");
+    // The id is in use if an earlier attempt arrived, and only its response was lost.
+    if (!(error instanceof ApiError && error.code === "id_in_use")) throw error;
+    await setForm(null);
+    return t("proposal.sent_earlier");
+  }
+  await setForm(null);
+  return t("proposal.sent");
+}
+
+/** @type {(unit: string, ask: Ask) => unknown} */
+export function proposalForm(unit, ask) {
+  const topics = Object.entries(programme.topics).map(([word, names]) => ({ word, name: translate(names) || word }));
+  topics.sort((a, b) => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1));
+  /** @param {SubmitEvent & {target: HTMLFormElement}} event */
+  const submit = (event) => {
+    event.preventDefault();
+    const values = new FormData(event.target);
+    ask(() => send(unit, values));
+  };
+  return html`<form @submit=${submit}>
+    <div class="card">
+      <label for="heard"><strong>${t("proposal.text")}</strong></label>
+      <p id="heard-hint">${t("proposal.hint")}</p>
+      <textarea id="heard" name="text" rows="3" maxlength="300" required aria-describedby="heard-hint"></textarea>
+      <div class="field">
+        <label for="topic">${t("after.topic")}</label>
+        <select id="topic" name="topic" required>
+          <option value="">–</option>${topics.map(({ word, name }) => html`<option value=${word}>${name}</option>`)}
+        </select>
+      </div>
+    </div>
+    <button class="primary">${t("proposal.send")}</button>
+    <button type="button" @click=${() => ask(() => setForm(null))}>${t("proposal.cancel")}</button>
+  </form>`;
+}

@@ -28,7 +28,7 @@ from services.mail.this_week.rules import (
     sort_for_roles,
     things_to_do,
 )
-from services.mail.this_week.year_turn import list_chores
+from services.mail.this_week.year_turn import Chore, list_chores
 
 RESPONSE_TYPES: Mapping[Source, type] = {
     "membership": PeopleOfUnits,
@@ -48,7 +48,8 @@ def read_week(lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
     sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]
     responses = _fetch_all(lookups, WeekRequest(unit=unit), sources)
     facts = _facts(tree, unit, responses)
-    missing, chores = _missing(responses), []
+    missing = _missing(responses)
+    chores: list[Chore] = []
     if not missing and not facts.not_started:
         chores = list_chores(
             facts.today, responses["membership"], responses["campaign"], responses["metrics"]

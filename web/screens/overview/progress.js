@@ -13,11 +13,13 @@ import { t } from "../../texts/app/index.js";
 const FAR_BEHIND_SHARE = 0.75;
 /** The usual size of the map and of a pin's radius on the screen, in pixels. */
 const [MAP_WIDTH, MAP_HEIGHT, PIN_RADIUS] = [230, 520, 12];
-const ALL_STATES = STATES.flatMap((state) =>
-  state === "behind" ? /** @type {const} */ ([state, "far_behind"]) : state,
-);
 
-/** @typedef {ReturnType<typeof rank>[number]} Ranked */
+/** @typedef {(typeof STATES)[number] | "far_behind"} State */
+/** @typedef {Metrics["ChildResponse"] & {share: number, state: State}} Ranked */
+
+/** @type {State[]} */
+const ALL_STATES = [...STATES];
+ALL_STATES.splice(STATES.indexOf("behind") + 1, 0, "far_behind");
 
 /**
  * Returns the units with their states, the best first. `share` is the length of a unit's bar.
@@ -30,11 +32,12 @@ export function rank({ year, as_of }, { kind }, results) {
   const elapsed = (Date.parse(as_of) - newYear) / (Date.UTC(year, 11, 31) - newYear);
   const most = Math.max(1, ...results.map(({ value }) => value ?? 0));
   const hasTargets = results.some(({ target }) => target);
+  /** @type {Ranked[]} */
   const ranked = results.map((result) => {
     const scale = hasTargets ? result.target : most;
     const share = scale ? withoutLapsed({ ...result, kind }) / scale : 0;
     const isFar = kind === "flow" && result.status === "behind" && share < FAR_BEHIND_SHARE * elapsed;
-    return { ...result, share, state: isFar ? /** @type {const} */ ("far_behind") : stateOf(result) };
+    return { ...result, share, state: isFar ? "far_behind" : stateOf(result) };
   });
   return ranked.sort((a, b) => (kind === "ceiling" ? a.share - b.share : b.share - a.share));
 }

@@ -288,7 +288,7 @@ def test_irish_installation_runs_three_stories_without_anything_swedish(
 
         leader.page.goto("/")
         ranking = leader.page.get_by_role("list", name="New members")
-        expect(ranking.get_by_role("link", name="West")).to_be_visible()
+        expect(ranking.get_by_role("link", name="West", exact=True)).to_be_visible()
         expect(leader.page.locator(".map")).to_have_count(0)
         expect_on_board(leader.page, system, new_members=1, public_meetings=1)
         expect(leader.page.locator("[data-goal=public_meetings]")).to_contain_text("target 80")

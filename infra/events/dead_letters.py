@@ -59,7 +59,7 @@ class DeadLetter(Base):
     attempts: Mapped[int]
     first_failed_at: Mapped[datetime] = mapped_column(Instant)
     failed_at: Mapped[datetime] = mapped_column(Instant)
-    retry_at: Mapped[datetime | None] = mapped_column(Instant, index=True)
+    retry_at: Mapped[datetime | None] = mapped_column(Instant)
 
     @property
     def set_aside(self) -> bool:

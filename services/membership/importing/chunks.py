@@ -195,7 +195,7 @@ class Chunk:
 
     def apply(self) -> None:
         """Apply the next batch of rows, checking each against the register as it is now."""
-        upload, rows = self.upload, self._next_rows()
+        upload, rows = self.upload, next_rows(self.session, self.upload)
         if not rows:
             upload.rows_done = upload.rows
             if not Comparison(self.session, self.tree, self.vault, upload).step():
@@ -245,15 +245,6 @@ class Chunk:
             results |= new
         self._log(all_matched, "patch")
         return [results[n] for n in range(len(rows))]
-
-    def _next_rows(self) -> list[ImportRow]:
-        is_next = self.upload.has_row() & (ImportRow.position > self.upload.rows_done)
-        query = select(ImportRow).where(is_next, ImportRow.status.in_(WEIGHTS))
-        # Lock the rows, so that our update cannot restore a row that is being erased.
-        query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()
-        rows = self.session.scalars(query).all()
-        totals = accumulate(WEIGHTS[row.status] for row in rows)
-        return [row for row, total in zip(rows, totals, strict=True) if total <= CHUNK_WEIGHT]
 
     def _store(
         self, contents: Sequence[RowContent], *, preview: bool
@@ -374,3 +365,14 @@ def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Re
         return result._replace(has_unsent_changes=member_id in register.stale_cells.replaced)
     status = "ended" if outcome.id in register.ended else "changed"
     return result._replace(status=status, fields=register.changed_fields[outcome.id])
+
+
+def next_rows(session: Session, upload: Import) -> list[ImportRow]:
+    """Lock and return the rows of the next chunk that applying the import has to write."""
+    is_next = upload.has_row() & (ImportRow.position > upload.rows_done)
+    query = select(ImportRow).where(is_next, ImportRow.status.in_(WEIGHTS))
+    # Lock the rows, so that our update cannot restore a row that is being erased.
+    query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()
+    rows = session.scalars(query).all()
+    totals = accumulate(WEIGHTS[row.status] for row in rows)
+    return [row for row, total in zip(rows, totals, strict=True) if total <= CHUNK_WEIGHT]

@@ -39,7 +39,7 @@ def upgrade() -> None:
         sa.Column("failed_at", INSTANT, nullable=False),
         sa.Column("retry_at", INSTANT),
     )
-    op.create_index("ix_dead_letter_retry_at", "dead_letter", ["retry_at"])
+    op.create_index("dead_letter_queue", "dead_letter", ["subscription", "retry_at", "id"])
     op.create_table(
         "feed",
         sa.Column("position", sa.BigInteger, primary_key=True, autoincrement=False),

@@ -99,6 +99,10 @@ def upgrade() -> None:
     op.create_index("delivery_by_state", "delivery", ["message_id", "state", "reason"])
     op.create_index("delivery_by_person", "delivery", ["person_id"])
     op.create_index("delivery_by_token", "delivery", ["token_digest"], unique=True)
+    if op.get_bind().dialect.name == "postgresql":
+        # Statistics gathered between mailings say that nothing waits. The planner would then find
+        # one delivery by reading all waiting ones, in place of using its primary key.
+        op.execute("ALTER TABLE delivery ALTER state SET STATISTICS 0")
     op.create_table(
         "shared_copy",
         sa.Column(

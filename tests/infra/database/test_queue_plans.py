@@ -1,0 +1,113 @@
+"""The queries on queue-like tables stay cheap when PostgreSQL's statistics show an empty queue."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from uuid import UUID
+
+import pytest
+from sqlalchemy import text, true
+from sqlalchemy.orm import Session
+
+from infra.database import Database
+from infra.events import dead_letters, outbox
+from services.mail.messages import deliveries
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY
+from services.membership.importing.chunks import next_rows
+from services.membership.importing.models import Import
+from tests.servers import PostgresServer
+from tests.support.databases import copied
+from tests.support.query_cost import rows_read
+
+pytestmark = pytest.mark.long
+
+QUEUED = 100_000
+MAX_ROWS_READ = 5_000
+ID = UUID(int=QUEUED // 2)
+NUMBERED_ID = "lpad(to_hex(n), 32, '0')::uuid"
+SERIES = f"FROM generate_series(1, {QUEUED}) n"
+EARLIER_SERIES = f"FROM generate_series({QUEUED + 1}, {2 * QUEUED}) n"
+
+DELIVERIES = f"""
+    INSERT INTO delivery (id, message_id, person_id, priority, state, due_at, attempts)
+    SELECT {NUMBERED_ID}, {{}}, {NUMBERED_ID}, {BULK}, '{{}}', now() - interval '1 hour', 0 """
+MESSAGE = f"""
+    INSERT INTO message (id, kind, is_prepared, created_at, due_at)
+    VALUES ('{ID}', 'mailing', true, now(), now())"""
+IMPORT_ROWS = """
+    INSERT INTO import_row (import_id, attempt, position, number, status, content)
+    SELECT '{}', 1, n, n, 'created', '' """
+
+Filled = Callable[[str, list[str], list[str]], Database]
+
+
+@pytest.fixture(scope="module")
+def filled(databases: PostgresServer) -> Iterator[Filled]:
+    """Create a service's database, and run statements before and after ANALYZE."""
+    opened: list[Database] = []
+
+    def fill(service: str, earlier: list[str], later: list[str]) -> Database:
+        opened.append(Database(copied(databases, f"queue_plans_{len(opened)}", service), service))
+        with opened[-1].transaction() as session:
+            # The rows' parents are irrelevant here, so foreign keys are not checked.
+            session.execute(text("SET LOCAL session_replication_role = replica"))
+            for statement in (*earlier, "ANALYZE", *later):
+                session.execute(text(statement))
+        return opened[-1]
+
+    yield fill
+    for database in opened:
+        database.close()
+
+
+@pytest.fixture(scope="module", params=["first mailing", "second mailing"])
+def mailing(request: pytest.FixtureRequest, filled: Filled) -> Database:
+    sent = DELIVERIES.format(f"'{UUID(int=1)}'", "sent") + EARLIER_SERIES
+    waiting = DELIVERIES.format(f"'{ID}'", "waiting") + SERIES
+    earlier = [sent] if request.param == "second mailing" else []
+    return filled("mail", earlier, [MESSAGE, waiting])
+
+
+SECRETS, IS_CHOSEN = (CODE, INVITATION), Delivery.id == ID
+SENDING_STEPS: dict[str, Callable[[Session], object]] = {
+    "find mail": partial(deliveries.first_due_priority, priorities=(TIMELY, BULK), where=true()),
+    "find code": partial(deliveries.first_due_priority, priorities=SECRETS, where=true()),
+    "claim": partial(deliveries.claim, priorities=(TIMELY, BULK), limit=25),
+    "begin": partial(deliveries.begin, delivery_id=ID, address_id=None, token_digest=b"digest"),
+    "mark sent": partial(deliveries.mark_sent, delivery_id=ID, reason=None),
+    "release": partial(deliveries.release, ids=[ID]),
+    "drop": partial(deliveries.settle_waiting, where=IS_CHOSEN, state="failed", reason=None),
+    "find expired": deliveries.expired_ids,
+    "find interrupted": deliveries.interrupted_ids,
+}
+
+
+@pytest.mark.parametrize("step", SENDING_STEPS)
+def test_sending_reads_few_deliveries(mailing: Database, step: str) -> None:
+    assert rows_read(mailing, SENDING_STEPS[step]) < MAX_ROWS_READ
+
+
+def test_relay_reads_few_rows_of_a_full_outbox(filled: Filled) -> None:
+    rows = f"""
+        INSERT INTO outbox (event_id, name, time, body)
+        SELECT {NUMBERED_ID}, 'sample.v1', now(), '{{}}' {SERIES}"""
+    database = filled("training", [], [rows])
+    assert rows_read(database, partial(outbox.sequence, limit=1000)) < MAX_ROWS_READ
+
+
+def test_retries_read_few_dead_letters(filled: Filled) -> None:
+    rows = f"""
+        INSERT INTO dead_letter
+            (id, subscription, body, error, attempts, first_failed_at, failed_at, retry_at)
+        SELECT {NUMBERED_ID}, 'training', '', '', 1, now(), now(), now() - interval '1 hour'
+        {SERIES}"""
+    database = filled("training", [], [rows])
+    assert rows_read(database, partial(dead_letters.due, subscription="training")) < MAX_ROWS_READ
+    assert rows_read(database, partial(dead_letters.lock_due, letter_id=ID)) < MAX_ROWS_READ
+
+
+@pytest.mark.parametrize("earlier", [[], [IMPORT_ROWS.format(UUID(int=1)) + SERIES]], ids=len)
+def test_applying_an_import_reads_few_rows(filled: Filled, earlier: list[str]) -> None:
+    database = filled("membership", earlier, [IMPORT_ROWS.format(ID) + SERIES])
+    upload = Import(id=ID, attempt=1, rows_done=0)
+    assert rows_read(database, partial(next_rows, upload=upload)) < MAX_ROWS_READ

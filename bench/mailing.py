@@ -53,7 +53,10 @@ class Arrivals:
         return self
 
 
-def measure(home: Path, members: int = MEMBERS, rate: int = DEFAULT_RATE) -> Results:
+def measure(
+    home: Path, members: int = MEMBERS, rate: int = DEFAULT_RATE, *, is_second: bool = False
+) -> Results:
+    """Time a mailing. With `is_second`, another mailing and ANALYZE run first, as in daily use."""
     members = int(os.environ.get("BENCH_MEMBERS") or members)
     write_register(home / "members.csv", members)
     with SmtpServer(home / "smtp", free_ports(1)[0]) as smtp:
@@ -64,6 +67,9 @@ def measure(home: Path, members: int = MEMBERS, rate: int = DEFAULT_RATE) -> Res
             command = ["import", "members", str(home / "members.csv")]
             process.samtal(command, home, system.env, seconds=TIMEOUT_SECONDS)
             system.wait_for_consumers()
+            if is_second:
+                time_mailing(system, Arrivals(file), members)
+                system.databases.execute("ANALYZE", database="mail")
             arrivals = Arrivals(file)
             results = {"members": members} | time_mailing(system, arrivals, members)
             results["peak_memory_mb"] = peak_memory_mb(system.services["mail"].process.pid)

@@ -8,7 +8,17 @@ from typing import Any, TypedDict
 from uuid import UUID, uuid4, uuid5
 
 from prometheus_client import Counter, Gauge
-from sqlalchemy import ColumnElement, ForeignKey, LargeBinary, String, func, or_, select, update
+from sqlalchemy import (
+    ColumnElement,
+    ForeignKey,
+    LargeBinary,
+    String,
+    bindparam,
+    func,
+    or_,
+    select,
+    update,
+)
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -113,6 +123,14 @@ EXPIRY_BATCH_SIZE = 500
 FIRST_RETRY = timedelta(seconds=10)
 MAX_RETRY = timedelta(minutes=30)
 
+# These statements are built once, because both run for every e-mail.
+_UPDATE_ONE = update(Delivery).where(Delivery.id == bindparam("delivery_id"))
+_BEGIN = _UPDATE_ONE.where(
+    Delivery.state == "waiting",
+    or_(Delivery.expires_at.is_(None), Delivery.expires_at > bindparam("now")),
+).returning(Delivery.id)
+_MARK_SENT = _UPDATE_ONE.where(Delivery.state.in_(BEGUN)).returning(Delivery.priority)
+
 
 def add_deliveries(
     session: Session,
@@ -180,18 +198,16 @@ def begin(
 
     Commit this before sending, so that a crash cannot cause the message to be sent twice.
     """
-    waiting = update(Delivery).where(Delivery.id == delivery_id, Delivery.state == "waiting")
-    waiting = waiting.where(or_(Delivery.expires_at.is_(None), Delivery.expires_at > clock.now()))
+    now = clock.now()
     values = {"state": SENDING, "address_id": address_id, "token_digest": token_digest}
-    begun = waiting.values(**values, due_at=clock.now() + SENDING_TIMEOUT).returning(Delivery.id)
-    return session.connection().scalar(begun) is not None
+    parameters = {"delivery_id": delivery_id, "now": now, "due_at": now + SENDING_TIMEOUT, **values}
+    return session.connection().scalar(_BEGIN, parameters) is not None
 
 
 def mark_sent(session: Session, delivery_id: UUID, reason: str | None) -> bool:
     """Mark a delivery as sent. Returns False if a bounce or an erasure has changed its state."""
-    begun = update(Delivery).where(Delivery.id == delivery_id, Delivery.state.in_(BEGUN))
-    sent = begun.values(state="sent", reason=reason, secret=None, sent_at=clock.now())
-    priority = session.connection().scalar(sent.returning(Delivery.priority))
+    values = {"state": "sent", "reason": reason, "secret": None, "sent_at": clock.now()}
+    priority = session.connection().scalar(_MARK_SENT, {"delivery_id": delivery_id, **values})
     if priority not in (None, CODE):
         SETTLED.labels("sent").inc()
     return priority is not None

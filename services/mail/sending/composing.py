@@ -1,12 +1,14 @@
 """Builds the e-mail: plain text, the same as simple HTML, a calendar file and other files."""
 
+import quopri
 from collections.abc import Iterable
 from dataclasses import dataclass
 from email import policy
 from email.header import Header
+from email.headerregistry import BaseHeader, HeaderRegistry
 from email.message import EmailMessage, MIMEPart
 from email.utils import format_datetime
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import NamedTuple
 from uuid import UUID, uuid4
 
@@ -26,8 +28,26 @@ from services.mail.texts.contents import Content
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import Wording, render
 
+
+class CachingHeaderRegistry(HeaderRegistry):
+    """Remembers parsed headers, because the `email` package parses a header each time it is read.
+
+    Only the headers that describe a message's structure are read, and they hold no personal data.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._parse = lru_cache(maxsize=64)(super().__call__)
+
+    def __call__(self, name: str, value: str) -> BaseHeader:
+        return self._parse(name, value)
+
+
 # Folding would encode the long URL of List-Unsubscribe, and mail programs would not find it.
-POLICY = policy.SMTP.clone(refold_source="none", cte_type="7bit")
+POLICY = policy.SMTP.clone(
+    refold_source="none", cte_type="7bit", header_factory=CachingHeaderRegistry()
+)
+UTF8_POLICY = POLICY.clone(utf8=True)
 
 HTML = (
     '<!doctype html>\n<html lang="{language}"><body>\n'
@@ -37,7 +57,8 @@ HTML = (
 HTML_FOOTER = '<hr>\n<p style="font-size:small">{origin} {links}</p>\n'
 
 BOUNDARY = "=_files"
-"""The MIME boundary. It is safe because neither base64 nor quoted-printable can contain `=_`."""
+TEXT_BOUNDARY = "=_text"
+"""The MIME boundaries. They are safe because neither base64 nor quoted-printable contains `=_`."""
 
 OWN_WORDS = "\0"
 """A placeholder for the officer's text while a template is rendered. No other value contains it."""
@@ -88,8 +109,8 @@ class Composer:
             text = f"{greeting}\n\n{OWN_WORDS}\n\n{rest}".strip()
         if OWN_WORDS in subject:
             subject = subject.replace(OWN_WORDS, " ".join(words.plain.split()))
-        email = EmailMessage(POLICY.clone(utf8=not address.isascii()))
-        email["From"] = sender
+        email = EmailMessage(POLICY if address.isascii() else UTF8_POLICY)
+        email.set_raw("From", _encode_sender(str(sender), is_utf8=not address.isascii()))
         email.set_raw("To", address)
         contact = _with_ascii_domain(content.values.get("contact_address", ""))
         if contact:
@@ -98,6 +119,7 @@ class Composer:
         email.set_raw("Date", format_datetime(clock.now()))
         email.set_raw("Message-ID", f"<{uuid4().hex}@{sender.domain}>")
         email.set_raw("Auto-Submitted", "auto-generated")
+        email.set_raw("MIME-Version", "1.0")
         site = self.settings.site
         if KINDS[self.kind].choice:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
@@ -140,6 +162,13 @@ class Composer:
         return f"{bounces.username}+{delivery_id.hex}@{bounces.domain}"
 
 
+@cache
+def _encode_sender(sender: str, *, is_utf8: bool) -> str:
+    """Return the folded value of the From header, which is the same in every e-mail."""
+    chosen = UTF8_POLICY if is_utf8 else POLICY
+    return chosen.fold(*chosen.header_store_parse("From", sender)).removeprefix("From:").strip()
+
+
 def _encode_subject(subject: str) -> str:
     """Encode the subject header. EmailMessage would lose spaces between words with å, ä or ö."""
     # Mail programs decode what looks like an encoded word, and that can hold a line break.
@@ -174,10 +203,9 @@ def _set_security_body(
     email: EmailMessage, language: Language, text: str, footer: Formatted
 ) -> None:
     """Set the body of a mail such as a sign-in code, without caching HTML that holds a secret."""
-    email.set_content(f"{text}\n\n-- \n{footer.plain}\n", cte="quoted-printable")
     paragraphs = "\n".join(f"<p>{_as_html(each)}</p>" for each in text.split("\n\n"))
     html = HTML.format(language=language, text=paragraphs, footer=footer.html)
-    email.add_alternative(html, subtype="html", cte="quoted-printable")
+    _set_alternatives(email, plain=f"{text}\n\n-- \n{footer.plain}\n", html=html)
 
 
 def _as_paragraphs(text: str) -> str:
@@ -188,10 +216,25 @@ def _set_body(
     email: EmailMessage, language: Language, text: str, words: Formatted, footer: Formatted
 ) -> None:
     plain = text.replace(OWN_WORDS, words.plain)
-    email.set_content(f"{plain}\n\n-- \n{footer.plain}\n", cte="quoted-printable")
     html = HTML.format(
         language=language,
         text=words.html.join(map(_as_paragraphs, text.split(OWN_WORDS))),
         footer=footer.html,
     )
-    email.add_alternative(html, subtype="html", cte="quoted-printable")
+    _set_alternatives(email, plain=f"{plain}\n\n-- \n{footer.plain}\n", html=html)
+
+
+def _set_alternatives(email: EmailMessage, *, plain: str, html: str) -> None:
+    """Give the e-mail a plain-text part and an HTML part.
+
+    `set_content` and `add_alternative` do the same, but take several times as long, because they
+    derive the same headers again for every recipient.
+    """
+    email.set_raw("Content-Type", f'multipart/alternative; boundary="{TEXT_BOUNDARY}"')
+    for subtype, text in (("plain", plain), ("html", html)):
+        part = MIMEPart(email.policy)
+        part.set_raw("Content-Type", f'text/{subtype}; charset="utf-8"')
+        part.set_raw("Content-Transfer-Encoding", "quoted-printable")
+        lines = b"\n".join(text.encode().splitlines()) + b"\n"
+        part.set_payload(quopri.encodestring(lines).decode("ascii"))
+        email.attach(part)

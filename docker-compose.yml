@@ -87,10 +87,12 @@ x-after-secrets: &after-secrets
 
 # Patient, since `docker compose up` gives up when one container is unhealthy for a moment.
 # On a busy machine a start takes minutes. The start period ends at the first success.
+# After that, checks are rare, because starting a process in each container is most of an idle server's work.
 x-health: &health
-  interval: 5s
+  interval: 30s
   timeout: 20s
-  retries: 10
+  retries: 4
+  start_interval: 3s
   start_period: 10m
 
 services:

@@ -14,6 +14,7 @@ from bench import (
     counting,
     election,
     growth,
+    idle,
     importing,
     latency,
     mailing,
@@ -44,6 +45,7 @@ PARTS = {
     "ballots": ballots,
     "election": election,
     "growth": growth,
+    "idle": idle,
 }
 DEFAULT_PARTS = ("counting", "posting", "latency", "import", "page")
 

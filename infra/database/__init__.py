@@ -14,13 +14,14 @@ from infra.database.bulk import (
     upsert_all,
 )
 from infra.database.columns import Base, BigKey, Instant
-from infra.database.engine import BACKGROUND, DATABASE_ERRORS, STARTED_AT, Database
+from infra.database.engine import BACKGROUND, DATABASE_ERRORS, STARTED_AT, UNCHANGED, Database
 from infra.database.locks import AdvisoryLock, advisory_lock, advisory_lock_by_hash
 
 __all__ = [
     "BACKGROUND",
     "DATABASE_ERRORS",
     "STARTED_AT",
+    "UNCHANGED",
     "AdvisoryLock",
     "Base",
     "BigKey",

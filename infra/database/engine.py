@@ -27,6 +27,15 @@ Nothing was written, so the work can be retried.
 BACKGROUND = "background"
 """The `session.info` key that marks a background transaction, such as publishing events."""
 
+UNCHANGED = "unchanged"
+"""The `session.info` key that marks a transaction which looked for work and found none."""
+
+ACTIVE_SECONDS = 15.0
+"""For how long after a write the background loops keep polling at their own intervals."""
+
+RESTING_POLL_SECONDS = 15.0
+"""How often the background loops poll while nothing is written."""
+
 STARTED_AT = "started_at"
 """The `session.info` key for the start time of a read-only transaction.
 
@@ -79,6 +88,8 @@ class Database:
             event.listen(self.engine, "connect", _skip_sync)
         self.commits = 0
         """The number of transactions this process has committed, excluding background ones."""
+        self.written_at = time.monotonic()
+        """When this process last committed a change, according to `time.monotonic()`."""
         # SQLite writers queue here, because waiting on SQLite's lock blocks all green threads.
         self._semaphore = (
             FairSemaphore(1)
@@ -98,6 +109,8 @@ class Database:
             with session.begin():
                 yield session
             self.commits += not session.info.get(BACKGROUND)
+            if not session.info.get(UNCHANGED):
+                self.written_at = time.monotonic()
             callbacks = [
                 callback
                 for key, registered in self._after_commit.items()
@@ -118,6 +131,17 @@ class Database:
     def after_commit(self, key: str, callback: Callable[[], None]) -> None:
         """Call `callback` after every commit of a session that has set `session.info[key]`."""
         self._after_commit[key].append(callback)
+
+    def should_poll(self, polled_at: float) -> bool:
+        """Return whether a background loop should look for work at this tick of its timer.
+
+        New work almost always follows a write in the same process. Once the writes have stopped,
+        a loop therefore skips its ticks, and polls only often enough to find retries, scheduled
+        work and the writes of other processes. `polled_at` is the `time.monotonic()` of its last
+        poll.
+        """
+        now = time.monotonic()
+        return now - self.written_at < ACTIVE_SECONDS or now - polled_at >= RESTING_POLL_SECONDS
 
     @property
     def busy(self) -> int:

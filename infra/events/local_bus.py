@@ -1,5 +1,6 @@
 """Event delivery in embedded mode: consumers read the producers' feeds in the same process."""
 
+import math
 import time
 from collections import defaultdict
 from collections.abc import Callable
@@ -18,7 +19,7 @@ from infra.observability import outages
 log = structlog.get_logger(__name__)
 
 POLL_INTERVAL_SECONDS = 2.0
-"""How often every feed is polled, even if its producer has not signalled new events."""
+"""How often an active service polls every feed, even if no producer has signalled new events."""
 
 BATCH_SIZE = 100
 """Events per transaction. Kept small, because a running batch blocks all requests."""
@@ -56,7 +57,7 @@ class Consumer:
         self._signal = Signal()
         self._stopping = False
         self._published: set[str] = set()
-        self._next_poll = 0.0
+        self._polled_at = -math.inf
 
     def stop(self) -> None:
         """Make `run` return after the current batch."""
@@ -73,6 +74,7 @@ class Consumer:
                 self._read_feeds()
             except DATABASE_ERRORS as error:
                 database.failed(error, self)
+                self._polled_at = -math.inf
             except Exception:
                 log.exception("subscription_failed", subscription=self._subscription.name)
             else:
@@ -87,9 +89,10 @@ class Consumer:
     def _read_feeds(self) -> None:
         # Between polls, read only the feeds that signalled new events. Even an empty read costs as
         # much as handling an event.
-        is_poll = time.monotonic() >= self._next_poll
+        is_due = time.monotonic() >= self._polled_at + POLL_INTERVAL_SECONDS
+        is_poll = is_due and self._subscription.database.should_poll(self._polled_at)
         if is_poll:
-            self._next_poll = time.monotonic() + POLL_INTERVAL_SECONDS
+            self._polled_at = time.monotonic()
             self._published.update(self._subscription.sources)
         # Events published during this round wait for the next, so they cannot starve retries.
         published, self._published = self._published, set()

@@ -14,7 +14,7 @@ import structlog
 from amqp import AMQPError
 from sqlalchemy.exc import SQLAlchemyError
 
-from infra.database import BACKGROUND, Database
+from infra.database import BACKGROUND, UNCHANGED, Database
 from infra.errors import DeclarationConflict, PublishRejected
 from infra.events import outbox
 from infra.observability import outages, telemetry
@@ -22,7 +22,7 @@ from infra.observability import outages, telemetry
 log = structlog.get_logger(__name__)
 
 POLL_INTERVAL_SECONDS = 2.0
-"""The longest wait between checks of the outbox. A commit wakes the relay earlier."""
+"""The wait between checks of the outbox in an active service. A commit wakes the relay earlier."""
 
 PAUSE_FACTOR = 3
 """How long the relay pauses after moving events, as a multiple of the time that the move took.
@@ -87,8 +87,13 @@ class Relay:
                     time.sleep(DEMO_PAUSE_SECONDS)
                 elif moved:
                     time.sleep(min(PAUSE_FACTOR * (time.monotonic() - started), MAX_PAUSE_SECONDS))
-            if not self._stopping:
-                self._signal.wait(wait)
+            self._wait(wait, started)
+
+    def _wait(self, seconds: float, polled_at: float) -> None:
+        """Wait until woken, or until it is time to poll. A failed round is retried on time."""
+        while not self._stopping and not self._signal.wait(seconds):
+            if self._failures or self._database.should_poll(polled_at):
+                return
 
     def round(self) -> int:
         """Move committed events to the feed and publish them. Returns the number moved."""
@@ -108,6 +113,7 @@ class Relay:
         with self._database.transaction() as session:
             session.info[BACKGROUND] = True
             count = outbox.sequence(session, BATCH_SIZE)
+            session.info[UNCHANGED] = count == 0
         telemetry.SEQUENCED.labels(self._database.service).inc(count)
         return count
 

@@ -193,6 +193,8 @@ class Consumer:
         """Retry the dead letters that are due, at most once per DEAD_LETTER_INTERVAL_SECONDS."""
         if time.monotonic() - self._last_retry < DEAD_LETTER_INTERVAL_SECONDS:
             return
+        if not self._subscription.database.should_poll(self._last_retry):
+            return
         self._last_retry = time.monotonic()
         try:
             self._subscription.retry()

@@ -10,7 +10,7 @@ import structlog
 from sqlalchemy import BigInteger, Table, select, update
 from sqlalchemy.orm import Mapped, mapped_column
 
-from infra.database import BACKGROUND, Base, Database
+from infra.database import BACKGROUND, UNCHANGED, Base, Database
 from infra.errors import PublishRejected
 from infra.events import feed_table, unroutable
 from infra.events.event import type_of
@@ -74,6 +74,7 @@ class Publisher:
             session.info[BACKGROUND] = True
             position, has_unroutable = session.execute(LOCK_POSITION).one()
             page = feed_table.read(session, position, limit, counting=False)
+            session.info[UNCHANGED] = not page.entries
             if page.entries:
                 returned = self._publish(channel, page.entries)
                 if has_unroutable:

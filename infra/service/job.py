@@ -1,5 +1,6 @@
 """The `@job` decorator, which runs a service method on a timer."""
 
+import math
 import time
 from collections.abc import Callable
 from typing import Any, TypeVar
@@ -10,7 +11,7 @@ from nameko.timer import Timer
 
 from infra.database import DATABASE_ERRORS
 from infra.observability import outages
-from infra.workers import run_worker
+from infra.workers import Resources, run_worker
 
 log = structlog.get_logger(__name__)
 
@@ -20,15 +21,20 @@ Method = TypeVar("Method", bound=Callable[[Any], bool])
 class Job(Timer):
     """A nameko timer that runs a background job in small batches, with one worker per batch."""
 
+    resources = Resources()
+
     def start(self) -> None:
         self.gt = self.container.spawn_managed_thread(self.run_ticks)
 
     def run_ticks(self) -> None:
         # nameko's loop uses the wall clock, so it would pause if that clock were set back.
         due_at = time.monotonic() + (0 if self.eager else self.interval)
+        ran_at = -math.inf
         while not self.should_stop.wait(max(due_at - time.monotonic(), 0)):
             due_at = time.monotonic() + self.interval
-            self.handle_timer_tick()
+            if self.resources.database.should_poll(ran_at):
+                ran_at = time.monotonic()
+                self.handle_timer_tick()
 
     def handle_timer_tick(self) -> None:
         service = self.container.service_name
@@ -47,7 +53,8 @@ def job(
     """Run the decorated method on a timer, and also at startup if `at_start` is true.
 
     The method returns True to be called again for the next batch. After an error, the job waits
-    for the next tick. Up to `concurrency` calls run at the same time in each process.
+    for the next tick. Up to `concurrency` calls run at the same time in each process. While the
+    service writes nothing, frequent jobs run less often (see `Database.should_poll`).
     """
 
     def register(method: Method) -> Method:

@@ -39,7 +39,7 @@ from services.mail.sending.smtp import (
 from services.mail.texts.contents import Content, ContentReader
 from services.mail.texts.templates import template_for
 
-MAX_PAUSE_SECONDS = 30.0
+MAX_PAUSE_SECONDS = 15.0
 
 
 class RateLimiter:

@@ -77,6 +77,14 @@ class BoardCacheProvider(Provider):
         return self._cache
 
 
+class LastCheckProvider(Provider):
+    def setup(self) -> None:
+        self._check = statuses.LastCheck()
+
+    def get_dependency(self, worker_ctx: Any) -> statuses.LastCheck:
+        return self._check
+
+
 TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
 
@@ -93,6 +101,7 @@ TARGET_GAUGE = Gauge("samtal_goal_target", "This year's target of a goal", ["goa
 
 class GoalEntrypoints(WithLag):
     boards = BoardCacheProvider()
+    last_check = LastCheckProvider()
 
     @route("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goals(self, query: BoardQuery) -> BoardResponse:
@@ -295,11 +304,13 @@ class GoalEntrypoints(WithLag):
         Nothing is published while the counters lag, because partial counts could produce false
         status changes.
         """
-        if self.lag_watch.lag.current:
+        inputs = (clock.today(), self.database.written_at)
+        if self.lag_watch.lag.current and inputs != self.last_check.inputs:
             with self.database.read_only() as session:
                 units = statuses.watched_units(self.units.tree(session))
             for batch in in_chunks(units, UNITS_PER_STATUS_BATCH):
                 self._publish_statuses(batch)
+            self.last_check.inputs = inputs
         return False
 
     def invalidate_caches(self) -> None:

@@ -75,6 +75,16 @@ class StatusChange(NamedTuple):
     version: int
 
 
+@dataclass
+class LastCheck:
+    """The date and the time of the latest write when the statuses were last checked in full.
+
+    A status depends only on the data and the date, so it cannot change while both stay the same.
+    """
+
+    inputs: tuple[date, float] | None = None
+
+
 def watched_units(tree: Tree) -> list[str]:
     return sorted(node.code for node in tree if node.kind in WATCHED_KINDS and node.open)
 

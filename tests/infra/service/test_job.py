@@ -2,6 +2,7 @@
 
 import time
 from itertools import count
+from pathlib import Path
 from typing import Any
 
 import eventlet
@@ -11,16 +12,23 @@ from nameko.containers import ServiceContainer
 from sqlalchemy.exc import OperationalError
 from structlog.testing import capture_logs
 
+from infra.database import engine
 from infra.service.job import job
+from infra.workers import Resources
 
 OUTAGE = OperationalError("SELECT 1", {}, ConnectionError("gone"))
+
+
+@pytest.fixture(autouse=True)
+def _own_home(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
 
 
 def run_job(outcomes: list[Any], interval_seconds: Any) -> list[str]:
     """Run a job until it has returned or raised each outcome, and return the logged events."""
 
     class Sweeper:
-        name = "sweeper"
+        name = "training"
 
         @job(interval_seconds)
         def sweep(self) -> bool:
@@ -59,7 +67,7 @@ def test_job_runs_concurrent_calls() -> None:
     started, finish = eventlet.Queue(), Event()
 
     class Sender:
-        name = "sender"
+        name = "mail"
 
         @job(3600, concurrency=3)
         def send(self) -> bool:
@@ -75,3 +83,39 @@ def test_job_runs_concurrent_calls() -> None:
         finish.send()
         container.stop()
     assert started.empty()
+
+
+def test_job_rests_until_its_service_writes(monkeypatch: pytest.MonkeyPatch) -> None:
+    runs, skipped = eventlet.Queue(), eventlet.Queue()
+    should_poll = engine.Database.should_poll
+
+    def note_skips(database: engine.Database, polled_at: float) -> bool:
+        if not (is_due := should_poll(database, polled_at)):
+            skipped.put(None)
+        return is_due
+
+    class Sender:
+        name = "mail"
+
+        @job(0.01)  # type: ignore[arg-type]
+        def send(self) -> bool:
+            runs.put(None)
+            return False
+
+    monkeypatch.setattr(engine.Database, "should_poll", note_skips)
+    monkeypatch.setattr(engine, "RESTING_POLL_SECONDS", 3600)
+    container = ServiceContainer(Sender, {})
+    database = container.shared_extensions[Resources].database
+    database.written_at -= engine.ACTIVE_SECONDS
+    with eventlet.Timeout(60):
+        container.start()
+        runs.get()
+        with database.transaction() as session:
+            session.info[engine.UNCHANGED] = True
+        for _ in range(3):
+            skipped.get()
+        assert runs.empty()
+        with database.transaction():
+            pass
+        runs.get()
+        container.stop()

@@ -210,6 +210,7 @@ const CONSULTATIONS = {
       title: "consultations.title",
       scope: "membership:organise mail:send",
       tab: "consultations.title",
+      count: async (unit) => (await import("./screens/consultations/count.js")).count(unit),
       screen: () => import("./screens/consultations/page.js"),
     },
     {
@@ -240,6 +241,12 @@ const CONSULTATIONS = {
       title: "consultations.title",
       scope: "membership:organise mail:send",
       screen: () => import("./screens/consultations/consultation.js"),
+    },
+    {
+      path: "/consultations/{id}/presentation",
+      title: "consultations.title",
+      scope: "membership:organise mail:send",
+      screen: () => import("./screens/consultations/presentation.js"),
     },
   ],
 };
@@ -567,6 +574,12 @@ const OUTSIDE_PLACES = [
     scope: "me",
     ownIcon: "circle-user",
     screen: () => import("./screens/me/details_page.js"),
+  },
+  {
+    path: "/me/consultations/{id}",
+    title: "consultations.title",
+    scope: "me",
+    screen: () => import("./screens/me/consultation_page.js"),
   },
   {
     path: "/me/introduction",

@@ -51,7 +51,8 @@ def answer_yes(system: System, link_token: str) -> None:
 def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence[str]) -> None:
     """One member answers no on `phone`, and four more yes. Then head office reads the result."""
     page.goto("/consultations")
-    press(page, "Fråga alla medlemmar")
+    press(page, "Nytt rådslag")
+    page.get_by_label("De väljer ett alternativ").check()
     page.get_by_label("Fråga", exact=True).fill(QUESTION)
     press(page, "Ställ frågan")
     expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()

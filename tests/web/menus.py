@@ -30,6 +30,6 @@ def choose_list(within: Page | Locator, label: str) -> None:
 
 def choose_more(within: Page | Locator, label: str) -> None:
     """Choose under the screen's "More options", or under those of a row or a card."""
-    menu = within.locator("main > .heading > .more" if isinstance(within, Page) else ".more")
+    menu = within.locator("main > .heading .more" if isinstance(within, Page) else ".more")
     menu.locator("> button").click()
     menu.locator("> div").locator("a, button").filter(has_text=label).click()

@@ -38,19 +38,19 @@ def test_member_answers_once_and_officer_follows_turnout(
         sign_in(page, embedded, "programme_officer", BRANCH)
         embedded.settle()
         page.goto("/consultations")
-        press(page, "Ny fråga")
+        press(page, "Nytt rådslag")
+        page.get_by_label("De väljer ett alternativ").check()
         page.get_by_label("Fråga", exact=True).fill(QUESTION)
         check(page)
         press(page, "Ställ frågan")
         expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
         asked = page.url.rpartition("/")[2]
 
-        phone.goto("/me")
-        press(phone, f"Svara: {re.escape(QUESTION)}")
-        phone.get_by_label("Nej", exact=True).check()
+        phone.goto(f"/me/consultations/{asked}")
+        press(phone, "Nej")
         check(phone)
         press(phone, "Skicka svaret")
-        expect(phone.get_by_role("listitem").filter(has_text=QUESTION)).to_contain_text("Svarat")
+        expect(phone.get_by_text("Ditt svar är sparat.")).to_be_focused()
 
     link_token = consultation_link_token(embedded.running["access"], asked, member.member_id)
     token = ok(embedded.call("POST", "access", "/consultation-links/token", {"token": link_token}))[

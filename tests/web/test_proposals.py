@@ -83,7 +83,8 @@ def test_proposals_from_doors_and_meeting_are_joined_and_included(
         expect(phone.get_by_text("Tack! Styrelsen läser det.")).to_be_visible()
 
     page.goto("/consultations/proposals")
-    page.locator("thead").get_by_role("checkbox").check()
+    for text in (PROPOSAL, HEARD):
+        page.get_by_role("row", name=text).get_by_role("checkbox").check()
     check(page)
     press(page, "Slå ihop dubbletter")
     page.get_by_role("dialog").get_by_label(HEARD).check()

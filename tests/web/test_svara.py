@@ -101,7 +101,8 @@ def test_closed_question_refuses_late_answer_and_shows_results(
     change_question(page, status="open")
     page.goto(address(ended(embedded)))
     answer(page, "A")
-    expect(page.get_by_text("kom för sent, och räknas inte. 0 svarade.")).to_be_visible()
+    expect(page.get_by_text("kom för sent, och räknas inte.")).to_be_focused()
+    expect(page.get_by_text("Frågan är stängd. 0 svarade.")).to_be_visible()
     expect(page.get_by_role("listitem")).to_have_count(2)
     expect(page.get_by_text("Visas inte, eftersom färre än fem svarade.")).to_be_visible()
 

@@ -48,6 +48,7 @@ export type State = {
   session: Session | null;
   today: Today | null;
   organisation: Access["OrganisationResponse"];
+  board_answer: Campaign["LatestBoardAnswerResponse"]["latest"];
 };
 
 /** Why the server refused a door: somebody else was there, a daily limit, or the area was taken back. */

@@ -18,7 +18,7 @@ import { report, reportFailure } from "./notice.js";
  * @typedef {object} FormOptions
  * @property {(fields: Fields) => Content} fields
  * @property {(values: Values) => Promise<Outcome | void>} save Can raise Invalid, as well as the API's errors.
- * @property {string} [submit] The button's text.
+ * @property {string | (() => string)} [submit] The button's text, or a function if the text follows a choice in the form.
  * @property {Content} [secondary] Another button, beside the one that saves.
  * @property {Explain} [explain]
  */
@@ -40,11 +40,12 @@ export class Form {
   /** @param {() => Promise<unknown>} [close] Closes the dialog that holds the form. */
   view(close) {
     const fields = this.options.fields(this.#fields);
+    const { submit = t("action.save") } = this.options;
     return html`
       <form class="stack" novalidate @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event, close)}>
         ${this.#summary()} ${fields}
         <div class="buttons">
-          <button class="ds-button" aria-busy=${this.#isBusy}>${this.options.submit ?? t("action.save")}</button>
+          <button class="ds-button" aria-busy=${this.#isBusy}>${typeof submit === "string" ? submit : submit()}</button>
           ${this.options.secondary}
           ${close ? button(t("action.cancel"), () => close()) : nothing}
         </div>

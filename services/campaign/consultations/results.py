@@ -53,14 +53,16 @@ def list_consultations(
 ) -> Page[Consultation]:
     """Return the consultations addressed to a unit, its ancestors or its descendants.
 
-    They are sorted by opening time, latest first. Drafts of the units above are left out.
+    They are sorted by opening time, latest first. Drafts of the units above are left out, and so
+    are drafts that were discarded.
     """
     is_asked = is_related(AskedUnit.unit, tree, query.unit)
     asks = exists().where(AskedUnit.consultation_id == Consultation.id)
     is_local = ~asks.where(AskedUnit.unit.in_(tree.path(query.unit)))
     statement = select(Consultation).where(asks.where(is_asked), agrees(is_local, query.local))
+    is_own = is_within(Consultation.unit, tree, query.unit)
     statement = statement.where(
-        ~Consultation.is_draft | is_within(Consultation.unit, tree, query.unit)
+        ~Consultation.is_draft | (is_own & Consultation.withdrawal_reason.is_(None))
     ).options(selectinload(Consultation.statements))
     if query.unanswered is not None:
         units = [each for each in tree.subtree(query.unit) if owing_unit(tree, each) == query.unit]

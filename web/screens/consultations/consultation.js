@@ -1,20 +1,26 @@
-/** One consultation: its turnout while it is open, and then its result. */
+/** One consultation: its draft, its turnout while it is open, and then its result and the board's answer. */
 
 /** @import { Content, Screen, Unit } from "../../types.js" */
 import { download, get, post } from "../../api/client.js";
 import { ApiError } from "../../api/requests.js";
 import { getUnit } from "../../api/session.js";
 import { addressOf } from "../../parts/address.js";
+import { coverPage } from "../../parts/cover.js";
 import { openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { bar, button, card, facts, page } from "../../parts/layout.js";
+import { button, card, page, rows } from "../../parts/layout.js";
 import { load, part, reloadAll } from "../../parts/loading.js";
+import { moreMenu } from "../../parts/menus.js";
 import { act, askAndAct } from "../../parts/notice.js";
 import { Table } from "../../parts/table.js";
-import { formatMoment, nameOfUnit, resultBars } from "../../subjects/consultations/views.js";
+import { invite } from "../../subjects/consultations/asking.js";
+import { boardAnswer, fullResult } from "../../subjects/consultations/result.js";
+import { originLine } from "../../subjects/consultations/statements.js";
+import { formatMoment, nameOfUnit, people, resultBars } from "../../subjects/consultations/views.js";
 import { t } from "../../texts/app/index.js";
-import { compareTexts, formatNumber, formatShare } from "../../texts/formats.js";
-import { statusTag } from "./status.js";
+import { compareTexts, formatDay, formatNumber, formatShare, today } from "../../texts/formats.js";
+import { draftPage } from "./draft.js";
+import { dueTag } from "./status.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
 /** @typedef {Consultation["children"][number]} Child */
@@ -23,6 +29,7 @@ const REFRESH_MS = 20_000;
 
 /**
  * Returns the consultation, with the results of the lower of two units: the one that asks, and the chosen one.
+ * Statements have only one result, that of the unit that asks.
  * @param {string} id
  * @param {Unit} chosen
  * @param {Unit} top The highest unit that the session reaches.
@@ -32,9 +39,10 @@ async function readConsultation(id, chosen, top) {
   const consultation = await get("/campaign/consultations/{consultation_id}", { path });
   const asker = await getUnit(consultation.unit);
   const unit = asker.ancestors.includes(chosen.code) ? asker.code : chosen.code;
+  const counted = consultation.kind === "statements" ? asker.code : unit;
   const [results, counts, below] = await Promise.all([
     get("/campaign/consultations/{consultation_id}/results", { path, query: { unit } }),
-    get("/membership/member-list/counts", { query: { unit } }).catch(() => null),
+    get("/membership/member-list/counts", { query: { unit: counted } }).catch(() => null),
     get("/metrics/member-counts", { query: { unit } }).catch(() => null),
   ]);
   const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
@@ -47,7 +55,7 @@ async function readConsultation(id, chosen, top) {
   return { ...consultation, askerName, results, children, members: counts?.all, isOwn };
 }
 
-/** The invitation has the consultation's id, so it is sent once. @param {string} id */
+/** The invitation has the consultation's id. @param {string} id */
 const wasMailed = (id) =>
   get("/mail/messages/{message_id}", { path: { message_id: id } }).then(
     () => true,
@@ -59,7 +67,7 @@ function mail({ id, unit, askerName }) {
   const title = t("consultations.mail");
   const consequence = t("consultations.mail_about", { unit: askerName });
   return askAndAct({ title, consequence, action: title, isDestructive: false }, async () => {
-    await post("/mail/invitations", { body: { id, unit, kind: "consultation", about_id: id } });
+    await invite(id, unit);
     return { done: t("invite.done") };
   });
 }
@@ -89,62 +97,93 @@ function closeEarly({ id, closes_at }) {
 }
 
 /** @param {Consultation} consultation */
-const isRunning = ({ status }) => status === "open" || status === "planned";
+const answer = ({ id, question }) =>
+  openForm({
+    title: t("result.board_answer"),
+    submit: t("consultations.send_answer"),
+    fields: (fields) => html`<p><b>${question}</b></p>
+      ${fields.textarea("text", t("consultations.your_answer"), { rows: 7, maxLength: 2000, hint: t("consultations.answer_hint"), invalid: t("consultations.impersonal") })}
+      <p class="soft">${t("consultations.answer_about")}</p>`,
+    save: async (values) => {
+      const body = { text: values.text("text") };
+      await post("/campaign/consultations/{consultation_id}/board-answer", { path: { consultation_id: id }, body });
+      return { done: t("consultations.answer_sent") };
+    },
+  });
 
-/** @type {(consultation: Consultation, isMailed: boolean | undefined) => {actions?: Content, more?: Content[]}} */
+/** @param {Consultation} consultation */
+function resultActions(consultation) {
+  const { id, isOwn, results, answer_due_on, board_answer } = consultation;
+  const options = { path: { consultation_id: id }, query: { unit: results.unit } };
+  const save = () =>
+    download("/campaign/consultations/{consultation_id}/results.xlsx", options, t("consultations.file"));
+  const isInTime = answer_due_on && answer_due_on >= today();
+  const label = isInTime
+    ? t("consultations.answer_by", { day: formatDay(answer_due_on) })
+    : t("consultations.answer_now");
+  return [
+    button(t("presentation.title"), addressOf(`/consultations/${id}/presentation`), { icon: "presentation" }),
+    isOwn && !board_answer ? button(label, () => answer(consultation), { variant: "primary", icon: "reply" }) : nothing,
+    moreMenu([button(t("consultations.download"), () => act(save), { icon: "download" })]),
+  ];
+}
+
+/** @type {(consultation: Consultation, isMailed: boolean | undefined) => Content} */
 function actionsOf(consultation, isMailed) {
   const { id, status, isOwn, results } = consultation;
-  if (status === "closed") {
-    const options = { path: { consultation_id: id }, query: { unit: results.unit } };
-    const save = () =>
-      download("/campaign/consultations/{consultation_id}/results.xlsx", options, t("consultations.file"));
-    return { actions: button(t("consultations.download"), () => act(save), { icon: "download" }) };
-  }
-  if (!isOwn || !isRunning(consultation)) return {};
+  if (status === "closed") return results.is_final ? resultActions(consultation) : nothing;
+  if (!isOwn) return nothing;
   const send = button(t("consultations.mail"), () => mail(consultation), { variant: "primary", icon: "mail" });
-  return {
-    actions: isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : isMailed === false && send,
-    more: [
+  return [
+    isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : nothing,
+    isMailed === false ? send : nothing,
+    moreMenu([
       status === "open" && button(t("consultations.close"), () => closeEarly(consultation)),
       button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true }),
-    ],
-  };
+    ]),
+  ];
 }
 
 /** @param {Consultation} consultation */
-function turnoutCard(consultation) {
-  const { members, results, status, askerName, opens_at, closes_at } = consultation;
+function turnout({ members, results }) {
   const count = results.answers ?? 0;
-  const share = members
-    ? html`${bar(count / members)}
-      <p class="soft">${t("consultations.share", { share: formatShare(Math.min(count / members, 1)), count: members })}</p>`
-    : nothing;
-  return card(
-    {
-      title: t("consultations.turnout", { unit: nameOfUnit(results.unit, results.name) }),
-      actions: statusTag(consultation),
-    },
-    html`<p class="turnout"><b>${formatNumber(count)}</b> ${t("consultations.have_answered")}</p>${share}
-      ${facts([
-        [t("consultations.asked_by"), askerName],
-        [t("consultations.opens"), status === "planned" ? formatMoment(opens_at) : null],
-        [t("consultations.last_day"), formatMoment(closes_at)],
-      ])}`,
-  );
+  const unit = nameOfUnit(results.unit, results.name);
+  const share =
+    members && t("consultations.share", { share: formatShare(Math.min(count / members, 1)), count: members, unit });
+  return html`<div class="turnout-summary">
+    <h2 class="turnout"><b>${formatNumber(count)}</b> ${t("consultations.have_answered")}</h2>
+    <p class="soft">${share || unit}</p>${members ? people(count, members, { showsRest: true }) : nothing}</div>`;
+}
+
+/** The unit that asks, and where the consultation stands. @param {Consultation} consultation */
+function standing({ status, askerName, opens_at, closes_at }) {
+  if (status === "planned") return `${askerName} · ${t("consultations.opens", { day: formatMoment(opens_at) })}`;
+  if (status === "open") return `${askerName} · ${t("consultations.open_until", { day: formatMoment(closes_at) })}`;
+  if (status === "closed") return `${askerName} · ${t("consultations.closed_on", { day: formatDay(closes_at) })}`;
+  return `${askerName} · ${t(`consultations.status.${status}`)}`;
 }
 
 /** @param {Consultation} consultation */
-function resultCard({ status, options, results, withdrawal_reason }) {
+function result({ kind, status, options, statements, results }) {
+  const { statement_result, counts, answers, is_final } = results;
+  if (statement_result) return fullResult({ statements, statement_result });
   const title = t("answer.results");
-  if (status === "withdrawn")
-    return card({ title }, html`<p>${t("answer.withdrawn", { reason: withdrawal_reason ?? "" })}</p>`);
-  if (status === "closed" && results.is_final)
-    return card({ title }, resultBars(options, results.counts, results.answers));
-  return card(
-    { title },
-    html`<p class="soft">${t(status === "closed" ? "answer.results_soon" : "consultations.secret")}</p>
-      ${resultBars(options, [], null)}`,
-  );
+  if (is_final)
+    return card({ title }, [
+      resultBars(options, counts, answers),
+      html`<p class="soft">${t("result.self_selected")}</p>`,
+    ]);
+  const note = html`<p class="soft">${t(status === "closed" ? "answer.results_soon" : "consultations.secret")}</p>`;
+  if (kind === "options") return card({ title }, [note, resultBars(options, [], null)]);
+  const entries = statements.map((statement) => ({ title: statement.text, about: originLine(statement) }));
+  return card({ title: t("result.statements", { count: statements.length }) }, [note, rows(entries)]);
+}
+
+/** The unit that owes the answer has a button with the day, so it gets only a warning when it is late. @param {Consultation} consultation */
+function reply(consultation) {
+  const { isOwn, board_answer, answer_due_on, askerName } = consultation;
+  if (board_answer || !isOwn) return boardAnswer(consultation, askerName);
+  return answer_due_on && answer_due_on < today() ? html`<p>${dueTag(consultation)}</p>` : nothing;
 }
 
 /** @param {number | null} share */
@@ -182,29 +221,43 @@ function unitTable({ options, results }) {
 }
 
 /** @type {Screen} */
-export default function consultationScreen({ path: { id = "" }, unit, session }) {
+export default function consultationScreen({ path: { id = "" }, query, unit, session }) {
   const consultation = load(() => readConsultation(id, unit, session.unit));
   const isMailed = load(() => wasMailed(id));
-  setInterval(() => document.hidden || consultation.value?.results.is_final || reloadAll(), REFRESH_MS);
+  const isCounting = () => consultation.value?.status !== "draft" && !consultation.value?.results.is_final;
+  setInterval(() => !document.hidden && isCounting() && reloadAll(), REFRESH_MS);
   /** @type {Map<boolean, ReturnType<typeof unitTable>>} */
   const tables = new Map();
+  /** @type {ReturnType<typeof draftPage> | undefined} */
+  let draft;
+  const back = { label: t("consultations.title"), address: addressOf("/consultations") };
 
   /** @param {Consultation} value */
-  function content(value) {
+  function byUnit(value) {
     const [{ children }, { is_final }] = [value, value.results];
+    if (!children.length) return nothing;
     const isHidden = is_final && children.some((child) => child.counts.includes(null));
     const note = isHidden ? html`<p class="soft">${t("consultations.dash")}</p>` : nothing;
     const table = tables.get(is_final) ?? unitTable(value);
     tables.set(is_final, table);
-    if (value.status === "withdrawn") return resultCard(value);
-    return html`<div class="columns wide">${turnoutCard(value)}${resultCard(value)}</div>
-      ${children.length ? card({ title: t("consultations.by_unit") }, html`${note}${table.view([...children].sort((a, b) => compareTexts(a.name, b.name)))}`) : nothing}`;
+    const sorted = [...children].sort((a, b) => compareTexts(a.name, b.name));
+    return card({ title: t("consultations.by_unit") }, [note, table.view(sorted)]);
   }
-  return () => {
-    const { value } = consultation;
-    const tabTitle = t("consultations.title");
-    const back = { label: tabTitle, address: addressOf("/consultations") };
-    const actions = value && actionsOf(value, isMailed.value);
-    return page({ title: value?.question ?? tabTitle, tabTitle, back, ...actions }, part(consultation, content));
-  };
+
+  /** @param {Consultation} value */
+  function view(value) {
+    const { status, question, withdrawal_reason } = value;
+    if (status === "draft") {
+      draft ??= draftPage(value.unit, query.get("topic") ?? undefined);
+      return draft(value);
+    }
+    const above = html`<a href=${back.address}>${back.label}</a> · ${standing(value)}`;
+    const heading = { title: question, tabTitle: t("consultations.title"), above, seed: question };
+    const summary = html`<div class="heading">${turnout(value)}<div class="buttons">${actionsOf(value, isMailed.value)}</div></div>`;
+    const withdrawn = card({}, html`<p>${t("answer.withdrawn", { reason: withdrawal_reason ?? "" })}</p>`);
+    const content = status === "withdrawn" ? withdrawn : [summary, reply(value), result(value), byUnit(value)];
+    return coverPage({ ...heading, icon: "megaphone" }, content);
+  }
+  return () =>
+    consultation.value ? part(consultation, view) : page({ title: back.label, back }, part(consultation, view));
 }

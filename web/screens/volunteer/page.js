@@ -6,6 +6,7 @@ import { deleteAll, isConversation, readQueue, readState } from "../../canvass/q
 import { html, nothing, render } from "../../lib/lit-html/lit-html.js";
 import { t } from "../../texts/volunteer/index.js";
 import { areaProgress, isDone, outcomeButtons } from "./area.js";
+import { boardAnswer, refreshBoardAnswer } from "./board_answer.js";
 import { afterConversation, reportForm } from "./conversations.js";
 import { header } from "./menu.js";
 import { notices, queueState, refusedReports, unreachable, withdrawn } from "./notices.js";
@@ -99,7 +100,7 @@ function page() {
       <p class="hint" role="status">${refusal ? t(`refusal.${refusal}`) : hint || nothing}</p>
       ${notices(unsent, isEnded(session))}
       ${refusedReports(refused, correct, (entry) => act(() => day.removeRefused(entry)))}
-      ${access === "closed" ? nothing : reports(session)}
+      ${access === "closed" ? nothing : [boardAnswer(!day.countToday() && !isProposing()), reports(session)]}
     </main>`;
 }
 
@@ -188,4 +189,4 @@ if (status.access === "open" && status.session && !isEnded(status.session)) awai
 await stopWaiting();
 // A phone whose access was withdrawn stores nothing.
 if (status.access !== "withdrawn") prepareOffline().catch(() => {});
-if (status.access === "open") await refreshLogo().then(redraw);
+if (status.access === "open") await Promise.all([refreshBoardAnswer().then(redraw), refreshLogo().then(redraw)]);

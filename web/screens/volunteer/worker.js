@@ -6,6 +6,7 @@ const FILES = [
   "{volunteer_address}",
   "/web/screens/volunteer/app.webmanifest",
   "/web/screens/volunteer/area.js",
+  "/web/screens/volunteer/board_answer.js",
   "/web/screens/volunteer/conversations.js",
   "/web/canvass/colours.js",
   "/web/canvass/deliveries.js",

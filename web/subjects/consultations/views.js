@@ -8,13 +8,27 @@ import { organisation } from "../../parts/organisation.js";
 import { t } from "../../texts/common/index.js";
 import { formatLongDay, formatNumber, formatShare, formatTime } from "../../texts/formats.js";
 
-await loadStyles(new URL("consultations.css", import.meta.url));
+await Promise.all(["consultations.css", "statements.css"].map((name) => loadStyles(new URL(name, import.meta.url))));
 
 /** @param {string} instant */
 export const formatMoment = (instant) => `${formatLongDay(instant)} ${formatTime(instant)}`;
 
 /** @type {(code: string, name: string) => string} */
 export const nameOfUnit = (code, name) => (code === PARTY && organisation.name) || name;
+
+const MAX_DOTS = 120;
+
+/**
+ * Draws a number that stands in the text beside it: as a dot for each person among few, and as a bar among many.
+ * @param {number} count
+ * @param {number} total
+ * @param {{showsRest?: boolean}} options Whether the others of the total get pale dots.
+ */
+export function people(count, total, { showsRest = false } = {}) {
+  if (Math.max(count, total) > MAX_DOTS) return bar(count / total);
+  const length = showsRest ? Math.max(count, total) : count;
+  return html`<span class="dots">${Array.from({ length }, (_, index) => html`<i ?data-rest=${index >= count}></i>`)}</span>`;
+}
 
 /**
  * Each option with its number and share. A count is null if it is suppressed.
@@ -28,7 +42,7 @@ export function resultBars(options, counts, answers) {
     const share = (count ?? 0) / (answers || 1);
     return html`<li><span>${option}</span>
       <b class="nowrap">${count === null ? "–" : `${formatNumber(count)} (${formatShare(share)})`}</b>
-      ${count === null ? nothing : bar(share)}</li>`;
+      ${count === null ? nothing : people(count, answers ?? 0)}</li>`;
   });
   const why = (answers ?? 0) < 5 ? "answer.few" : "consultations.suppressed";
   return html`<ul class="results">${entries}</ul>

@@ -1,8 +1,6 @@
 /** The English texts of the public pages. */
 
 export default {
-  "answer.answered": "You have already answered. The first answer counts.",
-  "answer.closed": "The question is closed.",
   "answer.end.former": "The link no longer works",
   "answer.end.former_about": "The address or the membership has changed. If you are a member, sign in to answer.",
   "answer.end.incomplete": "The link is incomplete",
@@ -15,13 +13,6 @@ export default {
   "answer.end.thanks_about": "The answer cannot be connected to you.",
   "answer.end.used": "The link has been used, or the survey is closed",
   "answer.end.used_about": "If you answered before, that answer counts.",
-  "answer.from": "A question from {unit} to you as a member.",
-  "answer.late": "The question has closed. Your answer came too late, and does not count.",
-  "answer.planned": "The question opens {start}. Open the link again then.",
-  "answer.results_later": "The results are shown here after {end}. Keep the link.",
-  "answer.sending": "Sending the answer …",
-  "answer.waiting": "Keep this page open. The answer is sent when you are online.",
-  "answer.your_answer": "Your answer: {option}",
 
   "choices.bad_link": "The link does not work",
   "choices.bad_link_about":

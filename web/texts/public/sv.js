@@ -1,8 +1,6 @@
 /** The Swedish texts of the public pages. */
 
 export default {
-  "answer.answered": "Du har redan svarat. Det första svaret räknas.",
-  "answer.closed": "Frågan är stängd.",
   "answer.end.former": "Länken gäller inte längre",
   "answer.end.former_about": "Adressen eller medlemskapet har ändrats. Är du medlem kan du logga in och svara.",
   "answer.end.incomplete": "Länken är ofullständig",
@@ -15,13 +13,6 @@ export default {
   "answer.end.thanks_about": "Svaret kan inte kopplas till dig.",
   "answer.end.used": "Länken är använd, eller omgången är stängd",
   "answer.end.used_about": "Har du svarat förut, så räknas det svaret.",
-  "answer.from": "En fråga från {unit} till dig som är medlem.",
-  "answer.late": "Frågan hann stänga. Ditt svar kom för sent, och räknas inte.",
-  "answer.planned": "Frågan öppnar {start}. Öppna länken igen då.",
-  "answer.results_later": "Resultatet visas här efter {end}. Spara länken.",
-  "answer.sending": "Skickar svaret …",
-  "answer.waiting": "Stäng inte sidan. Svaret skickas när du har täckning.",
-  "answer.your_answer": "Ditt svar: {option}",
 
   "choices.bad_link": "Länken fungerar inte",
   "choices.bad_link_about":

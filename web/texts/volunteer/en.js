@@ -59,6 +59,7 @@ export default {
   "form.save": { one: "Save {count} conversation", other: "Save {count} conversations" },
   "arena.door": "Door",
   "arena.workplace": "Workplace",
+  "board_answer.title": "The board’s latest answer",
   "arena.neighbourhood": "Neighbourhood",
   "arena.own_network": "Own network",
   "arena.phone": "Phone",

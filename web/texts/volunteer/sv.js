@@ -59,6 +59,7 @@ export default {
   "form.save": { one: "Spara {count} samtal", other: "Spara {count} samtal" },
   "arena.door": "Dörr",
   "arena.workplace": "Arbetsplats",
+  "board_answer.title": "Styrelsens senaste svar",
   "arena.neighbourhood": "Bostadsområde",
   "arena.own_network": "Eget nätverk",
   "arena.phone": "Telefon",

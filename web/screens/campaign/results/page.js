@@ -1,6 +1,6 @@
 /** `/doors/results`: one day at the doors, phone by phone, the campaigns and the year's topics. */
 
-/** @import { Screen } from "../../../types.js" */
+/** @import { Context, Screen } from "../../../types.js" */
 import { get, post } from "../../../api/client.js";
 import { addressOf, addressWith } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
@@ -8,7 +8,6 @@ import { button, card, empty } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { Table } from "../../../parts/table.js";
-import { topicBars } from "../../../subjects/topics.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, capitalise, formatDay, formatLongDay, formatNumber, today } from "../../../texts/formats.js";
 import { campaignsCard } from "../campaigns/list.js";
@@ -16,7 +15,7 @@ import { numbers } from "../figures.js";
 import { phoneName } from "../phone_name.js";
 import { sectionPage } from "../sections.js";
 import { reportButton } from "./report_form.js";
-import { yearTopics } from "./topics.js";
+import { topicList, yearTopics } from "./topics.js";
 
 /** @typedef {Campaign["DoorResultsResponse"]} Results */
 /** @typedef {Campaign["ReporterResult"]} Reporter */
@@ -35,7 +34,7 @@ export default function results(context) {
   const view = (value) =>
     value.reporters.length
       ? html`${dayCard(value, totals(value))}
-          <div class="split">${card({ title: t("results.phones") }, table.view(value.reporters))}${topicsCard(value)}</div>`
+          <div class="split">${card({ title: t("results.phones") }, table.view(value.reporters))}${topicsCard(value, context)}</div>`
       : dayCard(value, empty(t("results.none")));
   return () => {
     const more = [button(t("reports.title"), addressOf("/doors/reports"))];
@@ -74,10 +73,13 @@ const totals = (results) => html`
   ])}
   ${results.on < addDays(today(), -RETENTION_DAYS) ? html`<p class="soft">${t("results.old")}</p>` : nothing}`;
 
-/** @param {Results} results */
-function topicsCard({ on, topics }) {
+/**
+ * @param {Results} results
+ * @param {Context} context
+ */
+function topicsCard({ on, topics }, context) {
   const none = empty(t(on < today() ? "results.no_topics" : "results.topics_tomorrow"));
-  return card({ title: t("results.topics") }, topics.length ? topicBars(topics) : none);
+  return card({ title: t("results.topics") }, topics.length ? topicList(topics, context) : none);
 }
 
 /**

@@ -4,9 +4,10 @@
 /** @import { TopicYear as Row } from "../../../subjects/topics.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html } from "../../../parts/html.js";
-import { card, empty } from "../../../parts/layout.js";
+import { bar, button, card, empty, rows } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { Table } from "../../../parts/table.js";
+import { askMembers } from "../../../subjects/consultations/asking.js";
 import { readTopicsOfYear, topicBars } from "../../../subjects/topics.js";
 import { loadYearMenu } from "../../../subjects/years.js";
 import { t } from "../../../texts/app/index.js";
@@ -15,6 +16,29 @@ import { topicName } from "../../../texts/names.js";
 
 const FIRST_YEAR = 2000;
 const TOP = 7;
+
+/**
+ * The topics as bars. An officer who may hold consultations gets a button beside each.
+ * @param {{topic: string, conversations: number}[]} topics
+ * @param {Context} context
+ */
+export function topicList(topics, { session, unit }) {
+  if (!["membership:organise", "mail:send"].every((scope) => session.scopes.includes(scope))) return topicBars(topics);
+  const most = Math.max(1, ...topics.map(({ conversations }) => conversations));
+  const entries = topics.map(({ topic, conversations }) => {
+    const name = capitalise(topicName(topic));
+    return {
+      title: html`<span class="heading"><span>${name}</span> ${formatNumber(conversations)}</span>`,
+      about: bar(conversations / most),
+      end: button(t("topics.ask"), () => askMembers(unit, topic), {
+        variant: "tertiary",
+        icon: "megaphone",
+        about: name,
+      }),
+    };
+  });
+  return html`<div class="door-topics">${rows(entries)}</div>`;
+}
 
 /**
  * @param {number} year
@@ -51,7 +75,7 @@ function monthTable(year) {
 export function yearTopics(context) {
   const asked = Number(context.query.get("year"));
   const year = Number.isInteger(asked) && asked >= FIRST_YEAR && asked <= thisYear() ? asked : thisYear();
-  const rows = load(() => readTopicsOfYear(context.unit.code, year));
+  const topics = load(() => readTopicsOfYear(context.unit.code, year));
   const table = monthTable(year);
   const yearMenu = loadYearMenu();
   const years = () => yearMenu(year, (chosen) => location.assign(addressWith({ year: chosen })));
@@ -59,8 +83,8 @@ export function yearTopics(context) {
   /** @param {Row[]} all */
   const view = (all) =>
     all.length
-      ? html`<p class="soft">${t("topics.about")}</p>${topicBars(all.slice(0, TOP))}
+      ? html`<p class="soft">${t("topics.about")}</p>${topicList(all.slice(0, TOP), context)}
           <details class="months"><summary>${t("topics.by_month")}</summary>${table.view(all)}</details>`
       : empty(t("topics.none"));
-  return () => card({ title, actions: years() }, part(rows, view));
+  return () => card({ title, actions: years() }, part(topics, view));
 }

@@ -96,7 +96,7 @@ export default function proposals({ unit, query }) {
     );
     return page(
       { title: t("consultations.title"), tabTitle: t("tab.proposals") },
-      html`<div class="toolbar">${listMenu(t("frame.list"), lists)}
+      html`<div class="toolbar ${selected.length ? "has-selection" : ""}">${listMenu(t("frame.list"), lists)}
         ${isInbox && shown.length ? selectionBar(selected, unit) : nothing}</div>${card({}, rows)}`,
     );
   };

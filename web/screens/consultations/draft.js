@@ -1,0 +1,189 @@
+/** A consultation's draft: the officer writes statements, includes waiting proposals, and opens it. */
+
+/** @import { Statement } from "../../subjects/consultations/statements.js" */
+import { get, patch, post, remove } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { addressOf, addressWith } from "../../parts/address.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, empty, page, rows } from "../../parts/layout.js";
+import { loadPages, part } from "../../parts/loading.js";
+import { act, askAndAct, leaveFor } from "../../parts/notice.js";
+import { announce, openingFields, questionField, readPeriod } from "../../subjects/consultations/asking.js";
+import { originLine } from "../../subjects/consultations/statements.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise } from "../../texts/formats.js";
+import { topicName } from "../../texts/names.js";
+
+/** @typedef {Campaign["ConsultationResponse"] & {askerName: string}} Draft */
+
+const MIN_STATEMENTS = 3;
+const MAX_STATEMENTS = 40;
+const MAX_STATEMENT_LENGTH = 300;
+
+/** @type {(fields: import("../../parts/fields.js").Fields, value?: string) => unknown} */
+const statementField = (fields, value) =>
+  fields.textarea("text", t("draft.statement"), {
+    value,
+    maxLength: MAX_STATEMENT_LENGTH,
+    hint: t("draft.statement_hint"),
+    invalid: t("draft.statement_invalid"),
+  });
+
+/** @type {(draft: Draft, statement_id: string) => Promise<unknown>} */
+const removeStatement = ({ id }, statement_id) =>
+  remove("/campaign/consultations/{consultation_id}/statements/{statement_id}", {
+    path: { consultation_id: id, statement_id },
+  });
+
+/** @param {Draft} draft */
+function write(draft) {
+  const id = newId();
+  return openForm({
+    title: t("draft.write"),
+    submit: t("draft.add"),
+    fields: (fields) => statementField(fields),
+    save: async (values) => {
+      const body = { id, text: values.text("text") };
+      await post("/campaign/consultations/{consultation_id}/statements", { path: { consultation_id: draft.id }, body });
+      return { done: t("draft.added"), undo: () => removeStatement(draft, id) };
+    },
+  });
+}
+
+/** @type {(draft: Draft, statement: Statement) => unknown} */
+function reword(draft, { id, text, origin }) {
+  const path = { consultation_id: draft.id, statement_id: id };
+  const save = (/** @type {string} */ text) =>
+    patch("/campaign/consultations/{consultation_id}/statements/{statement_id}", { path, body: { text } });
+  return openForm({
+    title: t("draft.reword"),
+    fields: (fields) => html`${statementField(fields, text)}
+      ${origin === "member" ? html`<p class="soft">${t("draft.author_sees")}</p>` : nothing}`,
+    save: async (values) => {
+      await save(values.text("text"));
+      return { done: t("draft.changed"), undo: () => save(text) };
+    },
+  });
+}
+
+/** @type {(draft: Draft, statement: Statement) => unknown} */
+function takeOut(draft, { id, text, origin }) {
+  const path = { consultation_id: draft.id };
+  const undo = () =>
+    post("/campaign/consultations/{consultation_id}/statements", { path, body: { id: newId(), text } });
+  return act(async () => {
+    await removeStatement(draft, id);
+    return origin === "board" ? { done: t("draft.removed"), undo } : { done: t("draft.waits_again") };
+  });
+}
+
+/** @param {Draft} draft */
+function changeQuestion({ id, question }) {
+  const save = (/** @type {string} */ question) =>
+    patch("/campaign/consultations/{consultation_id}", { path: { consultation_id: id }, body: { question } });
+  return openForm({
+    title: t("draft.change_question"),
+    fields: (fields) => questionField(fields, question),
+    save: async (values) => {
+      await save(values.text("question"));
+      return { done: t("draft.changed"), undo: () => save(question) };
+    },
+  });
+}
+
+/** @param {Draft} draft */
+function discard({ id }) {
+  const title = t("draft.discard");
+  return askAndAct({ title, consequence: t("draft.discard_about"), action: title }, async () => {
+    const body = { reason: t("draft.discarded") };
+    await post("/campaign/consultations/{consultation_id}/withdraw", { path: { consultation_id: id }, body });
+    return leaveFor(addressOf("/consultations"), t("draft.discarded"));
+  });
+}
+
+/** @param {Draft} draft */
+const open = ({ id, unit, askerName, statements }) =>
+  openForm({
+    title: t("draft.open"),
+    submit: t("draft.open"),
+    fields: (fields) =>
+      html`<p>${t("draft.open_about", { count: statements.length })}</p>${openingFields(fields, askerName)}`,
+    save: async (values) => {
+      await post("/campaign/consultations/{consultation_id}/open", {
+        path: { consultation_id: id },
+        body: readPeriod(values),
+      });
+      return announce(id, unit, values);
+    },
+  });
+
+/** @param {Draft} draft */
+function statementsCard(draft) {
+  const { length: count } = draft.statements;
+  const entries = draft.statements.map((statement) => {
+    const look = /** @type {const} */ ({ variant: "tertiary", isIconOnly: true, about: statement.text });
+    const end = [
+      button(t("draft.reword"), () => reword(draft, statement), { ...look, icon: "pencil" }),
+      button(t("draft.remove"), () => takeOut(draft, statement), { ...look, icon: "trash" }),
+    ];
+    return { title: statement.text, about: originLine(statement), end };
+  });
+  const variant = count < MIN_STATEMENTS ? "primary" : "secondary";
+  const actions = count < MAX_STATEMENTS && button(t("draft.write"), () => write(draft), { variant, icon: "plus" });
+  return card(
+    { title: t("result.statements", { count }), actions },
+    html`<p class="soft">${t("draft.limits", { low: MIN_STATEMENTS, high: MAX_STATEMENTS })}</p>${count ? rows(entries) : nothing}`,
+  );
+}
+
+/** @type {(draft: Draft, proposal: Campaign["ProposalResponse"]) => Parameters<typeof rows>[0][number]} */
+function proposalRow(draft, { id, text, topic, unit_name }) {
+  const include = () =>
+    act(async () => {
+      await post("/campaign/proposals/include", { body: { ids: [id], consultation_id: draft.id } });
+      return { done: t("draft.added") };
+    });
+  return {
+    title: text,
+    about: `${capitalise(topicName(topic))} · ${unit_name}`,
+    end: draft.statements.length < MAX_STATEMENTS && button(t("draft.include"), include, { about: text }),
+  };
+}
+
+/**
+ * Starts to load the proposals that wait for the unit, and returns the function that draws its draft.
+ * @param {string} unit
+ * @param {string | undefined} topic Limits the proposals to one topic.
+ */
+export function draftPage(unit, topic) {
+  const proposals = loadPages((cursor) =>
+    get("/campaign/proposals", { query: { unit, view: "waiting", topic, limit: 20, cursor } }),
+  );
+  /** @param {Draft} draft */
+  const waiting = (draft) =>
+    part(proposals, ({ items, more }) =>
+      items.length
+        ? html`${rows(items.map((proposal) => proposalRow(draft, proposal)))}${more ? button(t("table.more"), more) : nothing}`
+        : empty(t("draft.no_proposals")),
+    );
+  const title = topic ? t("draft.proposals_on", { topic: topicName(topic) }) : t("draft.proposals");
+  const allTopics = topic && html`<a href=${addressWith({ topic: null })}>${t("draft.all_topics")}</a>`;
+  return (/** @type {Draft} */ draft) =>
+    page(
+      {
+        title: draft.question,
+        tabTitle: t("consultations.title"),
+        subtitle: t("draft.about"),
+        back: { label: t("consultations.title"), address: addressOf("/consultations") },
+        actions:
+          draft.statements.length >= MIN_STATEMENTS &&
+          button(t("draft.open"), () => open(draft), { variant: "primary" }),
+        more: [
+          button(t("draft.change_question"), () => changeQuestion(draft)),
+          button(t("draft.discard"), () => discard(draft), { isDestructive: true }),
+        ],
+      },
+      html`<div class="split">${statementsCard(draft)}${card({ title, actions: allTopics }, waiting(draft))}</div>`,
+    );
+}

@@ -1,0 +1,101 @@
+/** A result on a meeting's screen: what unites, then the three most divisive statements as questions to discuss. */
+
+/** @import { Content, Screen } from "../../types.js" */
+import { get } from "../../api/client.js";
+import { getUnit } from "../../api/session.js";
+import { addressOf, addressWith } from "../../parts/address.js";
+import { cover } from "../../parts/cover.js";
+import { redraw } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, deadEnd } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import {
+  agreementList,
+  arrange,
+  boardAnswer,
+  sharesWithKey,
+  tooFew,
+  verdictText,
+} from "../../subjects/consultations/result.js";
+import { nameOfUnit, resultBars } from "../../subjects/consultations/views.js";
+import { t } from "../../texts/app/index.js";
+
+/** @typedef {Campaign["ResultsResponse"] & {askerName: string}} Results */
+/** @typedef {{above: string, title: string, content: Content}} Slide */
+
+const STATEMENTS_SHOWN = 3;
+/** A presenter's remote control sends the page keys. @type {Record<string, number>} */
+const STEPS = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 };
+
+/** @type {(id: string, chosen: string) => Promise<Results>} */
+async function readResults(id, chosen) {
+  const path = { consultation_id: id };
+  const asker = await getUnit((await get("/campaign/consultations/{consultation_id}", { path })).unit);
+  const query = { unit: asker.ancestors.includes(chosen) ? asker.code : chosen };
+  const results = await get("/campaign/consultations/{consultation_id}/results", { path, query });
+  return { ...results, askerName: nameOfUnit(asker.code, asker.name) };
+}
+
+/** @type {(results: Results) => Slide[]} */
+function slidesOf(results) {
+  const { question: title, options, counts, answers, statement_result, board_answer } = results;
+  const above = `${nameOfUnit(results.unit, results.name)} · ${t("answer.what_we_said", { count: answers ?? 0 })}`;
+  const slide = (/** @type {Content} */ content) => ({ above, title, content });
+  const caveat = html`<p class="soft">${t("result.self_selected")}</p>`;
+  const reply = board_answer ? [slide(boardAnswer(results, results.askerName))] : [];
+  if (!statement_result) return [slide([card({}, resultBars(options, counts, answers)), caveat]), ...reply];
+  const result = arrange({ ...results, statement_result });
+  if (!result.hasShares) return [slide(tooFew()), ...reply];
+  const section = (/** @type {"uniting" | "dividing"} */ name, /** @type {Content} */ content) =>
+    card({ title: t(`result.${name}`) }, html`<p class="soft">${verdictText(name, result)}</p>${content}`);
+  const uniting = result.uniting.length ? agreementList(result.uniting.slice(0, STATEMENTS_SHOWN)) : nothing;
+  const questions = result.dividing.slice(0, STATEMENTS_SHOWN).map((row, index, { length: count }) => ({
+    above: t("presentation.question", { number: index + 1, count }),
+    title: row.text,
+    content: html`${card({}, html`<div class="columns wide">${sharesWithKey(row, result)}</div>`)}
+      ${card({ title: t("presentation.discuss") }, html`<p>${t("presentation.prompts")}</p>`)}`,
+  }));
+  const dividing = questions.length ? questions : [slide(section("dividing", nothing))];
+  return [slide([section("uniting", uniting), caveat]), ...dividing, ...reply];
+}
+
+/** @type {Screen} */
+export default function presentation({ path: { id = "" }, query, unit }) {
+  const results = load(() => readResults(id, unit.code));
+  const close = button(t("action.close"), addressOf(`/consultations/${id}`), { icon: "x", variant: "tertiary" });
+  let wanted = Math.trunc(Number(query.get("slide"))) || 1;
+  /** @param {Slide[]} slides */
+  const numberIn = (slides) => Math.max(1, Math.min(wanted, slides.length));
+
+  /** @param {number} step */
+  function move(step) {
+    const slides = results.value ? slidesOf(results.value) : [];
+    wanted = numberIn(slides) + step;
+    history.replaceState(null, "", addressWith({ slide: numberIn(slides) }));
+    redraw();
+  }
+  addEventListener(
+    "keydown",
+    ({ key, altKey, metaKey }) => key in STEPS && !altKey && !metaKey && move(STEPS[key] ?? 0),
+  );
+
+  /** @param {Results} value */
+  function view(value) {
+    if (value.status !== "closed" || !value.is_final) return deadEnd(t("presentation.too_early"), null, close);
+    const slides = slidesOf(value);
+    const number = numberIn(slides);
+    const { above, title, content } = slides[number - 1] ?? {};
+    const look = { isIconOnly: true, isRepeatable: true };
+    return html`<div class="presentation">
+      <div class="stack" aria-live="polite">
+        ${cover({ seed: value.question, icon: "megaphone" }, html`<p class="soft">${above}</p><h1>${title}</h1>`)}${content}
+      </div>
+      <div class="heading">${close}<div class="buttons">
+        ${button(t("presentation.previous"), () => move(-1), { ...look, icon: "chevron-left" })}
+        <b>${t("ballot.position", { number, count: slides.length })}</b>
+        ${button(t("presentation.next"), () => move(1), { ...look, icon: "chevron-right" })}
+      </div></div>
+    </div>`;
+  }
+  return () => part(results, view);
+}

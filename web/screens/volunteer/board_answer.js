@@ -1,0 +1,31 @@
+/** What a board last answered its members, so that volunteers can tell voters what came of their words. */
+
+import { sendSigned } from "../../api/requests.js";
+import { readState, saveState } from "../../canvass/queue.js";
+import { html, nothing } from "../../lib/lit-html/lit-html.js";
+import { t } from "../../texts/volunteer/index.js";
+import { keepSession } from "./sender.js";
+
+let latest = await readState("board_answer");
+
+export async function refreshBoardAnswer() {
+  try {
+    /** @type {Campaign["LatestBoardAnswerResponse"]} */
+    const response = await sendSigned(keepSession, "/campaign/board-answers/latest");
+    latest = response.latest;
+    await saveState("board_answer", latest);
+  } catch {
+    // Without coverage, the stored answer will do.
+  }
+}
+
+/** The answer is unfolded until the day's first conversation. @param {boolean} isBeginning */
+export const boardAnswer = (isBeginning) =>
+  latest
+    ? html`<details class="board-answer" ?open=${isBeginning}>
+        <summary>${t("board_answer.title")}</summary>
+        <p><strong>${latest.question}</strong></p>
+        <p class="words">${latest.text}</p>
+        <p><small>${latest.unit_name}, ${latest.answered_on}</small></p>
+      </details>`
+    : nothing;

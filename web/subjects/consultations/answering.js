@@ -1,0 +1,188 @@
+/** A member's part in a consultation, which is the same by an answer link and signed in. The browser stores nothing. */
+
+import { hasCode, newId, Unreachable } from "../../api/requests.js";
+import { coverPage } from "../../parts/cover.js";
+import { confirm } from "../../parts/dialog.js";
+import { redraw } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card } from "../../parts/layout.js";
+import { act } from "../../parts/notice.js";
+import { t } from "../../texts/common/index.js";
+import { Ballot } from "./ballot.js";
+import { boardAnswer, memberResult } from "./result.js";
+import { formatMoment, nameOfUnit, resultBars } from "./views.js";
+
+/** @typedef {Campaign["QuestionResponse"]} Question */
+/** @typedef {Campaign["ConsultationAnswerRequest"]} Body */
+
+const RETRY_SECONDS = 5;
+const STATEMENTS_PER_MINUTE = 6;
+
+/** @param {number} seconds */
+const nextTry = (seconds) =>
+  new Promise((resolve) => {
+    addEventListener("online", resolve, { once: true });
+    setTimeout(resolve, 1000 * Math.max(seconds, RETRY_SECONDS));
+  });
+
+/**
+ * @param {string} text
+ * @param {"info" | "success" | "warning"} colour
+ * @param {string} [id]
+ */
+const state = (text, colour = "info", id = undefined) =>
+  html`<p class="ds-alert state" id=${id ?? nothing} data-color=${colour} role="status" tabindex="-1">${text}</p>`;
+
+/** Create one for each consultation, and call `page` or `form` each time that the screen is drawn. */
+export class Answering {
+  /** What came of this page's answer. @type {"sending" | "waiting" | "saved" | "second" | "late" | "unsure" | null} */
+  #progress = null;
+  /** @type {Ballot | undefined} */
+  #ballot;
+  #stateId = newId();
+
+  /** @param {(body: Body) => Promise<unknown>} send Makes one attempt to send the answer. */
+  constructor(send) {
+    this.send = send;
+  }
+
+  /**
+   * Sends the answer until it gets a response. The service counts only the first that arrives.
+   * @param {Body} body
+   */
+  async #deliver(body) {
+    for (let isRetry = false; ; isRetry = true) {
+      try {
+        await this.send(body);
+        return "saved";
+      } catch (error) {
+        if (hasCode(error, "already_answered")) return "second";
+        // An attempt that got no response may have arrived before the close.
+        if (hasCode(error, "consultation_not_open")) return isRetry ? "unsure" : "late";
+        if (!(error instanceof Unreachable)) throw error;
+        this.#progress = "waiting";
+        redraw();
+        await nextTry(error.seconds);
+      }
+    }
+  }
+
+  /** After a refusal, the member still has the ballot, and can send it again. @param {Body} body */
+  async #submit(body) {
+    await act(async () => {
+      this.#progress = "sending";
+      redraw();
+      try {
+        this.#progress = await this.#deliver(body);
+        this.#ballot = undefined;
+      } catch (error) {
+        this.#progress = null;
+        throw error;
+      }
+    });
+    document.getElementById(this.#stateId)?.focus();
+  }
+
+  /** @param {Question} question */
+  async #fillInBallot(question) {
+    this.#ballot ??= new Ballot(question);
+    const ballot = await this.#ballot.fillIn();
+    if (ballot) await this.#submit({ ballot });
+    else redraw();
+  }
+
+  /**
+   * @param {string} label
+   * @param {number} option
+   */
+  async #choose(label, option) {
+    const title = t("answer.your_answer", { option: label });
+    if (await confirm({ title, consequence: t("answer.is_final"), action: t("answer.send"), isDestructive: false }))
+      await this.#submit({ option });
+  }
+
+  /**
+   * The buttons that answer an open consultation, or else why there are none.
+   * @param {Question} question
+   * @param {{isMain?: boolean}} options Whether this is the screen's primary action.
+   */
+  form(question, { isMain = true } = {}) {
+    return html`<div class="stack">${this.#state(question) ?? this.#buttons(question, isMain)}</div>`;
+  }
+
+  /** @param {Question} question */
+  #state({ has_answered, has_imposed_address, closes_at }) {
+    const [progress, id] = [this.#progress, this.#stateId];
+    if (progress === "waiting") return state(t("answer.waiting"), "warning", id);
+    if (progress === "sending") return state(t("answer.sending"), "info", id);
+    if (progress === "late" || progress === "unsure") return state(t(`answer.${progress}`), "warning", id);
+    if (progress || has_answered) {
+      return html`${state(t(progress === "saved" ? "answer.saved" : "answer.answered"), "success", id)}
+        <p>${t("answer.results_later", { end: formatMoment(closes_at) })}</p>`;
+    }
+    return has_imposed_address ? state(t("refusal.email_changed_after_opening"), "warning") : null;
+  }
+
+  /**
+   * @param {Question} question
+   * @param {boolean} isMain
+   */
+  #buttons(question, isMain) {
+    const { kind, options, statements, answers, closes_at } = question;
+    const deadline = html`<p class="heading">${answers ? html`<b>${t("answer.so_far", { count: answers })}</b>` : nothing}
+      <span class="soft">${t("answer.by", { end: formatMoment(closes_at) })}</span></p>`;
+    if (kind === "options") {
+      const choices = options.map((label, option) => button(label, () => this.#choose(label, option)));
+      return html`${deadline}<div class="options" role="group" aria-label=${question.question}>${choices}</div>`;
+    }
+    const unsent = this.#ballot?.answers.size;
+    const minutes = Math.ceil(statements.length / STATEMENTS_PER_MINUTE);
+    const label = unsent ? t("ballot.continue") : t("ballot.take_part", { count: minutes });
+    const start = button(label, () => this.#fillInBallot(question), { variant: isMain ? "primary" : "secondary" });
+    return html`${deadline}${unsent ? state(t("ballot.unsent"), "warning") : nothing}<div class="main-action">${start}</div>`;
+  }
+
+  /**
+   * The consultation's whole page.
+   * @param {Question} question
+   * @param {(string | null)[]} ownIds The statements that the reader proposed.
+   */
+  page(question, ownIds = []) {
+    const unit = nameOfUnit(question.unit, question.unit_name);
+    const isCounted = question.status === "closed" && question.answers;
+    const above = isCounted ? t("answer.what_we_said", { count: question.answers ?? 0 }) : t("answer.from", { unit });
+    const heading = { title: question.question, tabTitle: t("answer.title"), above, seed: question.question };
+    const content = question.status === "closed" ? this.#result(question, unit, ownIds) : this.#beforeClose(question);
+    return coverPage({ ...heading, icon: "megaphone" }, html`<div class="stack reading">${content}</div>`);
+  }
+
+  /** @param {Question} question */
+  #beforeClose(question) {
+    const { status, kind, statements, min_answers } = question;
+    if (status === "withdrawn") return state(t("answer.withdrawn", { reason: question.withdrawal_reason ?? "" }));
+    if (status !== "open") return state(t("answer.planned", { start: formatMoment(question.opens_at) }));
+    if (this.#state(question)) return this.form(question);
+    const early = min_answers < statements.length ? t("ballot.may_finish", { count: min_answers }) : "";
+    const about =
+      kind === "options" ? t("answer.is_final") : `${t("ballot.about", { count: statements.length })} ${early}`;
+    const shown = t(kind === "options" ? "answer.privacy.numbers_only" : "ballot.privacy");
+    return html`${card({}, html`<p>${about}</p>${this.form(question)}`)}
+      ${card({ title: t("answer.who_sees") }, html`<p class="soft">${shown}</p><p class="soft">${t("answer.privacy.stored")}</p>`)}`;
+  }
+
+  /**
+   * @param {Question} question
+   * @param {string} unit
+   * @param {(string | null)[]} ownIds
+   */
+  #result(question, unit, ownIds) {
+    const { kind, options, counts, answers, statement_result } = question;
+    const own = this.#progress === "late" || this.#progress === "unsure" ? this.#state(question) : nothing;
+    const reply = boardAnswer(question, unit);
+    if (statement_result) return [own, memberResult({ ...question, statement_result }, reply, ownIds)];
+    if (kind === "statements" || !counts) return [own, state(`${t("answer.closed")} ${t("answer.results_soon")}`)];
+    const bars = html`<p>${t("answer.closed")} ${t("answer.total", { count: answers ?? 0 })}</p>
+      ${resultBars(options, counts, answers)}<p class="soft">${t("result.self_selected")}</p>`;
+    return [own, card({ title: t("answer.results") }, bars), reply];
+  }
+}

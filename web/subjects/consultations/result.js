@@ -1,0 +1,186 @@
+/**
+ * The result of a consultation with statements, and the board's answer.
+ * Only shares are published for a statement, so they are drawn as bars, and never as a dot for each person.
+ */
+
+/** @import { Content } from "../../types.js" */
+/** @import { Statement } from "./statements.js" */
+import { bubble } from "../../parts/cover.js";
+import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
+import { card, tag } from "../../parts/layout.js";
+import { t } from "../../texts/common/index.js";
+import { formatLongDay, formatShare } from "../../texts/formats.js";
+import { originLine } from "./statements.js";
+
+/** @typedef {NonNullable<Campaign["QuestionResponse"]["statement_result"]>} StatementResult */
+/** @typedef {{statements: Statement[], statement_result: StatementResult}} Counted */
+/** @typedef {Statement & StatementResult["shares"][number] & {verdict: "uniting" | "dividing" | null}} Row */
+/** @typedef {ReturnType<typeof arrange>} Result */
+
+const SHOWN_FIRST = 5;
+/** A group's share is published only within these percentages, so that nobody can tell that a group was unanimous. */
+const [LOWEST, HIGHEST] = [5, 95];
+
+/** @param {number | null} value */
+const percent = (value) => formatShare((value ?? 0) / 100);
+
+/** Joins each statement with its shares. `all` is ranked, and the other lists have their strongest case first. @param {Counted} counted */
+export function arrange({ statements, statement_result: { shares, uniting, dividing, group_sizes } }) {
+  /** @type {Row[]} */
+  const all = shares.flatMap((share) => {
+    const id = share.statement_id;
+    /** @type {Row["verdict"]} */
+    const verdict = uniting.includes(id) ? "uniting" : dividing.includes(id) ? "dividing" : null;
+    return statements.filter((each) => each.id === id).map((statement) => ({ ...statement, ...share, verdict }));
+  });
+  const pick = (/** @type {string[]} */ ids) => ids.flatMap((id) => all.filter((row) => row.id === id));
+  const hasShares = all.some((row) => row.agree !== null);
+  return { all, uniting: pick(uniting), dividing: pick(dividing), groupSizes: group_sizes, hasShares };
+}
+
+/** @param {Row} row */
+function votes({ agree, passed, disagree }) {
+  if (agree === null) return html`<p class="soft">${t("answer.few")}</p>`;
+  const parts = /** @type {const} */ ([
+    ["agree", agree],
+    ["pass", passed],
+    ["disagree", disagree],
+  ]);
+  return html`<div class="votes">
+    <div aria-hidden="true">${parts.map(([name, share]) => (share ? html`<i data-answer=${name} .style=${`flex: ${share}`}></i>` : nothing))}</div>
+    <p>${parts.map(([name, share]) => html`<span data-answer=${name}><b>${percent(share)}</b> ${t(`result.share.${name}`)}</span> `)}</p>
+  </div>`;
+}
+
+/** @param {number} share */
+const groupShare = (share) => `${share <= LOWEST ? "≤ " : share >= HIGHEST ? "≥ " : ""}${percent(share)}`;
+
+/** Where the two groups stand, on a line from nobody to everybody. @param {Row} row */
+function groups({ agree, group_agree }) {
+  if (!group_agree) return agree === null ? nothing : html`<p class="soft">${t("result.few_in_group")}</p>`;
+  const [low, high] = [Math.min(...group_agree), Math.max(...group_agree)];
+  const marks = group_agree.map((share, group) => ({ share, group })).sort((a, b) => a.share - b.share);
+  return html`<div class="groups">
+    <div aria-hidden="true"><span .style=${`left: ${low}%; width: ${high - low}%`}></span>
+      ${marks.map(({ share, group }) => html`<i data-group=${group} .style=${`left: ${share}%`}></i>`)}</div>
+    <p>${marks.map(
+      ({ share, group }) => html`<b><i data-group=${group}></i>
+        <span class="ds-sr-only">${t(group ? "result.in_smaller" : "result.in_larger")}</span> ${groupShare(share)}</b> `,
+    )}</p>
+  </div>`;
+}
+
+/** @param {Result} result */
+const groupKey = ({ groupSizes }) =>
+  groupSizes
+    ? html`<p class="group-key soft"><b>${t("result.groups")}</b>
+        ${groupSizes.map((count, group) => html`<span><i data-group=${group}></i> ${t("result.people", { count })}</span> `)}</p>`
+    : nothing;
+
+/** A statement's shares, in all and in each group. @type {(row: Row, result: Result) => Content} */
+const shares = (row, { groupSizes }) => html`${votes(row)}${groupSizes ? groups(row) : nothing}`;
+
+/** As `shares`, for a statement that stands alone. @type {(row: Row, result: Result) => Content} */
+export const sharesWithKey = (row, result) =>
+  html`${votes(row)}${result.groupSizes ? html`<div>${groupKey(result)}${groups(row)}</div>` : nothing}`;
+
+/** @type {(rows: Row[], result: Result, note?: (row: Row) => Content) => Content} */
+const shareList = (rows, result, note = () => nothing) => html`
+  <ul class="statement-rows" ?data-groups=${result.groupSizes}>
+    ${rows.map((row) => html`<li><div><b class="statement">${row.text}</b>${originLine(row)} ${note(row)}</div>${shares(row, result)}</li>`)}
+  </ul>`;
+
+/** The statements with only the share that agrees. @type {(rows: Row[], note?: (row: Row) => Content) => Content} */
+export const agreementList = (rows, note = () => nothing) => html`
+  <ul class="agreements">
+    ${rows.map((row) => html`<li><p><b>${percent(row.agree)}</b> <span class="soft">${t("result.share.agree")}</span></p><div><p>${row.text}</p>${note(row)}</div></li>`)}
+  </ul>`;
+
+/** Says what it takes to unite or to divide, or that no statement does. @type {(name: "uniting" | "dividing", result: Result) => string} */
+export function verdictText(name, result) {
+  const basis = result.groupSizes ? "groups" : "plain";
+  return t(result[name].length ? `result.${name}.${basis}` : `result.none_${name}.${basis}`);
+}
+
+/** @param {Row[]} rows */
+const restNote = ({ length }) =>
+  length > SHOWN_FIRST ? html`<p class="soft">${t("result.more", { count: length - SHOWN_FIRST })}</p>` : nothing;
+
+/** @type {(title: string, about: Content, content: Content) => Content} */
+const folded = (title, about, content) => html`
+  <details class="card result-fold">
+    <summary><span><b>${title}</b> <span class="soft">${about}</span></span>${icon("chevron-down")}</summary>
+    <div class="stack">${content}</div>
+  </details>`;
+
+/** @param {Row} row */
+const verdictTag = ({ verdict }) =>
+  verdict ? tag(t(`result.${verdict}_tag`), verdict === "uniting" ? "success" : "neutral") : nothing;
+
+/** Every statement, who answered, and the method. @type {(result: Result, note?: (row: Row) => Content) => Content} */
+function closing(result, note = () => nothing) {
+  const steps = /** @type {const} */ (["sums", "groups", "conditions", "verdicts", "hidden"]);
+  const all = shareList(result.all, result, (row) => [verdictTag(row), note(row)]);
+  return html`${folded(t("result.all", { count: result.all.length }), nothing, [groupKey(result), all])}
+    ${folded(
+      t("result.method"),
+      nothing,
+      steps.map((step) => html`<p class="reading">${t(`result.method.${step}`)}</p>`),
+    )}
+    <p class="soft">${icon("lock")} ${t(result.groupSizes ? "result.groups_about" : "result.no_groups")} ${t("result.self_selected")}</p>`;
+}
+
+export const tooFew = () => card({ title: t("result.too_few") }, html`<p>${t("result.too_few_about")}</p>`);
+
+/** What officers see: each statement with its shares, in all and in each group. @param {Counted} counted */
+export function fullResult(counted) {
+  const result = arrange(counted);
+  const section = (/** @type {"uniting" | "dividing"} */ name) => html`
+    <section class="card verdict" data-verdict=${name}>
+      <header><div><h2>${t(`result.${name}`)}</h2><p class="soft">${verdictText(name, result)}</p></div>
+        ${result[name].length ? groupKey(result) : nothing}</header>
+      ${result[name].length ? shareList(result[name].slice(0, SHOWN_FIRST), result) : nothing}${restNote(result[name])}
+    </section>`;
+  return result.hasShares ? [section("uniting"), section("dividing"), closing(result)] : [tooFew(), closing(result)];
+}
+
+/**
+ * What members see: first what unites and the board's answer, and the rest folded away.
+ * @param {Counted} counted
+ * @param {Content} reply The board's answer.
+ * @param {(string | null)[]} ownIds The statements that the reader proposed.
+ */
+export function memberResult(counted, reply, ownIds) {
+  const result = arrange(counted);
+  const { uniting, dividing } = result;
+  const own = (/** @type {Row} */ { id }) =>
+    ownIds.includes(id) ? tag(t("result.yours"), "success", "sparkles") : nothing;
+  if (!result.hasShares) return [tooFew(), reply, closing(result, own)];
+  const unites = html`<p class="soft">${verdictText("uniting", result)}</p>
+    ${uniting.length ? agreementList(uniting.slice(0, SHOWN_FIRST), own) : nothing}${restNote(uniting)}`;
+  const divides = html`<p class="soft">${verdictText("dividing", result)}</p>
+    ${dividing.length ? [groupKey(result), shareList(dividing, result, own)] : nothing}`;
+  return [
+    card({ title: t("result.uniting") }, unites),
+    reply,
+    folded(t("result.dividing"), `· ${t("result.statements", { count: dividing.length })}`, divides),
+    closing(result, own),
+  ];
+}
+
+/**
+ * The board's answer, or the day by which it is due.
+ * @param {Pick<Campaign["QuestionResponse"], "board_answer" | "answer_due_on">} consultation
+ * @param {string} unit The name of the unit that asked.
+ */
+export function boardAnswer({ board_answer, answer_due_on }, unit) {
+  const title = html`<h2>${t("result.board_answer")}</h2>`;
+  if (!board_answer) {
+    return answer_due_on
+      ? bubble(html`${title}<p>${t("result.due", { day: formatLongDay(answer_due_on) })}</p>`)
+      : nothing;
+  }
+  return html`<div class="board-answer">${bubble(html`${title}<p class="prose">${board_answer.text}</p>`, "good")}
+    <p><b>${t("result.board_of", { unit })}</b> <span class="soft">${formatLongDay(board_answer.answered_on)}</span></p></div>`;
+}

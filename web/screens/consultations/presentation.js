@@ -7,7 +7,7 @@ import { addressOf, addressWith } from "../../parts/address.js";
 import { cover } from "../../parts/cover.js";
 import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, deadEnd } from "../../parts/layout.js";
+import { button, card, deadEnd, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import {
   agreementList,
@@ -97,5 +97,5 @@ export default function presentation({ path: { id = "" }, query, unit }) {
       </div></div>
     </div>`;
   }
-  return () => part(results, view);
+  return () => (results.value ? part(results, view) : page({ title: t("presentation.title") }, part(results, view)));
 }

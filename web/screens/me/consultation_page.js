@@ -2,7 +2,7 @@
 
 /** @import { Screen } from "../../types.js" */
 import { get, getAll } from "../../api/client.js";
-import { button, deadEnd } from "../../parts/layout.js";
+import { button, deadEnd, page } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { t } from "../../texts/app/index.js";
 import { answeringOf } from "./questions.js";
@@ -11,11 +11,12 @@ import { answeringOf } from "./questions.js";
 export default function consultation({ path: { id } }) {
   const questions = load(() => get("/campaign/me/consultations", {}));
   const proposals = load(() => getAll("/campaign/me/proposals", {}));
-  return () =>
+  const content = () =>
     part(questions, ({ items }) => {
       const question = items.find((each) => each.id === id);
       if (!question) return deadEnd(t("questions.gone"), t("questions.gone_about"), button(t("me.say"), "/me/say"));
       const ownIds = proposals.value?.map((proposal) => proposal.statement_id);
       return answeringOf(question.id).page(question, ownIds);
     });
+  return () => (questions.value ? content() : page({ title: t("consultations.title") }, content()));
 }

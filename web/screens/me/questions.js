@@ -49,7 +49,7 @@ const closedRow = (question) => ({
 function view(questions) {
   if (!questions.length) return card({ title: t("questions.title") }, html`<p class="soft">${t("questions.none")}</p>`);
   // A member whose answer came too late must read that where they sent it.
-  const open = questions.filter(({ id, status }) => status === "open" || answerings.has(id));
+  const open = questions.filter(({ id, status }) => status === "open" || answerings.get(id)?.isLate());
   const closed = questions.filter(({ status }) => status === "closed");
   const first = open.find((each) => each.kind === "statements" && !each.has_answered);
   return [

@@ -46,6 +46,9 @@ export class Answering {
     this.send = send;
   }
 
+  /** Whether the consultation closed before this page's answer was confirmed. */
+  isLate = () => this.#progress === "late" || this.#progress === "unsure";
+
   /**
    * Sends the answer until it gets a response. The service counts only the first that arrives.
    * @param {Body} body
@@ -177,7 +180,7 @@ export class Answering {
    */
   #result(question, unit, ownIds) {
     const { kind, options, counts, answers, statement_result } = question;
-    const own = this.#progress === "late" || this.#progress === "unsure" ? this.#state(question) : nothing;
+    const own = this.isLate() ? this.#state(question) : nothing;
     const reply = boardAnswer(question, unit);
     if (statement_result) return [own, memberResult({ ...question, statement_result }, reply, ownIds)];
     if (kind === "statements" || !counts) return [own, state(`${t("answer.closed")} ${t("answer.results_soon")}`)];

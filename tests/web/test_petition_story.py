@@ -14,7 +14,7 @@ from tests.web.conftest import check, expect_on_board, new_page, share_cookies, 
 from tests.web.test_activities import click, field, save
 from tests.web.test_bli_medlem import enter_code, send_details
 from tests.web.test_friends import invite_prospects, mailed_path, share
-from tests.web.test_petitions import sign_petition, start_petition
+from tests.web.test_petitions import DEMAND, sign_petition, start_petition
 
 BRANCH = "1382"
 """Falkenberg, which no other test uses."""
@@ -105,7 +105,7 @@ def test_signer_joins_as_a_recruit_and_leads_an_activity(
     with new_page(browser, embedded) as phone:
         member = sign_in(phone, embedded, "member", BRANCH, name=MEMBER)
         phone.goto("/me")
-        link = share(phone, "Dela uppropet")
+        link = share(phone, f"Dela: {DEMAND}")
     with new_page(browser, embedded) as phone:
         phone.goto(link)
         sign_petition(phone, embedded, SIGNER, email, may_contact=True)

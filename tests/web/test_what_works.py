@@ -77,7 +77,7 @@ def join_and_opt_out(page: Page, phone: Page, system: System) -> None:
 
     ok(member.use_code())
     share_cookies(phone, member)
-    phone.goto("/me")
+    phone.goto("/me/details")
     expect(phone.get_by_text(f"Lotten gav dig ”{name}”")).to_be_visible()
     press(phone, "Avstå från försöket")
     phone.get_by_role("dialog").get_by_role("button", name="Avstå från försöket").click()

@@ -206,5 +206,8 @@ export const mailAddress = (address) => `mailto:${encodeURIComponent(address).re
 export const mailLink = (address) => html`<a href=${mailAddress(address)}>${address}</a>`;
 
 /** @param {string} number */
+export const phoneAddress = (number) => `tel:${encodeURIComponent(number).replace("%2B", "+")}`;
+
+/** @param {string} number */
 export const phoneLink = (number, text = formatPhone(number)) =>
-  html`<a class="nowrap" href="tel:${encodeURIComponent(number).replace("%2B", "+")}">${text}</a>`;
+  html`<a class="nowrap" href=${phoneAddress(number)}>${text}</a>`;

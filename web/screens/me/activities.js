@@ -3,6 +3,7 @@
 /** @import { Explain } from "../../parts/errors.js" */
 /** @import { Card } from "./cards.js" */
 import { get, getAll, post } from "../../api/client.js";
+import { coverTile } from "../../parts/cover.js";
 import { openDialog } from "../../parts/dialog.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, dateBadge, empty, facts, rows, tag } from "../../parts/layout.js";
@@ -22,8 +23,6 @@ import { shortList } from "./short_list.js";
  * `dates` are this date and the later ones of its series. `isNext` marks the first of them without a sign-up.
  * @typedef {Campaign["OwnActivity"] & {dates: Campaign["OwnActivity"][], isNext: boolean, leader?: Membership["NamedLeader"] | undefined}} Activity
  */
-
-const NEAREST = 3;
 
 /** @param {Activity} activity */
 function timeOf({ starts_at, ends_at, all_day }) {
@@ -110,7 +109,7 @@ function statusOf({ is_cancelled, is_leader, signup, waiting_position }) {
   if (is_cancelled) return tag(t("own_activities.called_off"), "violet");
   if (is_leader) return tag(t("own_activities.leading"), "success");
   if (waiting_position) return tag(t("own_activities.waiting", { position: waiting_position }), "warning");
-  return signup ? tag(t("own_activities.signed_up"), "success") : null;
+  return signup ? tag(t("own_activities.signed_up"), "success", "check") : null;
 }
 
 /** @type {(activity: Activity, first?: () => Promise<unknown>) => unknown} */
@@ -168,20 +167,41 @@ function showDetails(activity) {
   );
 }
 
-/** @type {(activity: Activity, canCancel?: boolean) => Parameters<typeof rows>[0][number]} */
-function row(activity, canCancel) {
+/** @typedef {Parameters<typeof rows>[0][number]} Row */
+
+/** @param {Activity} activity */
+const titleOf = (activity) =>
+  html`<button class="as-link" type="button" aria-haspopup="dialog" @click=${() => showDetails(activity)}>${activity.title}</button>`;
+
+/** @type {(activity: Activity) => Row} */
+function row(activity) {
   const start = activity.all_day ? t("own_activities.all_day") : formatTime(activity.starts_at);
   const when = `${capitalise(formatDate(activity.starts_at, { weekday: "long" }))} ${start.toLowerCase()}`;
   const host = activity.organiser?.kind === "branch" ? null : organiserOf(activity);
   const status = statusOf(activity);
   return {
     lead: dateBadge(activity.starts_at),
-    title: html`<button class="as-link" type="button" aria-haspopup="dialog" @click=${() => showDetails(activity)}>${activity.title}</button>`,
+    title: titleOf(activity),
     about: html`${when}<br>${[placeOf(activity), host].filter(Boolean).join(" · ")}
       ${hostLines(activity).map((line) => html`<br>${line}`)}
       ${activity.link && !activity.is_cancelled ? html`<br>${linkOf(activity)}` : nothing}
-      ${canCancel && status ? html`<br>${status}` : nothing}`,
-    end: canCancel ? actionOf(activity) : (status ?? actionOf(activity)),
+      ${status ? html`<br>${status}` : nothing}`,
+    end: actionOf(activity),
+  };
+}
+
+/** Two lines for the first page, with a button for this date only. The title opens the rest. @type {(activity: Activity) => Row} */
+export function shortRow(activity) {
+  const { id, series_id, starts_at, all_day } = activity;
+  const day = capitalise(formatDate(starts_at, { weekday: "short", day: "numeric", month: "short" })).replaceAll(
+    ".",
+    "",
+  );
+  return {
+    lead: coverTile(series_id ?? id, "messages-square"),
+    title: titleOf(activity),
+    about: all_day ? day : `${day} ${formatTime(starts_at)}`,
+    end: statusOf(activity) ?? actionOf({ ...activity, isNext: false }),
   };
 }
 
@@ -195,29 +215,16 @@ const withSeries = (activities) =>
     return { ...activity, dates, isNext: series.find((each) => !each.signup && !each.is_leader) === activity };
   });
 
-const loadActivities = () =>
+export const loadActivities = () =>
   load(async () =>
     withSeries(await withLeaders(await getAll("/campaign/me/activities", {}), (each) => each.has_leader)),
   );
-
-/** The next few activities, for the first page. @returns {Card} */
-export function nearCard() {
-  const activities = loadActivities();
-  /** @param {Activity[]} all */
-  function view(all) {
-    if (!all.length) return empty(t("own_activities.none"));
-    const more = button(t("own_activities.all", { count: all.length }), "/me/calendar", { variant: "tertiary" });
-    return html`${rows(all.slice(0, NEAREST).map((activity) => row(activity)))}${all.length > NEAREST ? more : nothing}`;
-  }
-  return () => card({ title: t("own_activities.near") }, part(activities, view));
-}
 
 /** @returns {Card} */
 export function activitiesCard() {
   const activities = loadActivities();
   const list = shortList(10);
   /** @param {Activity[]} all */
-  const view = (all) =>
-    all.length ? list(all.map((activity) => row(activity, true))) : empty(t("own_activities.none"));
+  const view = (all) => (all.length ? list(all.map(row)) : empty(t("own_activities.none")));
   return () => card({ title: t("own_activities.title") }, part(activities, view));
 }

@@ -13,7 +13,7 @@ export function bounceNotice(me, session) {
   return html`<div class="ds-alert" data-color="warning"><div class="stack">
     <p>${t("me.bounced", { email })}</p>
     <div class="buttons">
-      ${button(t("me.address_works"), () => changeAddress(session, me, email), { variant: "primary" })}
+      ${button(t("me.address_works"), () => changeAddress(session, me, email))}
       ${button(t("me.other_address"), () => changeAddress(session, me))}
     </div></div></div>`;
 }

@@ -1,4 +1,4 @@
-/** A member's activities and courses. */
+/** A member's activities and courses, and the latest mailings. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
@@ -8,12 +8,14 @@ import { activitiesCard } from "./activities.js";
 import { subscriptionCard } from "./calendar.js";
 import { columns } from "./cards.js";
 import { coursesCard } from "./courses.js";
+import { introductionCard } from "./introduction.js";
+import { newsCard } from "./news.js";
 
 /** @type {Screen} */
 export default function calendar() {
   /** @type {Card[]} */
-  const first = [activitiesCard()];
+  const first = [activitiesCard(), newsCard()];
   /** @type {Card[]} */
-  const second = [coursesCard(), subscriptionCard()];
+  const second = [coursesCard(), introductionCard(), subscriptionCard()];
   return () => page({ title: t("me.calendar") }, columns(first, second));
 }

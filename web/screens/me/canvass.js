@@ -45,7 +45,7 @@ export function canvassCard() {
   const canvasses = load(() => get("/access/me/canvasses", {}));
   /** A canvass can have several links, which end at the same time. @param {{items: Canvass[]}} list */
   function view({ items }) {
-    const fullFirst = items.toSorted((a, b) => Number(b.is_full) - Number(a.is_full));
+    const fullFirst = [...items].sort((a, b) => Number(b.is_full) - Number(a.is_full));
     const distinct = [...new Map(fullFirst.map((each) => [each.unit_name + each.until, each])).values()];
     return distinct.length ? card({ title: t("own_canvass.title") }, rows(distinct.map(row))) : nothing;
   }

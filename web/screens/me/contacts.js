@@ -1,9 +1,10 @@
 /** The people whom a member can reach, and what the member shows to them. */
 
 import { get, put } from "../../api/client.js";
+import { face } from "../../parts/cover.js";
 import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
-import { card, empty, mailLink, phoneLink, rows } from "../../parts/layout.js";
+import { button, card, empty, mailAddress, mailLink, phoneAddress, phoneLink, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { switches } from "../../parts/switches.js";
@@ -17,12 +18,26 @@ const DETAILS = /** @type {const} */ (["shows_name", "shows_phone", "shows_email
 
 const loadVisibility = () => load(() => get("/membership/me/visibility", {}));
 
+function loadContacts() {
+  return load(async () => {
+    const [me, { items }] = await Promise.all([get("/membership/me", {}), get("/membership/me/contacts", {})]);
+    return { me, people: items, address: await readContactAddress(me.unit) };
+  });
+}
+
 /** @param {Contact} contact */
-function personRow({ relation, role, unit_name, name, phone, email }) {
-  const label = relation === "officer" ? `${roleTitle(role ?? "")}, ${unit_name}` : t(`me.contacts.${relation}`);
+const labelOf = ({ relation, role, unit_name }) =>
+  relation === "officer" ? `${roleTitle(role ?? "")}, ${unit_name}` : t(`me.contacts.${relation}`);
+
+/** @param {string | null} name */
+const faceOf = (name) => (name ? face(name) : icon("circle-user"));
+
+/** @param {Contact} contact */
+function personRow(contact) {
+  const [{ name, phone, email }, label] = [contact, labelOf(contact)];
   const ways = [phone && phoneLink(phone), email && mailLink(email)].filter(Boolean);
   return {
-    lead: icon("circle-user"),
+    lead: faceOf(name),
     title: name ?? label,
     about: html`${name ? label : t("me.unnamed")}${ways.map((way) => html`<span class="way">${way}</span>`)}`,
   };
@@ -39,16 +54,12 @@ const addressRow = ({ email, unit_name }) => ({
 function reminder(people, name) {
   const isPaired = people.some(({ relation }) => relation !== "officer");
   if (!isPaired && !people.some((each) => each.name === name)) return nothing;
-  return html`<p class="soft">${t(isPaired ? "me.contacts.both" : "me.contacts.unreachable")}
-    <a href="/me/details">${t("me.contacts.choose")}</a></p>`;
+  return html`<p class="soft">${t(isPaired ? "me.contacts.both" : "me.contacts.unreachable")}</p>`;
 }
 
 export function contactsCard() {
   const visibility = loadVisibility();
-  const contacts = load(async () => {
-    const [me, { items }] = await Promise.all([get("/membership/me", {}), get("/membership/me/contacts", {})]);
-    return { me, people: items, address: await readContactAddress(me.unit) };
-  });
+  const contacts = loadContacts();
   /** @param {NonNullable<typeof contacts.value>} value */
   function view({ me, people, address }) {
     const entries = [...people.map(personRow), ...(address.email ? [addressRow(address)] : [])];
@@ -59,6 +70,36 @@ export function contactsCard() {
     return html`${rows(entries)}${hasWay ? nothing : noWay}${isHidden ? reminder(people, me.name) : nothing}`;
   }
   return () => card({ title: t("me.contacts.title") }, part(contacts, view));
+}
+
+/** One row for the first page: the mentor, or else the first contact who can be reached, or the unit's address. */
+export function closestContactCard() {
+  const contacts = loadContacts();
+  /** @param {NonNullable<typeof contacts.value>} value */
+  function choose({ people, address }) {
+    const person =
+      people.find(({ relation }) => relation === "mentor") ?? people.find(({ phone, email }) => phone || email);
+    if (person) {
+      const { name, phone, email } = person;
+      const label = person.relation === "officer" ? roleTitle(person.role ?? "") : labelOf(person);
+      return { lead: faceOf(name), name: name ?? t("me.unnamed"), label, phone, email };
+    }
+    return {
+      lead: icon("users"),
+      name: t("me.contacts.title"),
+      label: address.unit_name,
+      phone: null,
+      email: address.email,
+    };
+  }
+  return () => {
+    if (!contacts.value) return nothing;
+    const { lead, name, label, phone, email } = choose(contacts.value);
+    const look = { isIconOnly: true, about: name };
+    const end = html`${email ? button(t("me.contacts.write"), mailAddress(email), { icon: "mail", ...look }) : nothing}
+      ${phone ? button(t("me.contacts.call"), phoneAddress(phone), { icon: "phone", ...look }) : nothing}`;
+    return card({}, rows([{ lead, title: html`<a href="/me/details">${name}</a>`, about: label, end }]));
+  };
 }
 
 export function visibilityCard() {

@@ -123,7 +123,7 @@ function view(me, vocabulary, session, transfer) {
       ${button(t("me.change_address"), () => changeAddress(session, me), { icon: "mail" })}
       ${button(backgroundTitle(), () => changeBackground(me), { icon: "circle-user" })}
     </div>
-    <p class="soft">${t("me.correct")} <a href="/me">${t("me.contacts.title")}</a></p>`;
+    <p class="soft">${t("me.correct")}</p>`;
 }
 
 /** @param {Session} session */

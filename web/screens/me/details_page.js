@@ -8,12 +8,13 @@ import { t } from "../../texts/app/index.js";
 import { programme } from "../../texts/programme.js";
 import { columns } from "./cards.js";
 import { choicesCard } from "./choices.js";
-import { visibilityCard } from "./contacts.js";
+import { contactsCard, visibilityCard } from "./contacts.js";
 import { detailsCard } from "./details.js";
 import { harassmentCard } from "./harassment.js";
 import { membershipCard } from "./membership.js";
 import { readersCard } from "./readers.js";
 import { passkeysCard, sessionsCard } from "./sign_ins.js";
+import { trialCard } from "./trial.js";
 import { unionCard } from "./union.js";
 
 /** @param {Session} session */
@@ -30,11 +31,13 @@ function rolesCard({ roles }) {
 export default function ownDetails({ session }) {
   const first = [
     detailsCard(session),
+    contactsCard(),
     visibilityCard(),
     () => rolesCard(session),
     choicesCard(session.roles.length > 0),
   ];
   const second = [
+    trialCard(),
     ...(programme.features.trade_unions ? [unionCard()] : []),
     passkeysCard(session),
     sessionsCard(),

@@ -2,6 +2,7 @@
 
 /** @import { Card } from "./cards.js" */
 import { get, getAll } from "../../api/client.js";
+import { coverTile } from "../../parts/cover.js";
 import { html } from "../../parts/html.js";
 import { card, rows } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
@@ -16,7 +17,9 @@ const joining = () => ({ path: addresses.join, title: t("friends.join_title"), a
 
 const loadPetitions = () =>
   load(async () =>
-    (await get("/membership/me/petitions", {})).items.map(({ id, title }) => ({
+    (await get("/membership/me/petitions", {})).items.map(({ id, title, online, paper }) => ({
+      id,
+      signatures: online + paper,
       path: `${addresses.petition}/${id}`,
       title,
       about: t("friends.petition"),
@@ -30,13 +33,17 @@ const loadActivities = () =>
     ),
   );
 
-/** One thing to share, for the first page. @returns {Card} */
-export function askFriendCard() {
+/** Returns the function that gives the first page's row for sharing: the newest petition, or else joining. */
+export function askFriendRow() {
   const [share, petitions] = [personalLink(), loadPetitions()];
   return () => {
     const [petition] = petitions.value ?? [];
-    const action = petition ? share(t("friends.share_petition"), petition) : share(t("friends.share_join"), joining());
-    return card({ title: t("friends.title") }, html`<p>${petition?.title ?? t("friends.join_about")}</p>${action}`);
+    return {
+      lead: petition ? coverTile(petition.id, "pen-line") : coverTile("", "user-plus"),
+      title: petition?.title ?? t("friends.title"),
+      about: petition ? t("friends.signed", { count: petition.signatures }) : t("friends.to_join"),
+      end: share(t("friends.share"), petition ?? joining()),
+    };
   };
 }
 

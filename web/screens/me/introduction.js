@@ -10,8 +10,16 @@ import { act } from "../../parts/notice.js";
 import { t } from "../../texts/app/index.js";
 import { formatDay } from "../../texts/formats.js";
 import { translate } from "../../texts/language.js";
+import { programme } from "../../texts/programme.js";
 
 export const loadIntroduction = () => load(() => get("/training/me/introduction", {}));
+
+/** Leads back to the introduction once the member has completed it. Until then, it is their next step. */
+export function introductionCard() {
+  const own = programme.obligations.digital_introduction && loadIntroduction();
+  const again = html`<p><a href="/me/introduction">${t("me.read_again")}</a></p>`;
+  return () => (own?.value?.completed_on ? card({ title: t("me.introduction") }, again) : nothing);
+}
 
 /** @param {boolean} isCompleted */
 const save = (isCompleted) => put("/training/me/introduction", { body: { is_completed: isCompleted } });

@@ -6,7 +6,7 @@ import { get, getAll, post, put } from "../../api/client.js";
 import { openDialog } from "../../parts/dialog.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, card, facts, rows } from "../../parts/layout.js";
+import { button, card, facts } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { act } from "../../parts/notice.js";
 import { currentNoticeVersion } from "../../parts/privacy_notice.js";
@@ -17,7 +17,6 @@ import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
 import { topicName } from "../../texts/names.js";
 import { programme } from "../../texts/programme.js";
-import { loadTasks } from "./tasks.js";
 
 /** @typedef {Campaign["LedActivity"]} Activity */
 
@@ -95,12 +94,11 @@ function entry(activity, dates) {
 }
 
 /**
- * Shows the next date of each series that needs an answer or a leader, those that can be corrected,
- * and the member's tasks.
+ * Shows the next date of each series that needs an answer or a leader, and those that can be corrected.
  * @returns {Card}
  */
 export function leadingCard() {
-  const [activities, tasks] = [load(readLedActivities), loadTasks()];
+  const activities = load(readLedActivities);
   return () => {
     const open = (activities.value ?? []).filter((each) =>
       each.status === "planned" ? each.leader_answer !== "declined" : each.has_sheet,
@@ -114,14 +112,8 @@ export function leadingCard() {
       );
       return dates[0] === activity ? [entry(activity, dates)] : [];
     });
-    const held = (tasks.value?.held ?? []).flatMap(({ title }) =>
-      title ? [{ title: html`<a href="/me/help">${title}</a>` }] : [],
-    );
-    if (!entries.length && !held.length) return nothing;
-    return card(
-      { title: t("leading.title", { count: entries.length + held.length }) },
-      html`${entries}${entries.length ? guideLink() : nothing}${held.length ? rows(held) : nothing}`,
-    );
+    if (!entries.length) return nothing;
+    return card({ title: t("leading.title", { count: entries.length }) }, html`${entries}${guideLink()}`);
   };
 }
 

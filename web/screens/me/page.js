@@ -1,41 +1,77 @@
-/** A member's first page: their next step, their contacts, what happens near them, and what the party asks and tells. */
+/** A member's first page, which fits on a phone's screen: the next step, what is coming, and whom to ask. */
 
 /** @import { Screen } from "../../types.js" */
 /** @import { Card } from "./cards.js" */
 import { get } from "../../api/client.js";
+import { coverPage, coverTile } from "../../parts/cover.js";
+import { loadStyles } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { page } from "../../parts/layout.js";
-import { load } from "../../parts/loading.js";
+import { button, card, rows } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
 import { lockedRoles } from "../../subjects/roles/own_roles.js";
 import { t } from "../../texts/app/index.js";
-import { nearCard } from "./activities.js";
+import { loadActivities, shortRow } from "./activities.js";
 import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
-import { contactsCard } from "./contacts.js";
-import { askFriendCard } from "./friends.js";
+import { closestContactCard } from "./contacts.js";
+import { askFriendRow } from "./friends.js";
 import { recipientCard } from "./harassment.js";
 import { leadingCard } from "./leading.js";
-import { newsCard } from "./news.js";
 import { nextStepCard } from "./next_step.js";
-import { questionsCard } from "./questions.js";
-import { trialCard } from "./trial.js";
 import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
+
+await loadStyles(new URL("home.css", import.meta.url));
+
+/** The rows above the one for sharing. The other tabs have the whole lists. */
+const COMING_ROWS = 2;
+
+/** @param {Campaign["OwnQuestionResponse"]} consultation */
+const questionRow = ({ id, question }) => ({
+  lead: coverTile(id, "megaphone"),
+  title: question,
+  end: button(t("answer.title"), `/me/consultations/${id}`, { about: question }),
+});
+
+/** A consultation that waits for an answer, the next activities, and something to share. @returns {Card} */
+function comingCard() {
+  const [activities, askFriend] = [loadActivities(), askFriendRow()];
+  const consultations = load(() => get("/campaign/me/consultations", {}));
+  return () => {
+    const waiting = consultations.value?.items.find(
+      (each) => each.status === "open" && !each.has_answered && !each.has_imposed_address,
+    );
+    const coming = [...(waiting ? [questionRow(waiting)] : []), ...(activities.value ?? []).map(shortRow)];
+    const none = part(activities, (all) =>
+      all.length ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`,
+    );
+    return card({}, html`${rows([...coming.slice(0, COMING_ROWS), askFriend()])}${none}`);
+  };
+}
 
 /** @type {Screen} */
 export default function home({ session }) {
   const own = load(() => get("/membership/me", {}));
+  const picture = load(async () => {
+    const { unit: code } = await get("/membership/me", {});
+    return (await get("/membership/units/{code}/picture", { path: { code } })).picture;
+  });
   /** @type {Card[]} */
-  const first = [recipientCard(), leadingCard(), nextStepCard(), contactsCard(), nearCard()];
+  const first = [leadingCard(), nextStepCard()];
   /** @type {Card[]} */
-  const second = [askFriendCard(), questionsCard(), newsCard(), trialCard()];
+  const second = [comingCard(), closestContactCard(), recipientCard()];
   const payment = paymentCard();
   return () => {
-    const name = own.value?.name?.split(" ")[0];
-    const notice =
-      own.value?.confirmed_at === null ? [unconfirmedNotice(), own.value.paid_until ? nothing : payment()] : nothing;
-    return page(
-      { title: name ? t("me.hello", { name }) : t("me.title"), tabTitle: t("me.title") },
-      html`${lockedRoles(session)}${bounceNotice(own.value, session)}${notice}${columns(first, second)}`,
+    const me = own.value;
+    const name = me?.name?.split(" ")[0];
+    const notice = me?.confirmed_at === null ? [unconfirmedNotice(), me.paid_until ? nothing : payment()] : nothing;
+    const heading = {
+      title: name ? t("me.hello", { name }) : t("me.title"),
+      tabTitle: t("me.title"),
+      below: me?.unit_name,
+    };
+    return coverPage(
+      { ...heading, seed: "home", icon: "users", picture: picture.value },
+      html`${lockedRoles(session)}${bounceNotice(me, session)}${notice}<div class="home">${columns(first, second)}</div>`,
     );
   };
 }

@@ -35,7 +35,7 @@ export class TransferOffer {
     const [subject, body] = texts.map(encodeURIComponent);
     const way = email
       ? html`<a href="mailto:${encodeURIComponent(email)}?subject=${subject}&body=${body}">${t("me.transfer.ask", { email })}</a>`
-      : html`<a href="/me">${t("me.transfer.contacts")}</a>`;
+      : t("me.transfer.contacts");
     return html`<p class="ds-alert anywhere" data-color="info">${t("me.transfer.offer", { town: city, unit })} ${way}</p>`;
   }
 }

@@ -16,7 +16,7 @@ export function paymentCard() {
     return card(
       { title: t("me.first_fee") },
       html`${fee_text ? html`<p>${fee_text}</p>` : nothing}
-        <div class="buttons">${button(t("me.pay"), payment_url, { variant: "primary" })}</div>`,
+        <div class="buttons">${button(t("me.pay"), payment_url)}</div>`,
     );
   };
 }

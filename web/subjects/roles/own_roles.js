@@ -21,6 +21,6 @@ export function lockedRoles({ roles, method }) {
   return html`<div class="ds-alert" data-color="info"><div class="stack">
     <p><b>${t("locked.title", { count: locked.length, roles: names })}</b></p>
     <p>${t(method === "code" ? "locked.by_code" : "locked.by_reach")}</p>
-    ${method === "code" ? html`<div class="buttons">${button(t("locked.sign_in"), signIn, { variant: "primary" })}</div>` : nothing}
+    ${method === "code" ? html`<div class="buttons">${button(t("locked.sign_in"), signIn)}</div>` : nothing}
   </div></div>`;
 }

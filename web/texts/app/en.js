@@ -1038,8 +1038,8 @@ export default {
   "friends.join_title": "Become a member",
   "friends.petition": "Petition",
   "friends.share": "Share",
-  "friends.share_join": "Share the link for joining",
-  "friends.share_petition": "Share the petition",
+  "friends.signed": { one: "1 has signed", other: "{count} have signed" },
+  "friends.to_join": "Invite them to join",
   "friends.title": "Ask a friend",
   "friends.about":
     "The link is your own, but does not show who you are. Somebody who joins by it counts as your recruit. You do not see who joins, since membership is private.",
@@ -1902,7 +1902,8 @@ export default {
   "me.code": "Code",
   "me.code_sent": "We have sent a code to {email}. It works for 30 minutes.",
   "me.confirm_address": "Confirm the new address",
-  "me.contacts.choose": "Choose what you show",
+  "me.contacts.call": "Call",
+  "me.contacts.write": "Write an e-mail",
   "me.contacts.unreachable": "Members see your name here, but not how to reach you.",
   "me.contacts.both":
     "A mentor and a mentee can reach each other once both show a telephone number or an e-mail address.",
@@ -1917,7 +1918,7 @@ export default {
   "me.transfer.offer":
     "You now live in {town}, and still belong to {unit}. Would you rather be a member where you live?",
   "me.transfer.ask": "Ask for a transfer by e-mail to {email}",
-  "me.transfer.contacts": "Ask one of your contacts for a transfer",
+  "me.transfer.contacts": "Ask one of your contacts for a transfer.",
   "me.transfer.subject": "Transfer of my membership",
   "me.transfer.mail": "Hello! I am a member in {unit}, and have moved to {town}. Please transfer my membership there.",
   "me.duplicate": "This cannot be saved here. Contact your {branch.one}, and they will help you.",
@@ -1993,10 +1994,12 @@ export default {
   "me.step.begin": "Start the introduction",
   "me.step.introduction": "Get to know {party.the}, and see what you can do. It takes a few minutes.",
   "me.step.see_tasks": "See open tasks",
+  "me.step.talk_title": "Start a conversation",
   "me.step.talk": "Talk about our cause with somebody you know, or join a canvass.",
   "me.unconfirmed":
     "Your membership is confirmed once you have paid or we have talked with you. Until then you see open activities and courses. After that you can also take tasks, knock on doors and answer new consultations.",
-  "me.step.task": "Take a task, such as “{title}”.",
+  "me.step.task": "Take a task",
+  "me.step.task_example": "For example “{title}”.",
   "me.system": "Another system",
   "me.take_task": "I'll take it",
   "me.task_gone": "The task is no longer open.",
@@ -2458,7 +2461,6 @@ export default {
 
   "own_list.all": "Show all {count}",
 
-  "own_activities.all": "Show all {count} activities",
   "own_activities.all_day": "All day",
   "own_activities.called_off": "Cancelled",
   "own_activities.cancel": "Withdraw",
@@ -2471,7 +2473,6 @@ export default {
   "own_activities.how": "How will you take part?",
   "own_activities.leading": "You lead",
   "own_activities.link": "Link",
-  "own_activities.near": "Near you",
   "own_activities.no_link": "Shown here when you have a seat and the link is ready.",
   "own_activities.none": "No activities are planned right now. They show here when your {branch.one} plans them.",
   "own_activities.now_cancelled": "You have withdrawn.",
@@ -3397,7 +3398,7 @@ export default {
   "settings.about": "They apply to the whole {party.one}, in every {district.one} and {branch.one}.",
   "settings.brand": "Name, colour and logo",
   "settings.colour": "Colour",
-  "settings.colour_hint": "Buttons and links get this colour. Samtal keeps their text readable.",
+  "settings.colour_hint": "Covers and each page's main button get this colour. Samtal keeps the text readable.",
   "settings.example_place": "Newtown",
   "settings.logo": "Logo",
   "settings.logo_hint": "PNG, JPEG or WebP. A large image is scaled down.",

@@ -12,6 +12,7 @@ from tests.web.menus import choose_list
 from tests.web.test_doors import click, row_of
 
 LOGO = Path(__file__).parents[2] / "web" / "frame" / "icon.png"
+INK = "rgb(36, 26, 28)"
 UNSET = {"name": None, "colour": "#0d6b7a", "logo": None}
 
 
@@ -64,6 +65,7 @@ def test_menu_has_the_name_and_buttons_a_readable_colour(
         expect(page.get_by_role("banner")).to_contain_text("Provpartiet")
         primary = page.locator("[data-variant=primary], .primary").filter(has_text=label)
         expect(primary).to_have_css("background-color", f"rgb{colour}")
+        expect(page.locator("a[aria-current], footer a").first).to_have_css("color", INK)
         check(page)
         page.emulate_media(color_scheme="dark")
         check(page)

@@ -3,6 +3,7 @@
 /** @import { Canvass } from "../canvass.js" */
 import { IS_DEMO } from "../../../api/demo.js";
 import { signInWithPasskey } from "../../../api/passkeys.js";
+import { organisation } from "../../../canvass/logo.js";
 import { html, nothing } from "../../../lib/lit-html/lit-html.js";
 import { addresses } from "../../../texts/programme.js";
 import { t } from "../../../texts/sign_in/index.js";
@@ -14,8 +15,11 @@ import { goOn, isOwnDevice, onSubmit, ownDeviceBox, passkeyButton, run, showStep
 
 /** @typedef {{site: Access["SignInOptions"], canvass: Canvass}} Offer */
 
-export const intro = () =>
-  html`<div class="intro"><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${t("start.about")}</p></div>`;
+/** The cover's URL is as in `parts/cover_url.js`, which would load the whole application's client. */
+export const intro = () => html`<div class="intro">
+  ${organisation ? html`<img alt="" src="/covers/${organisation.colour.slice(1)}/messages-square/poster-0.svg">` : nothing}
+  <div><h1 tabindex="-1">${t("start.headline")}</h1><p class="soft">${t("start.about")}</p></div>
+</div>`;
 
 /**
  * @param {Offer} offer

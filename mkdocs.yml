@@ -15,6 +15,7 @@ theme:
 nav:
   - Samtal: index.md
   - glossary.md
+  - browsers.md
   - Members:
       - members.md
       - sv/medlemmar.md

@@ -51,6 +51,7 @@ FILES = {
     "texts/common/en.js": COMMON,
     "texts/common/index.js": 'export const key = (code = "") => `refusal.${code}`;\n',
     "a/page.js": PAGE,
+    "a/late.js": "export const signal = AbortSignal.timeout(1);\n",
     "a/untidy.js": "export const a =  1\n",
     "screens/volunteer/worker.js": "export const title = document.title;\n",
     "lib/versions.json": '{"a": {"sha256": {"changed.js": "0"}}}',
@@ -69,6 +70,7 @@ FINDINGS = (
     """'"id_in_ues"' have no overlap""",
     "Cannot find name 'document'",
     "web/lib/a/changed.js: differs from versions.json",
+    "web/a/late.js:1: Safari on iOS 15.4 lacks timeout",
     "untidy.js",
 )
 
@@ -94,7 +96,42 @@ def test_each_mistake_is_reported_and_nothing_else(tmp_path: Path) -> None:
     printed = result.stdout + result.stderr
     assert result.returncode == 1
     assert [finding for finding in FINDINGS if finding not in printed] == [], printed
-    assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 12, printed
+    assert len([line for line in printed.splitlines() if line.startswith("web/")]) == 13, printed
+
+
+def test_features_that_a_supported_browser_lacks_are_reported(tmp_path: Path) -> None:
+    allowed = {
+        "parts/newer.js": "export const last = [1].at(-1);",
+        "parts/newer.css": "a:has(b) {\n  height: 1dvh;\n}",
+        "parts/own.js": "export const own = { toSorted() {} }.toSorted();",
+        "public/tested.js": "if (AbortSignal.timeout) AbortSignal.timeout(1);",
+        "public/tested.css": "@supports (top: 1dvh) {\n  a {\n    top: 1dvh;\n  }\n}",
+        "screens/sign_in/page.js": 'import "../../api/shared.js";',
+    }
+    refused = {
+        "public/timeout.js": "AbortSignal.timeout(1);",
+        "public/global.js": "structuredClone(1);",
+        "public/class.js": 'new BroadcastChannel("a");',
+        "public/has.css": "a:has(b) {\n  top: 0;\n}",
+        "api/shared.js": "[1].at(-1);",
+        "parts/sorted.js": "[1].toSorted();",
+        "parts/grouped.js": "Object.groupBy([], String);",
+        "parts/form.js": 'document.querySelector("form")?.requestSubmit();',
+        "parts/behind.js": "/(?<!a)b/;",
+        "parts/mixed.css": "a {\n  --tint: color-mix(in srgb, red, blue);\n}",
+        "parts/grid.css": "a {\n  grid-template-rows: subgrid;\n}",
+        "parts/nested.css": "a {\n  & b {\n    top: 0;\n  }\n}",
+    }
+    for name, text in (allowed | refused).items():
+        (tmp_path / "web" / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / "web" / name).write_text(text, "utf-8")
+    shutil.copy(PROJECT / "web/tsconfig.json", tmp_path / "web")
+    subprocess.run([PROJECT / "scripts/servers-install", "node"], check=True)
+
+    command = ["node", str(PROJECT / "scripts/node/browsers.mjs")]
+    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
+
+    assert set(re.findall(r"^web/(\S+):\d", result.stdout, re.MULTILINE)) == set(refused)
 
 
 def test_import_rules_refuse_other_places_higher_layers_and_cycles(tmp_path: Path) -> None:

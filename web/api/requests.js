@@ -46,6 +46,14 @@ let renewal = null;
 let token = "";
 let renewAt = 0;
 
+/** Safari 15 lacks `AbortSignal.timeout`. @param {number} ms */
+function abortAfter(ms) {
+  if (AbortSignal.timeout) return AbortSignal.timeout(ms);
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms);
+  return controller.signal;
+}
+
 /**
  * Returns the successful response, or raises ApiError or Unreachable.
  * @param {string} path
@@ -58,7 +66,7 @@ export async function request(path, body, headers = {}, method = body ? "POST" :
     method,
     headers: { "Content-Type": "application/json", ...headers },
     body: json,
-    signal: AbortSignal.timeout(TIMEOUT_MS + Math.floor((json?.length ?? 0) / UPLOAD_BYTES_PER_MS)),
+    signal: abortAfter(TIMEOUT_MS + Math.floor((json?.length ?? 0) / UPLOAD_BYTES_PER_MS)),
     redirect: "error",
   }).catch(unreachable);
   if (response.ok) return response;

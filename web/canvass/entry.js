@@ -2,18 +2,19 @@
 
 import { addresses } from "../texts/programme.js";
 import { t } from "../texts/start/index.js";
-import { id } from "./link.js";
+import { deviceId } from "./link.js";
 import { readQueue, readState, saveState } from "./queue.js";
 
 /**
  * Opens a session on this device, and then the volunteer's page. Returns a notice if the last canvass's reports are in the way.
- * @param {(deviceId: string) => Promise<Access["SessionResponse"]>} open
+ * @param {(id: string) => Promise<Access["SessionResponse"]>} open
  * @param {Access["SessionResponse"] | null} canvass The session that this device has already.
  * @returns {Promise<{text: string}>}
  */
 export async function enterCanvass(open, canvass) {
   const count = canvass ? await sendFirst() : 0;
   if (count) return { text: t("problem.send_first", { count, unit: canvass?.unit_name ?? "" }) };
+  const id = await deviceId;
   await saveState("device", id);
   const before = await readState("session");
   const session = await open(id);

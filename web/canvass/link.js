@@ -6,8 +6,11 @@ import { readState } from "./queue.js";
 // Chat apps and mail programs escape `=`, and take punctuation after a link as a part of it.
 export const token = location.hash.match(/^#k(?:=|%3D)([\w-]*)/i)?.[1];
 
-/** By this id, the server knows the device again after its cookie was lost. */
-export const id = (await readState("device")) ?? newId();
+/**
+ * By this id, the server knows the device again after its cookie was lost. It is a promise, because two scripts import
+ * this module at once, and Safari lets the second one run on before a top-level `await` has finished.
+ */
+export const deviceId = readState("device").then((stored) => stored ?? newId());
 
 /**
  * What the link gives, if there is one, and the session of this device.
@@ -15,7 +18,7 @@ export const id = (await readState("device")) ?? newId();
  */
 export const readLink = () =>
   Promise.all([
-    token === undefined ? null : send("/access/canvass-links/preview", { token, id }),
+    token === undefined ? null : deviceId.then((id) => send("/access/canvass-links/preview", { token, id })),
     renewToken().catch(noSession),
   ]);
 

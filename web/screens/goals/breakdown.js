@@ -68,7 +68,7 @@ export function unitsBelow({ board, goal, request, load }) {
   /** @param {Metrics["BreakdownResponse"]} value */
   function view({ children, remainder }) {
     const counted = children.filter((child) => appliesTo(goal, child));
-    const listed = withMembers(counted).toSorted((a, b) => compareTexts(a.name, b.name));
+    const listed = [...withMembers(counted)].sort((a, b) => compareTexts(a.name, b.name));
     const count = listed.reduce((sum, { value }) => sum + (value ?? 0), remainder.value ?? 0);
     const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;

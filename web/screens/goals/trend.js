@@ -85,7 +85,7 @@ export function trend(subject) {
       { title: t("goals.over_time") },
       part(now, (points) => {
         if (!points.length) return empty(t("goals.no_values"));
-        return chart(plotOf(subject, points, before.value ?? [], outlook), table.view(points.toReversed()));
+        return chart(plotOf(subject, points, before.value ?? [], outlook), table.view([...points].reverse()));
       }),
     );
 }

@@ -63,7 +63,10 @@ export function waves({ board, goal, request: { path }, load }) {
     card(
       { title: t("goals.waves") },
       part(all, (response) => {
-        const [shown, list] = [response.waves.filter((wave) => !wave.hidden), table.view(response.waves.toReversed())];
+        const [shown, list] = [
+          response.waves.filter((wave) => !wave.hidden),
+          table.view([...response.waves].reverse()),
+        ];
         return shown.length ? chart(plotOf(goal, shown), list) : list;
       }),
     );

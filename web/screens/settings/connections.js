@@ -195,7 +195,7 @@ function connectionCard(connection, party, webhook, names) {
     ${isOperators ? nothing : button(t("connections.change"), () => change(connection, party), look)}
     ${isOperators ? nothing : renew}
     ${button(t("connections.revoke"), () => revoke(connection), { ...look, isDestructive: true })}`;
-  const ordered = scopes.toSorted((a, b) => SCOPES.indexOf(a) - SCOPES.indexOf(b));
+  const ordered = [...scopes].sort((a, b) => SCOPES.indexOf(a) - SCOPES.indexOf(b));
   const rights = html`<ul class="scopes">${ordered.map((scope) => html`<li>${describeScope(scope)}</li>`)}</ul>`;
   return card(
     { title: name, actions },

@@ -2,7 +2,7 @@
 
 import { ApiError, send } from "../../api/requests.js";
 import { enterCanvass } from "../../canvass/entry.js";
-import { id, readLink, token } from "../../canvass/link.js";
+import { readLink, token } from "../../canvass/link.js";
 import { readState } from "../../canvass/queue.js";
 import { formatEnd } from "../../canvass/time.js";
 import { html, nothing } from "../../lib/lit-html/lit-html.js";
@@ -50,4 +50,4 @@ function linkView(link, canvass) {
  * @param {Canvass} canvass
  */
 export const openCanvass = (secret, canvass) =>
-  enterCanvass(() => send("/access/sessions", { token: secret, id }), canvass);
+  enterCanvass((id) => send("/access/sessions", { token: secret, id }), canvass);

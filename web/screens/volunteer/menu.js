@@ -27,6 +27,17 @@ async function describeCode() {
   return t("menu.code", { address: location.host, code: code.replace(/^(.{4})/, "$1 ") });
 }
 
+/** The menu's button toggles it, and any other click or Escape closes it. Safari before 17 lacks `popover`. @param {Event} event */
+function toggleMenu({ type, target }) {
+  const button = document.getElementById("menu-button");
+  button?.setAttribute(
+    "aria-expanded",
+    String(type === "click" && target === button && button.getAttribute("aria-expanded") !== "true"),
+  );
+}
+addEventListener("click", toggleMenu);
+addEventListener("keydown", (event) => event.key === "Escape" && toggleMenu(event));
+
 const demoBar = () => html`<p class="demo"><b>Demo</b><a href="/start?again">${t("menu.switch_role")}</a></p>`;
 
 /**
@@ -38,12 +49,12 @@ export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBa
   ${logoImage()}
   <p><strong>${session.unit_name}</strong>
     <small>${isEnded ? t("page.ended") : t("page.until", { end: formatEnd(session.until) })}</small></p>
-  <button class="quiet" popovertarget="menu">${t("menu.title")}</button>
-  <div id="menu" class="card" popover>
+  <button class="quiet" id="menu-button" aria-controls="menu" aria-expanded="false">${t("menu.title")}</button>
+  <div id="menu" class="card">
     <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
     ${nextLanguage && html`<button lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
-    <button popovertarget="menu" @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
-    <button popovertarget="menu" @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
+    <button @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
+    <button @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>
     <a href=${addresses.privacy} target="_blank">${t("menu.privacy")}</a>
   </div>
 </div></header>`;

@@ -143,7 +143,7 @@ function addressOf(text, row) {
   const isUnknown = text("floors") === UNKNOWN;
   const doors = text("floors") || text("doors") ? `${text("floors") || 1}; ${text("doors") || 1}` : "";
   // Entrance 1 of number 4 is not number 41.
-  const number = `${text("number")} ${text("letter")}`.replace(/ (?!\d)|(?<!\d) /g, "");
+  const number = removeSpaces(`${text("number")} ${text("letter")}`);
   const point = ["longitude", "latitude"].map((field) => Number.parseFloat(text(field).replace(",", ".")));
   return {
     street,
@@ -174,8 +174,11 @@ function addressesOfFeature(address, feature) {
   return address.number.split(",").flatMap((number) => (number ? { ...address, number, doors, point } : []));
 }
 
+/** Keeps only a space between two numbers. @param {string} text */
+const removeSpaces = (text) => text.replace(/(\d)\s+(?=\d)|\s+/g, (_, digit) => (digit ? `${digit} ` : ""));
+
 /** Ignores case and spacing, except between two numbers. @param {string} text */
-export const plain = (text) => text.toLowerCase().replace(/\s+(?!\d)|(?<!\d)\s+/g, "");
+export const plain = (text) => removeSpaces(text.toLowerCase());
 
 /** @param {Address} address */
 const keyOf = ({ street, number }) => plain(`${street} ${number}`);

@@ -151,7 +151,7 @@ function commitments({ commitments }) {
 /** @param {AnnualReport} report */
 function unitsBelow(report) {
   if (!report.units.length || !report.key_figures.length) return nothing;
-  const sorted = report.units.toSorted((a, b) => compareTexts(a.name, b.name));
+  const sorted = [...report.units].sort((a, b) => compareTexts(a.name, b.name));
   const list = keyFigureTable(
     report,
     t("goals.unit"),

@@ -26,7 +26,7 @@ export async function showSignIn() {
   try {
     await chooseStep();
   } catch (error) {
-    if (error instanceof ApiError) reportError(error);
+    if (error instanceof ApiError) window.reportError?.(error);
     if (!location.search && !location.hash && (await readState("session"))) location.replace(addresses.volunteer);
     else showOffline(() => location.reload());
   }
@@ -51,7 +51,7 @@ async function chooseStep() {
 
 /** Tells the tab that asked for a confirmation, and closes this one. */
 function reportConfirmation() {
-  new BroadcastChannel("confirmation").postMessage(null);
+  if (window.BroadcastChannel) new BroadcastChannel("confirmation").postMessage(null);
   window.close();
   goOn();
 }

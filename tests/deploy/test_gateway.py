@@ -2,6 +2,7 @@
 
 import re
 import socket
+import ssl
 from contextlib import ExitStack
 from pathlib import Path
 from select import select
@@ -129,6 +130,17 @@ def test_https_is_enforced_when_tls_is_on(tmp_path: Path) -> None:
     assert "https://" in refused.json()["detail"]
     assert forwarded.status_code == 503
     assert forwarded.headers["Strict-Transport-Security"] == "max-age=31536000"
+
+
+def test_gateway_offers_http_2_when_tls_is_on(tmp_path: Path) -> None:
+    context = ssl.create_default_context(cafile=self_signed(tmp_path / "site.pem", "IP:127.0.0.1"))
+    context.set_alpn_protocols(["h2", "http/1.1"])
+    with (
+        gateway(tmp_path, tls="on") as (url, _),
+        socket.create_connection(("127.0.0.1", int(url.rpartition(":")[2]))) as plain,
+        context.wrap_socket(plain, server_hostname="127.0.0.1") as secure,
+    ):
+        assert secure.selected_alpn_protocol() == "h2"
 
 
 def test_port_80_redirects_people_but_not_programs(tmp_path: Path) -> None:

@@ -43,6 +43,7 @@ SCOPES = (
     "mail:secrets",
     "history:read",
     "person:export",
+    "pages:read",
     "me",
     "events:read",
     "ops",
@@ -66,7 +67,7 @@ INCLUDED_SCOPES = {
 """Maps each broad scope to the narrower scopes that it includes."""
 
 CALLING_SCOPES = {
-    "access": "membership:identify mail:secrets",
+    "access": "membership:identify mail:secrets pages:read",
     "mail": "membership:mail campaign:mail training:mail metrics:mail access:mail",
     "membership": "person:export",
 }

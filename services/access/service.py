@@ -4,6 +4,7 @@ from services.access.invitations.entrypoints import InvitationEntrypoints
 from services.access.links.entrypoints import LinkEntrypoints
 from services.access.members.entrypoints import MemberEntrypoints
 from services.access.pages.entrypoints import PageEntrypoints
+from services.access.public_pages.entrypoints import PublicPageEntrypoints
 from services.access.sessions.entrypoints import SessionEntrypoints
 from services.access.sign_in.entrypoints import SignInEntrypoints
 from services.access.webhooks.entrypoints import WebhookEntrypoints
@@ -17,6 +18,7 @@ class AccessService(
     ConnectionEntrypoints,
     WebhookEntrypoints,
     PageEntrypoints,
+    PublicPageEntrypoints,
     MemberEntrypoints,
     UnitHandlers,
 ):

@@ -8,6 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from infra.config import SERVICES
+from infra.domain.texts import ADDRESSES
 from infra.security.scopes import INCLUDED_SCOPES, SCOPES
 from tests.attacks.over_rpc import BOTH_WAYS, RpcApi
 from tests.contract.api import Api, Operation
@@ -27,6 +28,9 @@ OPEN = {
     "/activities/open",
     "/branches",
     "/organisation",
+    "/logo",
+    *(ADDRESSES[page] for page in ("meet", "join")),
+    *(f"{ADDRESSES[page]}/{{name}}" for page in ("meet", "join", "petition")),
     "/joining/fee",
     "/privacy-notice",
     "/petitions/{petition_id}",
@@ -51,7 +55,6 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/interest/invited",
     "/interest/withdraw",
     "/guest-signups/lookup",
-    "/activity-leaders/search",
     "/guest-signups/withdraw",
     "/joining",
     "/joining/confirm",

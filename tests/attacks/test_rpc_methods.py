@@ -45,6 +45,8 @@ def test_mail_and_access_cannot_make_each_others_calls(api: RpcApi) -> None:
         "membership.internal_find_address_owners",
         "membership.internal_get_identities",
         "membership.internal_identify_joiner",
+        "membership.internal_get_public_details",
+        "campaign.internal_list_public_activities",
         "mail.internal_get_code_status",
         "mail.internal_send_secret",
     }

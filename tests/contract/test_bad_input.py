@@ -11,6 +11,7 @@ from uuid import uuid4
 import pytest
 
 from infra.config import SERVICES
+from infra.domain.texts import ADDRESSES
 from infra.error_codes import ERROR_CODES
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
@@ -183,14 +184,16 @@ def test_every_path_parameter_rejects_invalid_values(
         for op, good, body in routes
         for name in op.in_path
         for value in HOSTILE.get(name, NO_UUID)
-        # For an unknown unit, the public page asks the visitor to choose a municipality.
-        if (op.path, value) != ("/mot-oss/{unit}", "nowhere")
     )
     faults = []
     with unchanged():
         for op, path, name, body in some(cases):
             # The values are already percent-encoded, which is the only way to send invalid UTF-8.
-            why = problem_of(api.send_as_it_is(op, op.path.format_map(path), body), (404, 422))
+            answer = api.send_as_it_is(op, op.path.format_map(path), body)
+            # A public page ignores what follows a known unit, and says in HTML what is unknown.
+            is_page = op.path.startswith(tuple(ADDRESSES.values())) and op.service == "access"
+            is_shown = answer.status_code in (200, 404) and "<!doctype html>" in answer.text
+            why = "" if is_page and is_shown else problem_of(answer, (404, 422))
             if why:
                 faults.append((f"{op} {name}={path[name][:60]!a}", why))
         assert not faults, format_faults(faults)

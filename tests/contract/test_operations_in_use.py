@@ -7,6 +7,7 @@ import pytest
 
 from infra.api.declaration import PATH_VARIABLE
 from infra.config import SERVICES
+from infra.domain.texts import ADDRESSES
 from infra.http.openapi import list_routes
 from samtal.installation.run import service_class
 from tests.conftest import System
@@ -26,6 +27,11 @@ REASONS = {
         "campaign GET /activities/{}/picture/{}",
         "membership GET /petitions/{}/picture/{}",
         "membership GET /units/{}/picture/{}",
+    ],
+    "Visitors open the public pages.": [
+        "access GET /logo",
+        *(f"access GET {ADDRESSES[page]}" for page in ("meet", "join")),
+        *(f"access GET {ADDRESSES[page]}/{{}}" for page in ("meet", "join", "petition")),
     ],
     "The single sign-on provider redirects to it.": ["access GET /sign-in/callback"],
     "Other systems get their tokens there.": ["access POST /oauth/token"],

@@ -26,7 +26,8 @@ LEFTOVER = re.compile(
 READ_PAGE = """() => {
   const texts = [document.title];
   const attributes = ["aria-label", "placeholder", "title", "alt"];
-  for (const element of document.body.querySelectorAll(":not(script, style, noscript, svg *)")) {
+  const shown = ":not(script, style, noscript, svg *, #country *)";
+  for (const element of document.body.querySelectorAll(shown)) {
     for (const node of element.childNodes) if (node instanceof Text) texts.push(node.data);
     for (const name of attributes) texts.push(element.getAttribute(name));
     if (element.matches("a[href^='/']")) texts.push(element.pathname);

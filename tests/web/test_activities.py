@@ -80,7 +80,7 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     click(page, "Återställ mötet")
     expect(page.locator("h1")).to_have_text(title)
     link = page.get_by_role("textbox", name="Länk")
-    expect(link).to_have_value(f"{site_of(embedded)}/mot-oss/{unit}#a={activity['id']}")
+    expect(link).to_have_value(f"{site_of(embedded)}/mot-oss/{unit}/{activity['id']}")
     click(page, "Ändra")
     field(page, "Dag").fill("2040-10-28")  # Summer time ends at 03:00.
     field(page, "Hur ses ni?").select_option("remote")

@@ -31,10 +31,10 @@ EDA, TORSBY, KIL, MUNKFORS = "1730", "1737", "1715", "1762"
 
 def send_details(page: Page, name: str, address: str) -> None:
     page.get_by_label("För- och efternamn").fill(name)
-    page.get_by_label("E-post").fill(address)
+    page.get_by_role("textbox", name="E-post").fill(address)
     page.get_by_label("Födelsedatum").fill("2004-03-17")
     page.get_by_label("Jag vill bli medlem").check()
-    page.get_by_role("button", name="Skicka kod").click()
+    page.get_by_role("button", name="Bli medlem").click()
     expect(page.locator("h1")).to_have_text("Titta i din e-post")
 
 
@@ -111,7 +111,8 @@ def test_prospect_comes_to_an_activity_and_joins(
     entrances = [{"label": "Torget 1", "floors": 1, "doors": 2}]
     ok(embedded.call("POST", "campaign", "/areas", {**area, "entrances": entrances}))
     page.goto(scan_code_at_door(browser, embedded, new_link(unit=EDA)["token"]))
-    send(page, "Jag kommer: Språkkafé")
+    page.get_by_role("link", name="Jag kommer: Språkkafé").click()
+    send(page)
     expect(page.locator("h1")).to_contain_text("Vi ses")
     assert len(prospects(embedded, EDA)) == 1
     embedded.settle()
@@ -221,8 +222,11 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
         form["activity_id"] = plan_activity(embedded, KIL, title)
         ok(embedded.call("POST", "membership", "/interest", form))
 
+    embedded.settle()
     visitor.goto(f"/bli-medlem/{KIL}")
     expect(visitor.get_by_text("200 kr om året.")).to_be_visible()
+    visitor.get_by_text("Postadress med mera").click()
+    visitor.get_by_label("Land, om").select_option(label="Norge")
     visitor.get_by_label("Fackförbund (").fill("Kommunal")
     visitor.get_by_label("får spara vilket fackförbund").check()
     check(visitor)
@@ -234,6 +238,8 @@ def test_joiner_ends_signed_in_with_all_signups_and_registrar_decides(
     visitor.get_by_role("link", name="Till Min sida").click()
     expect(visitor.locator("h1")).to_have_text("Hej Gun")
     expect(pay).to_be_visible()
+    visitor.goto("/me/details")
+    expect(visitor.locator("main")).to_contain_text("Norge")
     visitor.goto("/me/calendar")
     expect(visitor.get_by_role("button", name=re.compile("^Avanmäl"))).to_have_count(2)
     assert prospects(embedded, KIL) == []
@@ -283,8 +289,8 @@ def test_child_gets_an_explanation_and_the_contact_address(page: Page, embedded:
     page.get_by_label("E-post").fill(f"{uuid4().hex}@example.se")
     page.get_by_label("Födelsedatum").fill(f"{today().year - 6}-01-01")
     page.get_by_label("Jag vill bli medlem").check()
-    page.get_by_role("button", name="Skicka kod").click()
-    expect(page.get_by_role("dialog")).to_contain_text("när du har fyllt 13 år")
+    page.get_by_role("button", name="Bli medlem").click()
+    expect(page.locator("main")).to_contain_text("när du har fyllt 13 år")
     expect(page.get_by_role("link", name=contact["email"])).to_be_visible()
     check(page)
     page.get_by_role("button", name="Tillbaka till formuläret").click()

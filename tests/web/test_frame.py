@@ -74,7 +74,8 @@ def addresses(embedded: System) -> list[str]:
     ok(embedded.call("POST", "membership", "/panel/waves", wave))
     petition = dict.fromkeys(("title", "text", "recipient"), MARKUP) | {"last_day": str(today())}
     petition = ok(embedded.call("POST", "membership", "/petitions", {"unit": BRANCH, **petition}))
-    values["petitions"] = values["upprop"] = petition["id"]
+    values["link"] = BRANCH
+    values["petitions"] = values["upprop"] = values["signature"] = petition["id"]
     report = {"unit": BRANCH, "year": today().year}
     values["annual-report"] = ok(embedded.call("POST", "metrics", "/frozen-reports", report))["id"]
     days = {"members": {"joined_on": str(today())}, "prospects": {"consent_at": rfc3339(now())}}
@@ -83,7 +84,7 @@ def addresses(embedded: System) -> list[str]:
         values[name] = ok(embedded.call("POST", "membership", f"/{name}", person))["id"]
     return [
         re.sub(r"\{\w+\}", values.get(path.split("/")[1], ""), path) + f"?unit={BRANCH}"
-        for path in PATHS
+        for path in [*PATHS, f"{ADDRESSES['meet']}/{BRANCH}/{activity}"]
     ]
 
 

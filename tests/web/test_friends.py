@@ -44,14 +44,12 @@ def mailed_path(system: System, address: str, start: str) -> str:
 
 
 def come_as_guest(page: Page, name: str, address: str, *, wants_mail: bool = False) -> None:
-    page.locator(".hero").get_by_role("button", name="Jag kommer").click()
-    dialog = page.get_by_role("dialog")
-    dialog.get_by_label("Namn").fill(name)
-    dialog.get_by_label("E-post").fill(address)
-    dialog.get_by_label("får spara mina uppgifter").check()
-    dialog.get_by_label("Mejla mig också").set_checked(wants_mail)
+    page.get_by_label("Namn").fill(name)
+    page.get_by_label("E-post").fill(address)
+    page.get_by_label("får spara mina uppgifter").check()
+    page.get_by_label("Mejla mig också").set_checked(wants_mail)
     check(page)
-    click(page, "Skicka")
+    click(page, "Jag kommer")
     expect(page.locator("h1")).to_contain_text("Vi ses")
 
 
@@ -77,6 +75,10 @@ def test_friend_comes_joins_later_and_is_credited(
 
     with new_page(browser, embedded) as friend:
         friend.goto(link)
+        expect(friend.get_by_role("button", name="Jag kommer")).to_be_enabled()
+        # The friend comes back later, in a tab that has never seen the link.
+        friend.evaluate("sessionStorage.clear()")
+        friend.goto(link.partition("#")[0])
         come_as_guest(friend, "Frej Vännman", address, wants_mail=True)
         friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#m="))
         click(friend, "Ja, mejla mig")
@@ -85,11 +87,11 @@ def test_friend_comes_joins_later_and_is_credited(
     with new_page(browser, embedded) as officer, new_page(browser, embedded) as friend:
         sign_in(officer, embedded, unit=BRANCH)
         invite_prospects(officer, plan_activity(embedded, BRANCH, "Bussen"), "1 intresserad får")
-        friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#a="))
+        eventually(lambda: "#i=" in texts_sent_to(embedded, address)[-1], "the invitation")
+        friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}/"))
         expect(friend.locator("h1")).to_have_text("Bussen")
-        friend.locator(".hero").get_by_role("button", name="Jag kommer").click()
         click(friend, "Nej, jag fick den av någon annan")
-        expect(friend.get_by_role("dialog").get_by_label("Namn")).to_be_visible()
+        expect(friend.get_by_label("Namn")).to_be_visible()
         friend.goto(f"/bli-medlem/{BRANCH}")
         send_details(friend, "Frej Vännman", address)
         enter_code(friend, joining_code_sent_to(embedded, address))

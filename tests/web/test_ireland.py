@@ -205,10 +205,10 @@ def show_code_at_door(officer: Visitor, ireland: Installation) -> str:
 
 
 def sign_up(visitor: Visitor) -> None:
-    visitor.click(f"I'm coming: {TEMPLATE}")
+    visitor.click(f"See all 10 dates: {TEMPLATE}", "link")
     visitor.fill({"Name": "Sean Doyle", "Telephone": "085 012 3456"})
-    visitor.page.get_by_role("dialog").get_by_label("may store my details").check()
-    visitor.click("Send")
+    visitor.page.get_by_label("may store my details").check()
+    visitor.click("I'm coming")
     expect(visitor.page.locator("h1")).to_contain_text("See you")
 
 
@@ -236,7 +236,7 @@ def join(visitor: Visitor, system: System) -> None:
     visitor.fill({"Date of birth": "2004-03-17"})
     expect(page.get_by_label("Trade union")).to_have_count(0)
     page.get_by_label("I want to join, and the movement may store my details.").check()
-    visitor.click("Send code")
+    visitor.click("Join")
     visitor.fill({"Twelve-digit code": joining_code_sent_to(system, "sean@example.org")})
     visitor.click("Join")
     expect(page.locator("h1")).to_have_text("Welcome as a member!")

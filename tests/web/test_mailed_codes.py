@@ -20,11 +20,6 @@ BRANCH = "2083"
 """Hedemora."""
 
 
-def link_sent_to(system: System, address: str) -> str:
-    """Return the path of the last link to a page for a code."""
-    return code_link_sent_to(system, address)
-
-
 def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None:
     member, email = Member(embedded, BRANCH), f"{uuid4().hex}@example.se"
     ok(member.use_code())
@@ -32,14 +27,14 @@ def test_links_in_the_mails_take_the_codes(page: Page, embedded: System) -> None
     ok(embedded.call("POST", "membership", "/me/address", {"email": email}, token))
     address_code, code = address_code_sent_to(embedded, email), member.new_code()
 
-    page.goto(link_sent_to(embedded, member.email))
+    page.goto(code_link_sent_to(embedded, member.email))
     page.get_by_label("E-postadress").fill(f" {member.email}\u200b")
     check(page)
     expect(page.get_by_label("Kod")).to_have_value(code.replace(" ", ""))
     page.get_by_role("button", name="Logga in").click()
     expect(page.locator("h1")).to_contain_text("Hej")
 
-    page.goto(link_sent_to(embedded, email))
+    page.goto(code_link_sent_to(embedded, email))
     expect(page.get_by_label("Kod", exact=True)).to_have_value(address_code.replace(" ", ""))
     check(page)
     page.get_by_role("dialog").get_by_role("button", name="Byt e-postadress").click()
@@ -64,13 +59,26 @@ def test_fourth_form_says_the_limit_and_first_code_works_elsewhere(
     code = joining_code_sent_to(embedded, address)
 
     with new_page(browser, embedded) as phone:
-        phone.goto(link_sent_to(embedded, address))
+        phone.goto("/bli-medlem")
+        phone.get_by_role("button", name="Jag har redan en kod").click()
         phone.get_by_label("E-post").fill(address)
         check(phone)
         enter_code(phone, code)
         expect(phone.get_by_text("Hedemora")).to_be_visible()
         phone.get_by_role("link", name="Till Min sida").click()
         expect(phone.locator("h1")).to_have_text("Hej Siv")
+
+
+def test_link_in_another_tab_joins_and_moves_the_first_tab_on(page: Page, embedded: System) -> None:
+    address = f"{uuid4().hex}@example.se"
+    page.goto(f"/bli-medlem/{BRANCH}")
+    send_details(page, "Tage Tabb", address)
+    tab = page.context.new_page()
+    tab.goto(code_link_sent_to(embedded, address))
+    expect(tab.locator("main")).to_contain_text("Hedemora, med de här uppgifterna")
+    tab.get_by_role("button", name="Bli medlem").click()
+    expect(tab.get_by_role("link", name="Till Min sida")).to_be_visible()
+    expect(page.locator("h1")).to_have_text("Tack, Tage!")
 
 
 def test_pages_say_that_mail_is_stopped(page: Page, embedded: System) -> None:
@@ -82,5 +90,5 @@ def test_pages_say_that_mail_is_stopped(page: Page, embedded: System) -> None:
     page.goto(f"/bli-medlem/{BRANCH}")
     send_details(page, "Siv Sen", f"{uuid4().hex}@example.se")
     expect(page.get_by_role("alert")).to_contain_text("Vi kan inte skicka mejl just nu")
-    expect(page.get_by_text("Vi har skickat")).to_have_count(0)
+    expect(page.get_by_text("Vi har skickat")).to_be_hidden()
     check(page)

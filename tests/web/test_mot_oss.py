@@ -32,13 +32,12 @@ def plan_activity(
     return str(response.json()["id"])
 
 
-def send(page: Page, button: str, phone: str = "070-174 06 13") -> None:
+def send(page: Page, button: str = "Jag kommer", phone: str = "070-174 06 13") -> None:
+    """Fill in the form for an activity or a call, and send it."""
+    page.get_by_label("Namn").fill("Bo Ström")
+    page.get_by_label("Telefon").fill(phone)
+    page.get_by_label("får spara mina uppgifter").check()
     page.get_by_role("button", name=button, exact=True).click()
-    dialog = page.get_by_role("dialog")
-    dialog.get_by_label("Namn").fill("Bo Ström")
-    dialog.get_by_label("Telefon").fill(phone)
-    dialog.get_by_label("får spara mina uppgifter").check()
-    dialog.get_by_role("button", name="Skicka").click()
 
 
 def prospects(system: System, unit: str) -> list[dict[str, Any]]:
@@ -47,26 +46,31 @@ def prospects(system: System, unit: str) -> list[dict[str, Any]]:
 
 def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: System) -> None:
     page.goto(f"/mot-oss/9999#c={str(uuid4())[:20]}")
-    expect(page.get_by_text("Vi hittar inte platsen")).to_be_visible()
+    expect(page.locator("h1")).to_have_text("Sidan finns inte")
     page.get_by_label("Kommun").select_option(label="Pajala")
     page.get_by_role("button", name="Fortsätt").click()
     page.get_by_role("button", name="Ring upp mig").click()
+    expect(page.get_by_label("Telefon")).to_be_visible()
     page.go_back()
-    expect(page.get_by_role("dialog")).to_have_count(0)
 
     page.get_by_role("link", name="Bli medlem").click()
-    send(page, "Ingen e-post? Vi ringer upp dig", phone="1")
-    phone = page.get_by_role("dialog").get_by_label("Telefon")
+    page.get_by_role("button", name="Ingen e-post? Vi ringer upp dig").click()
+    page.get_by_role("button", name="Skicka").click()
+    expect(page.get_by_role("alert")).to_contain_text(
+        re.compile("Namn: .*Kryssa i rutan", re.DOTALL)
+    )
+    expect(page.get_by_role("alert")).to_be_focused()
+    send(page, "Skicka", phone="1")
+    phone = page.get_by_label("Telefon")
     expect(phone).to_have_accessible_description(re.compile("riktnummer"))
     check(page)
     phone.fill("070-174 06 99")
     page.get_by_role("button", name="Skicka", exact=True).click()
-    expect(page.locator("h1")).to_contain_text("hör av sig")
+    expect(page.get_by_text("Pajala hör av sig inom 7 dagar")).to_be_visible()
+    check(page)
     assert [each["wish"] for each in prospects(embedded, PAJALA)] == ["join"]
 
-    page.reload()
-    expect(page.locator("h1")).to_contain_text("Pajala hör av sig inom 7 dagar")
-    check(page)
+    page.goto(f"/mot-oss/{PAJALA}")
     link = page.get_by_role("textbox", name="Länk").input_value()
     page.goto("about:blank")
     page.goto(link[:-1])
@@ -84,22 +88,21 @@ def test_activity_of_another_branch_names_its_town(page: Page, embedded: System)
     for number in range(6):
         plan_activity(embedded, LULEA, f"Fika {number}")
     plan_activity(embedded, BODEN, "Eget <b>möte</b>", "Torget")
-    page.route(
-        re.compile(r"[?&]limit=\d+"),
-        lambda route: route.continue_(url=re.sub(r"limit=\d+", "limit=2", route.request.url)),
-    )
-    page.goto(f"/Mot-Oss/{BODEN}&utm_source=mail).#a={uuid4()}")
-    expect(page.get_by_text("Mötet har varit, eller är inställt.")).to_be_visible()
+    page.goto(f"/Mot-Oss/{BODEN}&utm_source=mail).")
     rows = page.get_by_role("listitem")
     expect(rows.first).to_contain_text("Eget <b>möte</b>")
     expect(rows.first).not_to_contain_text("Boden")
-    page.get_by_role("button", name=re.compile(r"Visa alla \d+ möten")).click()
+    page.get_by_text(re.compile(r"Visa alla \d+ möten")).click()
     expect(rows.filter(has_text="Fika").filter(has_text="Biblioteket, Luleå")).to_have_count(6)
 
-    send(page, "Jag kommer: Fika 5")
+    page.get_by_role("link", name="Jag kommer: Fika 5").click()
+    send(page)
     expect(page.locator("h1")).to_contain_text("Vi ses")
-    expect(page.get_by_role("definition").last).to_have_text("Biblioteket, Luleå")
-    expect(rows.filter(has_text="Fika 5")).to_contain_text("Anmäld")
+    expect(page.locator("[data-receipts]")).to_contain_text("Biblioteket, Luleå")
+    page.goto(f"/mot-oss/{BODEN}")
+    page.get_by_text(re.compile(r"Visa alla \d+ möten")).click()
+    expect(rows.filter(has_text="Fika 5").get_by_text("Anmäld")).to_be_visible()
+    expect(rows.first.get_by_text("Anmäld")).to_be_hidden()
 
 
 def test_second_choice_replaces_request_whose_response_was_lost(
@@ -112,18 +115,18 @@ def test_second_choice_replaces_request_whose_response_was_lost(
         route.abort()
 
     page.route("**/membership/interest", lose_response, times=1)
-    page.goto(f"/mot-oss/{KALIX}")
-    send(page, "Jag kommer: Quiz")
+    page.goto(f"/mot-oss/{KALIX}/{activities[0]}")
+    send(page)
     expect(page.get_by_role("alert")).to_contain_text("Inget svar från servern")
-    page.get_by_role("button", name="Avbryt").click()
+    page.goto(f"/mot-oss/{KALIX}/{activities[1]}")
 
     problem = {"type": "too_many_requests", "title": "Too many requests", "status": 429}
     page.route(
         "**/membership/interest", lambda route: route.fulfill(status=429, json=problem), times=1
     )
-    send(page, "Jag kommer: Bokcirkel")
+    send(page)
     expect(page.get_by_role("alert")).to_contain_text("Vänta en minut")
-    page.get_by_role("button", name="Skicka").click()
+    page.get_by_role("button", name="Jag kommer").click()
     expect(page.locator("h1")).to_contain_text("Vi ses")
     embedded.settle()
     items = embedded.call("GET", "campaign", f"/activities?unit={KALIX}").json()["items"]
@@ -131,13 +134,17 @@ def test_second_choice_replaces_request_whose_response_was_lost(
     assert [counts[each] for each in activities] == [0, 1]
 
 
-def test_link_to_activity_opens_its_invitation(page: Page, embedded: System) -> None:
-    page.goto(f"/mot-oss/{LULEA}#a={plan_activity(embedded, LULEA, 'Kaffe', 'Hamnen')}.")
+def test_district_activity_asks_for_the_branch(page: Page, embedded: System) -> None:
+    page.goto(f"/mot-oss/norrbotten/{plan_activity(embedded, 'norrbotten', 'Kaffe', 'Hamnen')}.")
     expect(page.locator("h1")).to_have_text("Kaffe")
-    send(page, "Jag kommer")
+    page.get_by_label("Kommun").select_option(LULEA)
+    send(page)
     expect(page.locator("h1")).to_contain_text("Vi ses")
     expect(page.locator("h1")).to_be_focused()
-    send(page, "Ring upp mig")
+    page.goto(f"/mot-oss/{LULEA}")
+    page.get_by_role("button", name="Ring upp mig").click()
+    expect(page.get_by_label("Telefon")).to_have_value("070-174 06 13")
+    send(page, "Skicka")
     expect(page.get_by_role("link", name="Ta bort mina uppgifter")).to_have_count(2)
     assert [each["wish"] for each in prospects(embedded, LULEA)] == ["come"]
 
@@ -176,10 +183,14 @@ def test_guest_withdraws_with_the_link_in_the_confirmation(page: Page, embedded:
 
 def test_visitor_signs_up_for_a_series(page: Page, embedded: System) -> None:
     first = plan_activity(embedded, KIRUNA, "Studiecirkel", every="week", count=3)
+    embedded.settle()
     page.goto(f"/mot-oss/{KIRUNA}")
-    send(page, "Alla 3 gånger: Studiecirkel")
-    rows = page.get_by_role("listitem").filter(has_text="Studiecirkel")
-    expect(rows.filter(has_text="Anmäld")).to_have_count(3)
+    expect(page.get_by_role("listitem").filter(has_text="Studiecirkel")).to_have_count(1)
+    page.get_by_role("link", name="Se alla 3 gånger: Studiecirkel").click()
+    page.get_by_role("checkbox", name="Anmäl mig till alla 3 gånger").check()
+    check(page)
+    send(page)
+    expect(page.locator("h1")).to_contain_text("Vi ses")
     check(page)
     embedded.settle()
     dates = embedded.call("GET", "campaign", f"/activities?series_id={first}").json()["items"]

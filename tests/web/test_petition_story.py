@@ -33,8 +33,8 @@ def record_election(chair: Page) -> None:
     save(chair, REPRESENTATIVE)
 
 
-def begin_planning(chair: Page, title: str) -> None:
-    chair.goto("/activities")
+def begin_planning(chair: Page, title: str, query: str = "") -> None:
+    chair.goto(f"/activities{query}")
     click(chair, "Planera ett möte")
     field(chair, "Vad händer?").fill(title)
     field(chair, "Plats").fill("Folkets hus")
@@ -55,11 +55,10 @@ def plan_with_representative(chair: Page, phone: Page, system: System) -> str:
 
 
 def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
-    phone.goto(mailed_path(system, email, f"/mot-oss/{BRANCH}#a="))
+    phone.goto(mailed_path(system, email, f"/mot-oss/{BRANCH}/"))
     assert f"Ledare: {REPRESENTATIVE}, Riksdagsledamot" in "".join(texts_sent_to(system, email))
     expect(phone.get_by_text(f"Leds av {REPRESENTATIVE}, Riksdagsledamot").first).to_be_visible()
-    phone.locator(".hero").get_by_role("button", name="Jag kommer").click()
-    expect(phone.get_by_role("dialog")).to_contain_text("Mejlade vi inbjudan till dig?")
+    expect(phone.get_by_text("Mejlade vi inbjudan till dig?")).to_be_visible()
     check(phone)
     click(phone, "Ja, anmäl mig")
     expect(phone.locator("h1")).to_contain_text("Vi ses")

@@ -41,7 +41,7 @@ def sign_petition(
     page.get_by_role("button", name="Skriv under").click()
     page.get_by_label("Kod med tolv siffror").fill(signature_code_sent_to(system, email))
     page.get_by_role("button", name="Bekräfta underskriften").click()
-    expect(page.locator("h1")).to_have_text("Tack för din underskrift!")
+    expect(page.locator("h1")).to_have_text(f"Tack, {name.split(maxsplit=1)[0]}!")
 
 
 def test_petition_is_signed_listed_answered_and_counted(
@@ -62,7 +62,7 @@ def test_petition_is_signed_listed_answered_and_counted(
         sign_petition(phone, embedded, "Siv Sen", email, may_contact=True)
         phone.reload()
         sign_petition(phone, embedded, "Musse Pigg", f"{uuid4().hex}@example.se")
-        expect(phone.get_by_text("2 har skrivit under")).to_be_visible()
+        expect(phone.get_by_text("Du är nummer 2.")).to_be_visible()
 
         page.get_by_role("button", name="Ange antal på papper").click()
         page.get_by_label("Antal namn på papper").fill("411")
@@ -86,6 +86,8 @@ def test_petition_is_signed_listed_answered_and_counted(
         check(phone)
         phone.get_by_role("button", name="Ta bort min underskrift").click()
         phone.get_by_role("dialog").get_by_role("button", name="Ta bort min").click()
+        expect(phone.get_by_text("Här finns ingen underskrift")).to_be_visible()
+        embedded.settle()
         phone.get_by_role("link", name="Till uppropet").click()
         expect(phone.locator("main")).to_contain_text("411 har skrivit under")
         expect(phone.locator("main")).to_contain_text("Bussen blir kvar.")

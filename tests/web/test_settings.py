@@ -36,16 +36,18 @@ def test_settings_brand_public_page_and_can_be_undone(page: Page, embedded: Syst
     page.get_by_role("button", name="Spara", exact=True).click()
     expect(page.get_by_text("Inställningarna är sparade.")).to_be_visible()
 
+    embedded.settle()
     public = page.context.new_page()
     public.goto("/mot-oss/1280")
     expect(public.get_by_role("banner")).to_contain_text("<i>Prov</i> i Malmö")
     expect(public.locator("img.logo")).to_have_js_property("naturalHeight", 96)
-    expect(public.locator(".hero")).to_have_css("background-color", "rgb(255, 213, 0)")
+    expect(public.locator(".primary")).to_have_css("background-color", "rgb(255, 213, 0)")
     check(public)
 
     page.get_by_role("button", name="Ångra").click()
     expect(page.get_by_label("Partiets namn")).to_have_value("")
     assert embedded.call("GET", "access", "/organisation").json() == UNSET
+    embedded.settle()
     public.reload()
     expect(public.get_by_role("banner")).to_contain_text("Partiet i Malmö")
 

@@ -81,8 +81,11 @@ function showFailure(error) {
 async function start() {
   const match = findRoute(ROUTES, location.pathname);
   if (!match) {
-    const own = ["/start", addresses.volunteer].find((path) => path === cleanPath(location.pathname).toLowerCase());
-    if (own) return location.replace(own + location.search + location.hash);
+    // The server has pages of its own, but does not know them in capitals or with punctuation at the end.
+    const path = cleanPath(location.pathname).toLowerCase();
+    const pages = ["/start", addresses.volunteer, addresses.meet, addresses.join, addresses.petition];
+    if (path !== location.pathname && pages.some((page) => `${path}/`.startsWith(`${page}/`)))
+      return location.replace(path + location.search + location.hash);
     await loadOrganisation();
     return show(publicFrame(notFound));
   }

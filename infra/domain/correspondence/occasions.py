@@ -17,8 +17,7 @@ HISTORY_PERIOD = timedelta(days=365)
 def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
     """Return the URL path of an activity's public sign-up page."""
     branches = (node for node in map(tree.get, tree.path(unit)) if node and node.kind == "branch")
-    branch = next((f"/{node.code}" for node in branches), "")
-    return f"{ADDRESSES['meet']}{branch}#a={activity_id}"
+    return f"{ADDRESSES['meet']}/{next((node.code for node in branches), unit)}/{activity_id}"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,12 +7,14 @@ from typing import Annotated
 
 from marshmallow import ValidationError
 from sqlalchemy import String, types
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.model import Programme
+from infra.domain.tree import ROOT
 from infra.validation.fields import Text
+from infra.validation.schema import from_attributes
 
 DEFAULT_COLOUR = "#0d6b7a"
 
@@ -90,3 +92,10 @@ class OrganisationResponse:
     name: str | None
     colour: str
     logo: Annotated[str, Text(high=MAX_LOGO_LENGTH)] | None
+
+
+def read_organisation(session: Session) -> OrganisationResponse:
+    stored = session.get(Organisation, ROOT)
+    return from_attributes(
+        OrganisationResponse, stored or Organisation(name=DEFAULT_NAME, colour=DEFAULT_COLOUR)
+    )

@@ -1,3 +1,4 @@
+from base64 import b64decode
 from operator import attrgetter
 
 from sqlalchemy import select
@@ -15,12 +16,14 @@ from infra.rpc.internal import internal
 from infra.service import Service
 from services.access.pages import covers, files, status, unit_search
 from services.access.pages.branding import (
+    DATA_URL,
     DEFAULT_COLOUR,
     DEFAULT_NAME,
     MAX_BODY,
     Organisation,
     OrganisationRequest,
     OrganisationResponse,
+    read_organisation,
 )
 from services.access.pages.status import Health, InstallationStatus, StatusRequest
 from services.access.pages.unit_search import Branch, PlacedUnit, UnitSearchQuery
@@ -79,12 +82,17 @@ class PageEntrypoints(Service):
     @route("GET", "/organisation", None, response=OrganisationResponse)
     def get_organisation(self, session: Session) -> Raw:
         """Get the organisation's name, colour and logo. No token is needed."""
-        organisation = session.get(Organisation, ROOT) or Organisation(
-            name=DEFAULT_NAME, colour=DEFAULT_COLOUR
-        )
-        body = as_json(organisation, OrganisationResponse)
+        body = as_json(read_organisation(session), OrganisationResponse)
         # The ETag saves every page from loading the logo again.
         return Raw.tagged(body, "application/json")
+
+    @route("GET", "/logo", None, polled=True)
+    def get_logo(self, session: Session) -> Raw:
+        """The organisation's logo, or else Samtal's icon, as a file for the public pages."""
+        logo = DATA_URL.fullmatch(read_organisation(session).logo or "")
+        if logo is None:
+            return files.find_file("frame/icon.svg")
+        return Raw.tagged(b64decode(logo[2]), f"image/{logo[1]}")
 
     @route(
         "PUT", "/organisation", "access:settings", response=OrganisationResponse, max_body=MAX_BODY

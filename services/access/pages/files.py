@@ -85,7 +85,7 @@ def find_file(name: str, *, is_demo: bool = False) -> Raw:
     file = read_files(is_demo).get(rest if version.startswith("@") else name)
     if file is None:
         raise NotFound("The application has no such file.")
-    if version != f"@{_current_version(is_demo)}":
+    if version != f"@{current_version(is_demo)}":
         return file
     return replace(file, headers={**HEADERS, "Cache-Control": "max-age=31536000, immutable"})
 
@@ -136,7 +136,8 @@ def _version_of(files: Iterable[Raw]) -> str:
 
 
 @cache
-def _current_version(is_demo: bool) -> str:
+def current_version(is_demo: bool) -> str:
+    """Return a hash of all files. Browsers cache the files under `/web/@<version>/` for good."""
     return _version_of(read_files(is_demo).values())
 
 
@@ -163,6 +164,6 @@ def _build_frame(tiles: MapTiles | None, is_demo: bool) -> Raw:
         policy = policy.partition("; require-trusted-types-for")[0]
         policy = policy.replace("img-src 'self'", f"img-src 'self' {tiles.origin}")
     page = text_of(files["frame/page.html"]).replace("</head>", "\n".join(head) + "</head>")
-    page = page.replace('"/web/', f'"/web/@{_current_version(is_demo)}/')
+    page = page.replace('"/web/', f'"/web/@{current_version(is_demo)}/')
     headers = {**HEADERS, "Content-Security-Policy": policy}
     return Raw.tagged(page.encode(), CONTENT_TYPES[".html"], headers, compress=True)

@@ -55,5 +55,13 @@ def derive_tints(colour: str) -> dict[str, str]:
     return tints
 
 
+def text_colour_on(colour: str) -> str:
+    """Return black or white, whichever has a WCAG contrast of at least 4.5 to the colour."""
+    channels = [byte / 255 for byte in bytes.fromhex(colour[1:])]
+    linear = [x / 12.92 if x <= 0.04045 else ((x + 0.055) / 1.055) ** 2.4 for x in channels]
+    [luminance] = _multiply([(0.2126, 0.7152, 0.0722)], linear)
+    return "#000" if luminance > 0.18 else "#fff"
+
+
 def _multiply(matrix: Sequence[Sequence[float]], vector: Sequence[float]) -> list[float]:
     return [sum(x * y for x, y in zip(row, vector, strict=True)) for row in matrix]

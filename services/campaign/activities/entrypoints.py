@@ -22,6 +22,7 @@ from infra.domain.correspondence.weeks import Calendars, WeekRequest
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
+from infra.domain.public_pages import PublicActivities, PublicActivitiesRequest
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, based_on_copy, unknown_member
 from infra.events.event import Event
@@ -73,6 +74,7 @@ from services.campaign.activities.permissions import (
     check_open_or_reachable,
     check_visible,
 )
+from services.campaign.activities.public_pages import list_public_activities
 from services.campaign.activities.queries import StageCounts, count_stages
 from services.campaign.activities.schemas import (
     ActivityCancelRequest,
@@ -166,6 +168,13 @@ class ActivityEntrypoints(Service):
         """Show a public activity, also if it is over or cancelled."""
         activity = queries.get_public_activity(session, activity_id)
         return queries.describe_open(session, tree, [activity])[0]
+
+    @internal("pages:read")
+    def internal_list_public_activities(self, body: PublicActivitiesRequest) -> PublicActivities:
+        """List the open activities for a public page."""
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
+            return PublicActivities(items=list_public_activities(session, tree, body))
 
     @route("GET", "/activities.csv", "campaign:calendar", public=True)
     def export_activities(self, query: schemas.ActivitiesExportQuery) -> Raw:

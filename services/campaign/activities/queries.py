@@ -105,18 +105,8 @@ def list_activities(
 def list_open_activities(
     session: Session, tree: Tree, query: OpenActivitiesQuery
 ) -> Page[Activity]:
-    """Return upcoming activities that are open to the public, soonest first.
-
-    The result covers the unit, its descendants, its ancestors and its siblings.
-    """
-    path = tree.path(query.unit)
-    siblings = tree.children(path[1]) if len(path) > 1 else []
-    statement = select(Activity).where(
-        Activity.unit.in_({*tree.subtree(query.unit), *path, *siblings}),
-        Activity.open,
-        Activity.status == "planned",
-        Activity.ends_at > clock.now(),
-    )
+    """Return upcoming activities that are open to the public, soonest first."""
+    statement = select(Activity).where(is_open_around(tree, query.unit))
     return page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
 
 
@@ -140,6 +130,14 @@ def describe_open(
             organiser = from_attributes(Organiser, tree.check_known(each.unit))
         items.append(from_attributes(OpenActivity, each, organiser=organiser, picture=picture))
     return items
+
+
+def is_open_around(tree: Tree, unit: str) -> ColumnElement[bool]:
+    """Match the upcoming open activities of a unit, its descendants, ancestors and siblings."""
+    path = tree.path(unit)
+    siblings = tree.children(path[1]) if len(path) > 1 else []
+    is_around = Activity.unit.in_({*tree.subtree(unit), *path, *siblings})
+    return is_around & Activity.open & stage_conditions()["upcoming"]
 
 
 def export_rows(

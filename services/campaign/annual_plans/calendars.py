@@ -14,7 +14,8 @@ from infra.database import Instant
 from infra.database.idempotent_create import Replayable, create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
-from infra.domain.texts import ADDRESSES, TEXTS
+from infra.domain.correspondence.occasions import public_path_of
+from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
 from infra.errors import Unauthorized
 from infra.formats.ical import Occasion, period
@@ -236,6 +237,6 @@ def _how_to_take_part(tree: Tree, activity: Activity, site: str | None) -> str:
         node.name if node else None,
         WORDS["activity_modes"].get(activity.mode),
         activity.description,
-        site and f"{WORDS['sign_up']}: {site}{ADDRESSES['meet']}/{activity.unit}",
+        site and f"{WORDS['sign_up']}: {site}{public_path_of(tree, activity.unit, activity.id)}",
     ]
     return "\n\n".join(filter(None, paragraphs))

@@ -292,7 +292,9 @@ class ContentReader:
         self, source: str, occasion: OccasionDetails, leader: str | None = None
     ) -> dict[str, str]:
         has_page = source == "campaign" and occasion.open
-        page = f"{self.site}{ADDRESSES['meet']}/{occasion.unit}" if has_page else None
+        page = (
+            self.site + public_path_of(self.tree, occasion.unit, occasion.id) if has_page else None
+        )
         return {
             "unit": self._unit_name(occasion.unit),
             "title": occasion.title,
@@ -362,7 +364,7 @@ def calendar_entry(
 def _with_token(invitation: Content, recipient: Recipient) -> Content:
     if recipient.invitation_token is None:
         return invitation
-    link = f"{invitation.values['signup_link']}&i={recipient.invitation_token}"
+    link = f"{invitation.values['signup_link']}#i={recipient.invitation_token}"
     return replace(invitation, values={**invitation.values, "signup_link": link})
 
 

@@ -1,3 +1,4 @@
+from dataclasses import replace
 from functools import partial
 
 from sqlalchemy.orm import Session
@@ -8,10 +9,12 @@ from infra.database.paging import Page
 from infra.domain.organisation.units import Unit
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture, describe_picture
 from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.domain.public_pages import PublicDetails, PublicDetailsRequest
+from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
 from infra.events.event import Event
 from infra.http import Created, Raw, route
+from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.job import job
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
@@ -42,12 +45,14 @@ from services.membership.organisation.contact_addresses import (
 )
 from services.membership.organisation.merges import UnitMergeRequest, merge_on_request
 from services.membership.organisation.programme_changes import apply_programme
+from services.membership.organisation.public_details import collect_details
 from services.membership.organisation.support import (
     SupportAgreement,
     get_support_need,
     list_support_needs,
 )
 from services.membership.organisation.units import get_unit
+from services.membership.register.own_pages.leaders import get_byline
 
 
 class OrganisationEntrypoints(EntrypointsBase):
@@ -125,6 +130,15 @@ class OrganisationEntrypoints(EntrypointsBase):
     ) -> ContactAddressResponse:
         """Read a unit's contact e-mail address, which may be inherited from a unit above."""
         return find_contact_address(session, tree, vault, get_unit(session, code).code)
+
+    @internal("pages:read")
+    def internal_get_public_details(self, body: PublicDetailsRequest) -> PublicDetails:
+        """Get the details for a public page. The campaign service checks the leaders' consent."""
+        vault = self.open_vault()
+        with self.database.read_only() as session:
+            details = collect_details(session, self.authorise_unit(session, ROOT), vault, body)
+            bylines = {str(each): get_byline(session, vault, each).text for each in body.leader_ids}
+        return replace(details, leaders={key: text for key, text in bylines.items() if text})
 
     @route("PUT", "/units/<code>/contact-address", "membership:appoint")
     def set_contact_address(

@@ -188,7 +188,7 @@ def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:
         "street": details["street"],
         "postal_code": details["postal_code"],
         "city": details["city"],
-        "country": None,
+        "country": details["country"],
         "union": union
         and OwnUnion(organisation=union, consent_at=application.sent_at, notice_version=version),
     }

@@ -78,8 +78,8 @@ def test_only_open_activities_have_a_page_to_share(session: Session) -> None:
     local, district = (make_activity(session, unit=each) for each in ("1280-rosengard", "skane"))
     assert {each.id: each.public_path for each in activities(session, ANNA)} == {
         closed.id: None,
-        local.id: f"/mot-oss/1280#a={local.id}",
-        district.id: f"/mot-oss#a={district.id}",
+        local.id: f"/mot-oss/1280/{local.id}",
+        district.id: f"/mot-oss/skane/{district.id}",
     }
 
 

@@ -102,7 +102,7 @@ def test_entry_says_how_to_take_part_without_the_link(session: Session) -> None:
 
     assert found.about == (
         "Skane\n\nDu kan delta på plats eller digitalt. Länken får du när du anmäler dig.\n\n"
-        "Fika\n\nAnmäl dig: https://samtal.example/mot-oss/skane"
+        f"Fika\n\nAnmäl dig: https://samtal.example/mot-oss/skane/{activity.id}"
     )
 
 

@@ -16,6 +16,7 @@ from tests.access.client import Device, Member, ok, signed_in
 from tests.attacks.officers import other_browser
 from tests.contract.api import HEADERS
 from tests.contract.given.base import Example, Factory, PathValues, empty
+from tests.contract.given.petitions import petition
 from tests.contract.given.values import TODAY, Body
 from tests.support.answer_links import consultation_link_token
 from tests.support.process import TOKEN_KEY
@@ -278,5 +279,8 @@ EXAMPLES = {
     ),
     "access GET /unit-tree/{code}": Example(path={"code": lambda given: given.district}),
     "access GET /covers/{name}": Example(path={"name": lambda _: "b5122e/users/tile-0.svg"}),
+    "access GET /mot-oss/{name}": Example(path={"name": lambda _: "1280"}),
+    "access GET /bli-medlem/{name}": Example(path={"name": lambda _: "1280"}),
+    "access GET /upprop/{name}": Example(path={"name": petition}),
     "access GET /web/{name}": Example(path={"name": lambda _: "routes.js"}),
 }

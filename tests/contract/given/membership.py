@@ -700,12 +700,9 @@ EXAMPLES = {
     "membership GET /me/led-activities/{activity_id}/sheet": Example(
         path={"activity_id": lambda given: given.campaign.led_activity()}
     ),
-    **{
-        f"membership POST {path}/activity-leaders/search": Example(
-            lambda given: {"activity_ids": [given.campaign.activity_id]}, replay="harmless"
-        )
-        for path in ("", "/me")
-    },
+    "membership POST /me/activity-leaders/search": Example(
+        lambda given: {"activity_ids": [given.campaign.activity_id]}, replay="harmless"
+    ),
     "membership POST /me/nominees": Example(_own_nomination, conflict={"role": "Kassör"}),
     "membership POST /nominees/{nomination_id}/discard": Example(empty, replay="differs"),
     "membership POST /nominees/{nomination_id}/match": Example(

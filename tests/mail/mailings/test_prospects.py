@@ -37,7 +37,7 @@ def test_invitation_links_to_public_page_and_withdrawal(office: Office, smtp: Sm
     invite(office)
     office.send()
     (received,) = smtp.received(prospect.email)
-    link = f"https://samtal.party.example/mot-oss/1280#a={office.others.details.id}&i=0a1b"
+    link = f"https://samtal.party.example/mot-oss/1280/{office.others.details.id}#i=0a1b"
     assert f"Anmäl dig här: {link}" in received.text
     assert "få dina uppgifter raderade" in received.text
 

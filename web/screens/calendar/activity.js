@@ -219,9 +219,9 @@ function leaderOf({ leader_answer: answer }, leader) {
     ${way ? html`<small class="detail">${way}</small>` : nothing}`;
 }
 
-/** Only branches have a public page of their own. For other units, people choose where they live first. @param {Activity} activity */
-function shareCard({ id, unit, unit_kind }) {
-  const address = `${location.origin}${addresses.meet}${unit_kind === "branch" ? `/${unit}` : ""}#a=${id}`;
+/** @param {Activity} activity */
+function shareCard({ id, unit }) {
+  const address = `${location.origin}${addresses.meet}/${unit}/${id}`;
   return card(
     { title: t("activities.share") },
     html`<p class="soft">${t("activities.share_about")}</p>${sharedLink(address)}`,

@@ -14,13 +14,11 @@ const MAX_ACTIVITIES = 100;
  * @param {{id: string}[]} activities
  * @returns {Promise<Map<string, Leader>>}
  */
-export async function readLeaders(activities, { isPublic = false } = {}) {
+export async function readLeaders(activities) {
   const leaders = new Map();
   for (let first = 0; first < activities.length; first += MAX_ACTIVITIES) {
     const body = { activity_ids: activities.slice(first, first + MAX_ACTIVITIES).map(({ id }) => id) };
-    const { items } = await (isPublic
-      ? post("/membership/activity-leaders/search", { body, token: null })
-      : post("/membership/me/activity-leaders/search", { body }));
+    const { items } = await post("/membership/me/activity-leaders/search", { body });
     for (const leader of items) leaders.set(leader.activity_id, leader);
   }
   return leaders;
@@ -33,8 +31,8 @@ export async function readLeaders(activities, { isPublic = false } = {}) {
  * @param {(activity: T) => boolean} hasLeader
  * @returns {Promise<(T & {leader?: Leader | undefined})[]>}
  */
-export async function withLeaders(activities, hasLeader, { isPublic = false } = {}) {
-  const leaders = await readLeaders(activities.filter(hasLeader), { isPublic }).catch(() => undefined);
+export async function withLeaders(activities, hasLeader) {
+  const leaders = await readLeaders(activities.filter(hasLeader)).catch(() => undefined);
   return activities.map((activity) => ({ ...activity, leader: leaders?.get(activity.id) }));
 }
 

@@ -187,7 +187,6 @@ export default {
 
   "privacy.link": "How we use your personal data",
   "privacy.title": "Privacy notice",
-  "join.title": "Join",
   "mailed_code.about": "Every code from the last 30 minutes works.",
   "mailed_code.have": "I already have a code",
   "mailed_code.stopped":

@@ -187,7 +187,6 @@ export default {
 
   "privacy.link": "Så använder vi dina personuppgifter",
   "privacy.title": "Integritetspolicy",
-  "join.title": "Bli medlem",
   "mailed_code.about": "Alla koder från de senaste 30 minuterna gäller.",
   "mailed_code.have": "Jag har redan en kod",
   "mailed_code.stopped":

@@ -91,6 +91,7 @@ def submit_form(
         street=request.street,
         postal_code=request.postal_code,
         city=request.city,
+        country=request.country,
         gender=request.gender,
         union=request.union,
         language=request.language,

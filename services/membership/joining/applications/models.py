@@ -36,6 +36,7 @@ class Details(TypedDict):
     street: str | None
     postal_code: str | None
     city: str | None
+    country: str | None
     gender: str | None
     union: str | None
     language: Language

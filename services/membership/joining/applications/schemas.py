@@ -13,7 +13,13 @@ from infra.validation.fields import NoticeVersion, Text, UnitCode
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.joining.proofs import ConfirmedPerson, FormResponse, Proof
-from services.membership.member_details.formats import Gender, PastedEmail, Phone, PostalCode
+from services.membership.member_details.formats import (
+    Country,
+    Gender,
+    PastedEmail,
+    Phone,
+    PostalCode,
+)
 
 EARLIEST_BIRTH = date(1900, 1, 1)
 
@@ -38,6 +44,8 @@ class JoiningRequest:
     street: Annotated[str | None, Text(high=100)] = None
     postal_code: PostalCode | None = None
     city: Annotated[str | None, Text(high=100)] = None
+    country: Country | None = None
+    """The code of the country of the postal address. Null means the party's own country."""
     gender: Gender | None = None
     union: Annotated[str | None, Text(high=100)] = None
     """The name of the person's trade union. It needs `union_consent`."""

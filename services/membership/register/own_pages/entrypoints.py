@@ -187,17 +187,6 @@ class OwnPageEntrypoints(EntrypointsBase):
 
 
 class LeaderEntrypoints(EntrypointsBase):
-    @route("POST", "/activity-leaders/search", None, writes=False)
-    def find_public_leaders(
-        self, vault: Vault, body: leaders.LeadersSearch
-    ) -> Page[leaders.NamedLeader]:
-        """List the leaders of upcoming open activities who agreed to be named. Needs no token."""
-        request = LeadersRequest(activity_ids=body.activity_ids)
-        reply = self._ask_campaign("list_leaders", request, Leaders)
-        with self.database.read_only() as session:
-            view = MemberView(session, "", None, None, whole=False)
-            return Page(leaders.name_leaders(view, vault, lambda _: False, reply.items), None)
-
     @internal("membership:mail")
     def internal_get_byline(self, body: BylineRequest) -> Byline:
         """Get an activity leader's name and titles. The calling service checks their consent."""

@@ -1,24 +1,26 @@
 /** The page of the link that confirms a request for mailings. Opening it changes nothing, since mail scanners open links. */
 
+/** @import { Content } from "../../../types.js" */
 import { post } from "../../../api/client.js";
 import { hasCode } from "../../../api/requests.js";
 import { html } from "../../../parts/html.js";
 import { button, deadEnd } from "../../../parts/layout.js";
 import { act } from "../../../parts/notice.js";
 import { shownNotice } from "../../../parts/privacy_notice.js";
+import { confirmed } from "../../../subjects/visitor.js";
 import { t } from "../../../texts/public/index.js";
 
-/** @param {string} subscription_token */
-export function subscription(subscription_token) {
+/** @type {(subscription_token: string, onward: Content) => () => Content} */
+export function subscription(subscription_token, onward) {
   const privacy = shownNotice();
-  const onward = button(t("meet.to_activities"), location.pathname);
   /** @type {"open" | "confirmed" | "refused"} */
   let state = "open";
   const confirm = () =>
     act(async () => {
       const body = { subscription_token, notice_version: privacy.version() };
       try {
-        await post("/membership/interest/confirm", { body, token: null });
+        const result = await post("/membership/interest/confirm", { body, token: null });
+        if (result.confirmed) confirmed.write({ ...result.confirmed, form: "mailings", at: Date.now() });
         state = "confirmed";
       } catch (error) {
         if (!hasCode(error, "not_found", "invalid")) throw error;

@@ -1,13 +1,15 @@
 /** The page of the link in a guest's confirmation. Opening it changes nothing, since mail scanners open links. */
 
+/** @import { Content } from "../../../types.js" */
 import { post } from "../../../api/client.js";
 import { hasCode } from "../../../api/requests.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, deadEnd } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
+import { startTimeOf } from "../../../subjects/activities/times.js";
+import { formatLongDay } from "../../../texts/formats.js";
 import { t } from "../../../texts/public/index.js";
-import { startOf } from "./activities.js";
 
 /** Returns null if the link is wrong or too old. @param {string} token */
 async function read(token) {
@@ -19,17 +21,16 @@ async function read(token) {
   }
 }
 
-/** @param {string} token */
-export function withdrawal(token) {
+/** @type {(token: string, onward: Content) => () => Content} */
+export function withdrawal(token, onward) {
   const signup = load(() => read(token));
-  const onward = button(t("meet.to_activities"), location.pathname);
   const withdraw = (/** @type {boolean} */ series) =>
     act(async () => {
       await post("/campaign/guest-signups/withdraw", { body: { token, series }, token: null });
     });
   /** @param {Campaign["GuestSignup"]} value */
   function view(value) {
-    const about = `${value.title}, ${startOf(value)}.`;
+    const about = `${value.title}, ${formatLongDay(value.starts_at)} ${startTimeOf(value).toLowerCase()}.`;
     const isLeft = value.is_withdrawn || value.is_over;
     const all = button(t(isLeft ? "meet.withdraw_later" : "meet.withdraw_series"), () => withdraw(true));
     const others = html`${value.later_dates ? all : nothing}${onward}`;

@@ -1,0 +1,1 @@
+"""The pages that anybody can open: a branch, an open meeting, a petition and joining."""

@@ -1,0 +1,129 @@
+import re
+from base64 import b64encode
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from functools import partial
+from hashlib import sha256
+from typing import Annotated, Any, TypeVar
+
+from nameko.exceptions import RemoteError
+from nameko.extensions import DependencyProvider
+
+from infra.domain.public_pages import PublicActivities, PublicDetails
+from infra.domain.texts import ADDRESSES
+from infra.errors import Problem
+from infra.http import Raw, route
+from infra.rpc.client import RpcClient
+from infra.service import Service
+from infra.validation.fields import Text
+from infra.validation.schema import dump, schema_of
+from services.access.pages import files
+from services.access.pages.branding import read_organisation
+from services.access.public_pages.cache import PageCache
+from services.access.public_pages.rendering import Html, Renderer
+from services.access.public_pages.wording import Wording, choose_language
+
+CALL_TIMEOUT_SECONDS = 4.0
+"""How long a page waits for a service, before it is shown without that service's part."""
+
+PATH = re.compile(r"([\w-]{0,100})(?:/([\w-]{1,100}))?")
+"""Matches the two segments after a page's name, without punctuation that mail programs add."""
+
+Reply = TypeVar("Reply")
+Render = Callable[[Renderer, str, str], Html]
+
+
+@dataclass(frozen=True, kw_only=True)
+class PageHeaders:
+    languages: Annotated[str, Text(0, 2000, data_key="Accept-Language")] = ""
+
+
+class CacheProvider(DependencyProvider):
+    """Provides `self.page_cache`, which all workers of a process share."""
+
+    def setup(self) -> None:
+        self._cache = PageCache[Raw]()
+
+    def get_dependency(self, worker_ctx: Any) -> PageCache[Raw]:
+        return self._cache
+
+
+class PublicPageEntrypoints(Service):
+    page_cache = CacheProvider()
+    campaign_for_pages = RpcClient("campaign", CALL_TIMEOUT_SECONDS)
+    membership_for_pages = RpcClient("membership", CALL_TIMEOUT_SECONDS)
+
+    def invalidate_caches(self) -> None:
+        self.page_cache.clear()
+
+    @route("GET", ADDRESSES["meet"], None, polled=True)
+    def show_branch_choice(self, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+        """The page on which a visitor chooses a branch."""
+        return self._serve(Renderer.render_meet, "", headers, parameters)
+
+    @route("GET", f"{ADDRESSES['meet']}/<path:name>", None, polled=True)
+    def show_branch(self, name: str, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+        """The page of a branch, or of an open activity if its id follows the unit's code."""
+        return self._serve(Renderer.render_meet, name, headers, parameters)
+
+    @route("GET", f"{ADDRESSES['petition']}/<path:name>", None, polled=True)
+    def show_petition(self, name: str, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+        """The page of a petition."""
+        return self._serve(Renderer.render_petition, name, headers, parameters)
+
+    @route("GET", ADDRESSES["join"], None, polled=True)
+    def show_joining(self, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
+        """The form for joining."""
+        return self._serve(Renderer.render_join, "", headers, parameters)
+
+    @route("GET", f"{ADDRESSES['join']}/<path:name>", None, polled=True)
+    def show_joining_in_branch(
+        self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
+    ) -> Raw:
+        """The form for joining, with a branch chosen."""
+        return self._serve(Renderer.render_join, name, headers, parameters)
+
+    def _serve(
+        self, render: Render, path: str, headers: PageHeaders, parameters: Mapping[str, str]
+    ) -> Raw:
+        language = choose_language(parameters.get("lang"), headers.languages)
+        first, second = PATH.findall(path.lower())[0]
+        key = (render, first, second, language)
+        page: Raw = self.page_cache.get(key, partial(self._render_page, *key))
+        return page
+
+    def _render_page(self, render: Render, first: str, second: str, language: str) -> Raw:
+        with self.database.read_only() as session:
+            tree, organisation = self.unit_tree(session), read_organisation(session)
+        is_demo = self.settings.plays_demo
+        renderer = Renderer(
+            wording=Wording(language, is_demo=is_demo),
+            tree=tree,
+            organisation=organisation,
+            site=self.settings.site,
+            is_demo=is_demo,
+            ask_campaign=partial(
+                self._ask, self.campaign_for_pages, "list_public_activities", PublicActivities
+            ),
+            ask_membership=partial(
+                self._ask, self.membership_for_pages, "get_public_details", PublicDetails
+            ),
+        )
+        html = render(renderer, first, second)
+        digest = b64encode(sha256(html.style.encode()).digest()).decode()
+        policy = files.POLICY.replace("style-src 'self'", f"style-src 'self' 'sha256-{digest}'")
+        headers = {**files.HEADERS, "Content-Security-Policy": policy}
+        page = Raw.tagged(html.text.encode(), files.CONTENT_TYPES[".html"], headers, compress=True)
+        return page if html.status == 200 else replace(page, status=html.status, tag=None)
+
+    def _ask(
+        self, client: Callable[..., Any], method: str, cls: type[Reply], request: object
+    ) -> Reply | None:
+        """Call another service. Returns None if the call fails, which has then been logged."""
+        token, body = self.tokens.for_service(self.name), dump(type(request), request)
+        try:
+            reply = client(f"internal_{method}", token, body=body)
+        except (Problem, RemoteError):
+            return None
+        loaded: Reply = schema_of(cls, ignore_unknown=True).load(reply)
+        return loaded

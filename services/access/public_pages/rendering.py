@@ -1,0 +1,182 @@
+"""Renders the public pages. Nothing here knows the visitor, so every page can be cached."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from uuid import UUID
+
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
+
+from infra import clock
+from infra.domain.correspondence.occasions import public_path_of
+from infra.domain.country.phones import describe_formats
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.public_pages import (
+    PublicActivities,
+    PublicActivitiesRequest,
+    PublicActivity,
+    PublicDetails,
+    PublicDetailsRequest,
+)
+from infra.domain.retention import RETENTION
+from infra.domain.texts import ADDRESSES, CATALOGUES
+from infra.domain.texts.sorting import name_key
+from infra.domain.tree import ROOT, Node, Tree
+from infra.formats.markdown import format_links
+from services.access.pages import covers, files
+from services.access.pages.branding import OrganisationResponse
+from services.access.pages.tints import text_colour_on
+from services.access.public_pages.wording import Wording
+
+
+@dataclass(frozen=True)
+class Html:
+    """A rendered page. The content security policy must allow `style`, its inline CSS."""
+
+    text: str
+    style: str
+    status: int
+
+
+@dataclass(frozen=True, kw_only=True)
+class Renderer:
+    """Renders pages in one language. The two `ask_` functions return None if a service is down.
+
+    `site` is the installation's URL.
+    """
+
+    wording: Wording
+    tree: Tree
+    organisation: OrganisationResponse
+    site: str
+    is_demo: bool
+    ask_campaign: Callable[[PublicActivitiesRequest], PublicActivities | None]
+    ask_membership: Callable[[PublicDetailsRequest], PublicDetails | None]
+
+    def render_meet(self, code: str, activity_id: str) -> Html:
+        """Render an activity's page or a branch's page. Above a branch, let the visitor choose."""
+        if activity_id:
+            return self._render_activity(code, activity_id)
+        branch = self._find_branch(code)
+        if branch is None:
+            is_above = not code or any(each.code.lower() == code for each in self.tree if each.open)
+            return self._render("choice") if is_above else self._render_missing()
+        found = self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
+        activities = found and found.items
+        details = self._ask_details(branch, activities or [])
+        return self._render("branch", branch, details, activities=activities)
+
+    def _render_activity(self, code: str, activity_id: str) -> Html:
+        if not (wanted := _parse_id(activity_id)):
+            return self._render_missing()
+        found = self.ask_campaign(PublicActivitiesRequest(activity_id=wanted))
+        if found is None or not found.items:
+            return self._render_missing() if found else self._render("away", status=503)
+        [activity] = found.items
+        branch = self._find_branch(code) or self._find_branch(activity.unit)
+        details = self._ask_details(branch, found.items)
+        return self._render("activity", branch, details, activity=activity)
+
+    def render_petition(self, petition_id: str, _rest: str) -> Html:
+        if not (wanted := _parse_id(petition_id)):
+            return self._render_missing()
+        details = self.ask_membership(PublicDetailsRequest(petition_id=wanted))
+        if details is None or not details.petitions:
+            return self._render_missing() if details else self._render("away", status=503)
+        [petition] = details.petitions
+        branch = self._find_branch(petition.unit)
+        found = branch and self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
+        activity = found.items[0] if found and found.items else None
+        return self._render("petition", branch, details, petition=petition, activity=activity)
+
+    def render_join(self, code: str, _rest: str) -> Html:
+        branch = self._find_branch(code)
+        return self._render("join", branch, self._ask_details(branch, []))
+
+    def _find_branch(self, code: str) -> Node | None:
+        """Return the open branch that a unit is or belongs to, if there is one."""
+        # Spreadsheets drop the leading zero of a numeric code.
+        unit = self.tree.get(code) or self.tree.get(f"0{code}")
+        nodes = map(self.tree.get, self.tree.path(unit.code) if unit else ())
+        return next((node for node in nodes if node and node.kind == "branch" and node.open), None)
+
+    def _ask_details(
+        self, branch: Node | None, activities: list[PublicActivity]
+    ) -> PublicDetails | None:
+        leader_ids = [each.leader_id for each in activities if each.leader_id]
+        unit = branch.code if branch else ROOT
+        return self.ask_membership(PublicDetailsRequest(unit=unit, leader_ids=leader_ids))
+
+    def _render_missing(self) -> Html:
+        return self._render("missing", status=404)
+
+    def _render(
+        self,
+        name: str,
+        branch: Node | None = None,
+        details: PublicDetails | None = None,
+        status: int = 200,
+        **content: object,
+    ) -> Html:
+        branches = [each for each in self.tree if each.kind == "branch" and each.open]
+        assets = f"/web/@{files.current_version(self.is_demo)}"
+        style = _build_style(self.organisation.colour, assets)
+        template = _load_templates().get_template(f"{name}.html")
+        text = template.render(
+            vars(self) | content,
+            assets=assets,
+            style=style,
+            t=self.wording.text,
+            branch=branch,
+            branches=sorted(branches, key=lambda each: name_key(each.name)),
+            details=details or PublicDetails(),
+            has_details=details is not None,
+        )
+        return Html(text, style, status)
+
+
+def _build_style(colour: str, assets: str) -> str:
+    """Return all CSS of a page. It is inlined, because a slow network makes a round trip costly."""
+    sheets = (files.find_file(name) for name in ("parts/theme.css", "public/public.css"))
+    style = "".join(map(files.text_of, sheets)).replace('url("../', f'url("{assets}/')
+    return f"{style}:root {{ --brand: {colour}; --on-brand: {text_colour_on(colour)}; }}"
+
+
+def _parse_id(text: str) -> UUID | None:
+    try:
+        return UUID(text)
+    except ValueError:
+        return None
+
+
+def next_milestone(count: int) -> int:
+    """Return the round number that a petition's bar fills towards: 50, 100, 250, 500, 1000 …"""
+    power: int = 10 ** max(2, len(str(count)))
+    return next((each for each in (power // 4, power // 2) if each > max(count, 49)), power)
+
+
+@cache
+def _load_templates() -> Environment:
+    environment = Environment(
+        loader=FileSystemLoader(Path(__file__).parent / "templates"),
+        autoescape=True,
+        undefined=StrictUndefined,
+        auto_reload=False,
+        trim_blocks=True,
+        lstrip_blocks=True,
+    )
+    environment.globals.update(
+        icons=covers.read_icons(),
+        phone_example=describe_formats()["example"],
+        programme=PROGRAMME,
+        addresses=ADDRESSES,
+        catalogues=CATALOGUES,
+        retention=RETENTION,
+        covers=covers,
+        today=clock.today,
+        public_path_of=public_path_of,
+        next_milestone=next_milestone,
+        format_links=format_links,
+    )
+    return environment

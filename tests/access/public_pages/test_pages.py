@@ -1,0 +1,163 @@
+"""The public pages as the server sends them, which is all that a chat app's crawler sees."""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+from html import unescape
+from typing import Any
+from uuid import uuid4
+
+import pytest
+import requests
+
+from infra.clock import now, rfc3339, today
+from infra.domain.public_pages import PublicActivities, PublicDetails
+from infra.domain.texts import CATALOGUES
+from infra.domain.tree import Node, Tree
+from services.access.pages.branding import OrganisationResponse
+from services.access.public_pages.rendering import Renderer, next_milestone
+from services.access.public_pages.wording import Wording, choose_language
+from tests.access.client import ok
+from tests.conftest import System
+
+BRANCH = "0330"
+"""Knivsta."""
+
+MARKUP = '"><script>alert(1)</script>{0}'
+
+
+def fetch(system: System, path: str, **headers: str) -> requests.Response:
+    return requests.get(system.url("access") + path, headers=headers, timeout=90)
+
+
+def preview_of(page: requests.Response) -> dict[str, str]:
+    tags = re.findall(r'<meta property="og:([\w:]+)" content="([^"]*)">', page.text)
+    return {name: unescape(value) for name, value in tags}
+
+
+def start_petition(system: System, title: str, text: str = "Bussen behövs.") -> str:
+    body = {"unit": BRANCH, "title": title, "text": text, "recipient": title}
+    petition = system.call("POST", "membership", "/petitions", body | {"last_day": str(today())})
+    return str(ok(petition)["id"])
+
+
+def plan(system: System, title: str, path: str = "/activities", **more: Any) -> str:
+    start = now() + timedelta(days=2)
+    body = {"unit": BRANCH, "kind": "theme_meeting", "title": title, "mode": "physical"}
+    body |= {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
+    return str(ok(system.call("POST", "campaign", path, body | more))["id"])
+
+
+def test_each_page_has_its_own_preview_with_markup_as_text(embedded: System) -> None:
+    titles = {
+        f"/upprop/{start_petition(embedded, MARKUP, MARKUP)}": MARKUP,
+        f"/mot-oss/{BRANCH}/{plan(embedded, MARKUP, place=MARKUP, description=MARKUP)}": MARKUP,
+        f"/mot-oss/{BRANCH}": "Var med och förändra Knivsta",
+        f"/bli-medlem/{BRANCH}": "Bli medlem",
+    }
+    for path, title in titles.items():
+        page = fetch(embedded, f"{path}).?fbclid=1&fbclid=2")
+        preview = preview_of(page)
+        assert (preview["title"], preview["url"].endswith(path)) == (title, True)
+        assert title != MARKUP or MARKUP in preview["description"]
+        assert re.fullmatch(r"http://.+\.png", preview["image"])
+        assert "<script>" not in page.text
+        assert "Set-Cookie" not in page.headers
+
+
+def test_unknown_and_non_public_things_get_the_same_page(embedded: System) -> None:
+    closed = plan(embedded, "Internt", open=False, closed_reason="Bara för medlemmar")
+    mistake = plan(embedded, "Felplanerat")
+    ok(embedded.call("POST", "campaign", f"/activities/{mistake}/cancel", {"reason": "mistake"}))
+    paths = [f"/mot-oss/{BRANCH}/{each}" for each in (closed, mistake, uuid4(), "cut")]
+    paths += [f"/upprop/{uuid4()}", "/upprop/cut", "/mot-oss/9999"]
+    pages = [fetch(embedded, path) for path in paths]
+    assert {(page.status_code, page.text) for page in pages} == {(404, pages[0].text)}
+
+
+def test_closed_petition_and_cancelled_meeting_say_so(embedded: System) -> None:
+    petition, activity = start_petition(embedded, "Stängt krav"), plan(embedded, "Inställd träff")
+    ok(embedded.call("POST", "membership", f"/petitions/{petition}/close", {}))
+    ok(embedded.call("POST", "campaign", f"/activities/{activity}/cancel", {"reason": "other"}))
+    for path, words in (
+        (f"/upprop/{petition}", "Uppropet är stängt."),
+        (f"/mot-oss/{BRANCH}/{activity}", "Mötet är inställt."),
+    ):
+        page = fetch(embedded, path)
+        assert words in preview_of(page)["description"]
+        assert words in page.text.partition("<main>")[2]
+        assert "<form" not in page.text
+
+
+def test_branch_shows_open_petitions_and_one_card_for_a_series(embedded: System) -> None:
+    start_petition(embedded, "Öppet krav")
+    plan(embedded, "Bokcirkel", "/activities/series", every="week", count=5)
+    embedded.settle()
+    page = fetch(embedded, f"/mot-oss/{BRANCH.lstrip('0')}").text
+    assert page.count("<h3>Bokcirkel</h3>") == 1
+    assert "Se alla 5 gånger" in page
+    assert "Öppet krav" in page
+
+
+def test_petition_shows_progress_links_and_updates(embedded: System) -> None:
+    petition = start_petition(embedded, "Bussen", "Se https://example.org/buss.")
+    ok(embedded.call("PATCH", "membership", f"/petitions/{petition}", {"paper": 412}))
+    update = f"/petitions/{petition}/updates/{uuid4()}"
+    ok(embedded.call("PUT", "membership", update, {"text": "Regionen har svarat."}))
+    page = fetch(embedded, f"/upprop/{petition}", **{"Accept-Language": "en-GB"}).text
+    for expected in ("88 to go", 'href="https://example.org/buss"', "Regionen har svarat."):
+        assert expected in page
+    assert f'<time datetime="{today()}">' in page
+
+
+def test_page_appears_without_the_service_that_is_down() -> None:
+    units = (("SE", "party", None), (BRANCH, "branch", "SE"))
+    tree = Tree(Node(code, "Knivsta", kind, up, None, True, today()) for code, kind, up in units)
+    working = Renderer(
+        wording=Wording("en", is_demo=False),
+        tree=tree,
+        organisation=OrganisationResponse(name="Party", colour="#ffd500", logo=None),
+        site="https://party.example",
+        is_demo=False,
+        ask_campaign=lambda _: PublicActivities(items=[]),
+        ask_membership=lambda _: PublicDetails(contact_email="knivsta@example.org"),
+    )
+    no_campaign = replace(working, ask_campaign=lambda _: None)
+    no_membership = replace(working, ask_membership=lambda _: None)
+
+    branch = no_campaign.render_meet(BRANCH, "").text
+    assert "The activities cannot be shown" in branch
+    assert "knivsta@example.org" in branch
+    assert "No activities are planned" in no_membership.render_meet(BRANCH, "").text
+    assert "The fee cannot be shown" in no_membership.render_join(BRANCH, "").text
+    # A 404 would tell a crawler that the page is gone.
+    assert no_campaign.render_meet(BRANCH, str(uuid4())).status == 503
+    assert no_membership.render_petition(str(uuid4()), "").status == 503
+
+
+@pytest.mark.parametrize(
+    ("chosen", "accepted", "language"),
+    [
+        (None, "", "sv"),
+        (None, "*", "sv"),
+        (None, "de, sv-FI;q=0.8, en;q=0.5", "sv"),
+        (None, "de", "en"),
+        ("en", "sv", "en"),
+        ("xx", "sv", "sv"),
+    ],
+)
+def test_language_follows_the_reader(chosen: str | None, accepted: str, language: str) -> None:
+    assert choose_language(chosen, accepted) == language
+
+
+def test_milestone_is_always_ahead() -> None:
+    counts = (0, 49, 50, 99, 100, 412, 500, 1000)
+    assert [*map(next_milestone, counts)] == [50, 50, 100, 100, 250, 500, 1000, 2500]
+
+
+def test_languages_have_the_same_texts_and_placeholders() -> None:
+    first, *others = (
+        {key: set(re.findall(r"\{\w+\}", str(text))) for key, text in each["public_pages"].items()}
+        for each in CATALOGUES.values()
+    )
+    assert others == [first]

@@ -1,0 +1,222 @@
+/** Signing a petition and joining: the two forms that are confirmed with a mailed code, or with the link beside it. */
+
+import { confirmed, conversation, isSignedIn, Memory, receipts, via, visitor } from "../subjects/visitor.js";
+import {
+  actions,
+  fieldOf,
+  findForm,
+  forms,
+  hasCode,
+  isTicked,
+  linkValue,
+  newId,
+  page,
+  placeOf,
+  remember,
+  send,
+  show,
+  textOf,
+  update,
+} from "./view.js";
+
+const MAIL_CHECK_MS = 10_000;
+
+const firstForm = findForm("sign") ?? findForm("join");
+const petitionId = firstForm?.dataset.petition;
+const formName = petitionId ?? "joining";
+const language = /** @type {Mail["TemplateResponse"]["language"]} */ (document.documentElement.lang);
+
+/** @typedef {{token: string, email?: string, requestId?: string, isOverLimit?: boolean, at: number}} Pending */
+
+/** The form that waits for its code. A phone may drop the page while its owner reads mail. @type {Memory<Pending>} */
+const pending = new Memory("sessionStorage", `pending ${formName}`);
+
+/** A form that got no response is sent with the same token again. */
+let unanswered = { token: "", content: "" };
+
+/** @param {object} request */
+function withToken(request) {
+  const content = JSON.stringify(request);
+  if (unanswered.content !== content) unanswered = { token: newId(), content };
+  return { ...request, token: unanswered.token };
+}
+
+/** Says on the page if an outage stops the mail. */
+async function checkMail() {
+  if (!findForm("code") || !pending.read()) return;
+  /** @type {Access["MailStatus"] | null} */
+  const status = await send("/access/mail-status").catch(() => null);
+  if (status) update({ isMailStopped: status.is_stopped });
+}
+
+/** @param {Pending} form */
+function waitForCode(form) {
+  unanswered = { token: "", content: "" };
+  pending.write(form);
+  show("waiting", { email: form.email, isOverLimit: form.isOverLimit, isBadLink: false, isLinkUnread: false });
+  checkMail();
+}
+
+async function thankSigner() {
+  unanswered = { token: "", content: "" };
+  show("signed", { count: null });
+  /** The cached page's count lacks this signature. @type {Membership["PetitionResponse"] | null} */
+  const petition = await send(`/membership/petitions/${petitionId}`).catch(() => null);
+  if (petition) update({ count: (petition.online + petition.paper).toLocaleString(language) });
+}
+
+/** @type {(step: string, unit: string, values?: object) => void} */
+function showInBranch(step, unit, values) {
+  show(step, { place: firstForm && placeOf(firstForm, unit), meetPath: `${page.addresses.meet}/${unit}`, ...values });
+}
+
+/** @type {(step: string, unit: string, values?: object) => void} */
+function thankJoiner(step, unit, values) {
+  via.write(null);
+  conversation.write(null);
+  // Joining ends the requests for contact, so their links would delete nothing.
+  if (step !== "applied") receipts.write(null);
+  showInBranch(step, unit, values);
+}
+
+/** @param {HTMLFormElement} form */
+const commonFields = (form) => ({
+  name: textOf(form, "name"),
+  email: textOf(form, "email"),
+  notice_version: page.noticeVersion,
+  language,
+  via: via.read(),
+  proof: confirmed.read()?.proof ?? null,
+});
+
+forms.sign = async (form) => {
+  /** @type {Omit<Membership["SignatureRequest"], "token">} */
+  const request = {
+    ...commonFields(form),
+    petition_id: petitionId ?? "",
+    revision: Number(form.dataset.revision),
+    may_contact: isTicked(form, "may_contact"),
+  };
+  const body = withToken(request);
+  const { is_confirmed } = await send("/membership/signatures", body);
+  remember({ name: request.name, email: request.email });
+  if (is_confirmed) await thankSigner();
+  else waitForCode({ token: body.token, email: request.email, at: Date.now() });
+};
+
+/** Says who can help instead. The explanation is shown also if the contact address cannot be read. @param {string} unit */
+async function explainMinimumAge(unit) {
+  const contact = await send(`/membership/units/${unit}/contact-address`).catch(() => null);
+  showInBranch("young", unit, { contact: contact?.email, mailto: `mailto:${contact?.email}` });
+}
+
+forms.join = async (form) => {
+  const optional = (/** @type {string} */ name) => textOf(form, name) || null;
+  /** @type {Omit<Membership["JoiningRequest"], "token">} */
+  const request = {
+    ...commonFields(form),
+    unit: textOf(form, "unit"),
+    phone: optional("phone"),
+    birth_date: textOf(form, "birth_date"),
+    street: optional("street"),
+    postal_code: optional("postal_code"),
+    city: optional("city"),
+    country: optional("country"),
+    gender: /** @type {"woman" | "man" | "other" | null} */ (optional("gender")),
+    union: optional("union"),
+    union_consent: isTicked(form, "union_consent"),
+    consent: true,
+    source: conversation.read() ? "conversation" : "digital",
+    interest_token: receipts.read()?.find(({ token }) => token)?.token ?? null,
+  };
+  const [body, requestId] = [withToken(request), newId()];
+  try {
+    /** @type {Membership["JoiningResponse"]} */
+    const result = await send("/membership/joining", body, { "X-Request-Id": requestId });
+    const { name, email, phone } = request;
+    remember({ name, email, phone });
+    if (result.is_confirmed) thankJoiner("mailed", request.unit);
+    else waitForCode({ token: body.token, email, requestId, isOverLimit: result.is_over_limit, at: Date.now() });
+  } catch (error) {
+    if (!hasCode(error, "too_young")) throw error;
+    await explainMinimumAge(request.unit);
+  }
+};
+
+/**
+ * Confirms the form, and remembers the confirmed address for the next forms.
+ * @param {{token: string, code: string, form_id?: string}} proof
+ * @param {string} email
+ * @param {string} [requestId] The id of the form's own request, which is repeated for the log.
+ */
+async function confirm(proof, email, requestId = newId()) {
+  const result = await (petitionId
+    ? send("/membership/signatures/confirm", proof)
+    : send("/membership/joining/confirm", { ...proof, email }, { "X-Request-Id": requestId }));
+  const hasJoined = result.status === "joined";
+  // Somebody who cannot be signed in is a member all the same.
+  const session = hasJoined && (await send("/access/sign-in/joining", { token: proof.token }).catch(() => null));
+  if (session) isSignedIn.write(true);
+  pending.write(null);
+  history.replaceState(null, "", location.pathname + location.search);
+  if (result.confirmed) {
+    const [{ name, email }, earlier] = [result.confirmed, visitor()];
+    confirmed.write({ ...result.confirmed, form: formName, at: Date.now() });
+    remember({ name, email, phone: earlier?.email === email ? earlier?.phone : null });
+  }
+  if (petitionId) await thankSigner();
+  else thankJoiner(hasJoined ? "joined" : "applied", result.unit, { isSignedIn: Boolean(session) });
+}
+
+/** @param {HTMLFormElement} form */
+const codeOf = (form) => textOf(form, "code").replace(/\D/g, "");
+
+forms.code = (form) => {
+  const { token = newId(), email = textOf(form, "email"), requestId } = pending.read() ?? {};
+  return confirm({ token, code: codeOf(form) }, email, requestId);
+};
+
+actions.haveCode = () => waitForCode({ token: newId(), at: Date.now() });
+
+actions.startAgain = () => {
+  pending.write(null);
+  show(null);
+};
+
+/** Shows what a mail's link is about to confirm, and waits for a tap. @type {(form_id: string, code: string) => Promise<void>} */
+async function openLink(form_id, code) {
+  let preview;
+  try {
+    const body = { form_id, code };
+    preview = await (petitionId
+      ? send("/membership/signatures/preview", body)
+      : send("/membership/joining/preview", body));
+  } catch (error) {
+    return update(hasCode(error, "invalid") ? { isBadLink: true } : { isLinkUnread: true });
+  }
+  if (preview.petition_id !== petitionId) return update({ isBadLink: true });
+  const [token, { email }] = [newId(), preview];
+  forms.link = (form) => confirm({ token, code: codeOf(form), form_id }, email);
+  show("linked", { ...preview, place: preview.unit_name });
+  fieldOf(findForm("link"), "code")?.setAttribute("value", code.replace(/(\d{4})(?=\d)/g, "$1 "));
+}
+
+/** Leaves the step that waits for a code, if the mail's link was tapped in another tab. */
+function followOtherTab() {
+  const [form, latest] = [pending.read(), confirmed.read()];
+  if (!form || latest?.form !== formName || latest.at < form.at || latest.email !== form.email) return;
+  pending.write(null);
+  if (petitionId) thankSigner();
+  else show("mailed");
+}
+
+/** Opens the step that the link asks for, or else the step at which the visitor left the page. */
+export async function resumeConfirming() {
+  if (!firstForm) return;
+  const [code, form] = [linkValue("code"), pending.read()];
+  setInterval(checkMail, MAIL_CHECK_MS);
+  addEventListener("storage", followOtherTab);
+  if (code !== null) return openLink(linkValue("form") ?? "", code);
+  if (form) waitForCode(form);
+  followOtherTab();
+}

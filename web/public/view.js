@@ -1,0 +1,219 @@
+/**
+ * What the public pages' scripts share: the page's steps, its forms, requests, and the visitor's details.
+ * The server has rendered every text, in `services/access/public_pages/templates`.
+ */
+
+import { attempt, confirmed, conversation, isSignedIn, typed, via, visitor } from "../subjects/visitor.js";
+
+const TIMEOUT_MS = 15_000;
+
+/**
+ * @typedef {object} Page
+ * @property {string} path The URL path under which the page is shared.
+ * @property {Record<string, string>} addresses
+ * @property {string[]} languages
+ * @property {string | null} unit The code of the page's branch, whose name is `place`.
+ * @property {string | null} place
+ * @property {number | null} noticeVersion The version of the privacy notice that the page links to.
+ * @property {Record<string, string>} errors Sentences, by the code of a Refusal.
+ */
+/** @typedef {Record<string, unknown>} Values */
+/** @typedef {HTMLInputElement | HTMLSelectElement} Field */
+
+/** @type {Page} */
+export const page = JSON.parse(document.querySelector("#page")?.textContent ?? "");
+
+/** What a tap on `data-action` does. @type {Record<string, (button: HTMLElement) => unknown>} */
+export const actions = {};
+
+/** What sending a `data-form` does. @type {Record<string, (form: HTMLFormElement) => unknown>} */
+export const forms = {};
+
+/** Functions that complete a step when it has been shown. @type {(() => void)[]} */
+export const onShow = [];
+
+/** @type {(selector: string, root?: ParentNode) => HTMLElement[]} */
+export const all = (selector, root = document) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
+
+/** @type {(form: HTMLFormElement | undefined, name: string) => Field | null} */
+export const fieldOf = (form, name) => /** @type {Field | null} */ (form?.elements.namedItem(name) ?? null);
+
+/** @type {(form: HTMLFormElement, name: string) => string} */
+export const textOf = (form, name) => fieldOf(form, name)?.value.trim() ?? "";
+
+/** @type {(form: HTMLFormElement, name: string) => boolean} */
+export const isTicked = (form, name) => new FormData(form).has(name);
+
+/** Returns the name of a branch that the form offers. @type {(form: HTMLFormElement, unit: string) => string} */
+export const placeOf = (form, unit) =>
+  all("[name=unit] option", form).find((option) => option.getAttribute("value") === unit)?.textContent ?? "";
+
+/** @param {string} name */
+export const findForm = (name) => /** @type {HTMLFormElement | undefined} */ (all(`[data-form=${name}]`)[0]);
+
+/** Returns a copy of a `<template>` of the page. @param {string} id */
+export const copyOf = (id) =>
+  document.importNode(/** @type {HTMLTemplateElement} */ (document.querySelector(`template#${id}`)).content, true);
+
+/** Writes values into the elements that name them. @type {(root: ParentNode, values: Values) => void} */
+export function fill(root, values) {
+  const read = (name = "") => String(values[name] ?? "");
+  for (const each of all("[data-text]", root)) each.textContent = read(each.dataset.text);
+  for (const each of all("[data-value]", root)) each.setAttribute("value", read(each.dataset.value));
+  for (const each of all("[data-link]", root))
+    if (read(each.dataset.link)) each.setAttribute("href", read(each.dataset.link));
+  for (const each of all("[data-if], [data-unless]", root)) {
+    const { if: needed, unless = "" } = each.dataset;
+    each.hidden = Boolean(needed && !values[needed]) || unless.split(" ").some((name) => values[name]);
+  }
+}
+
+const main = /** @type {HTMLElement} */ (document.querySelector("main"));
+/** The first step is kept, with whatever the visitor has typed there. */
+const firstStep = [...main.children];
+/** @type {Values} */
+const state = {};
+
+/** Changes values, and brings the visible step up to date. @param {Values} [values] */
+export function update(values = {}) {
+  for (const receipts of all("[data-receipts]")) receipts.replaceChildren();
+  fill(main, Object.assign(state, values));
+  for (const complete of onShow) complete();
+}
+
+/** Shows the step in a template, or with null the first step. @type {(id: string | null, values?: Values) => void} */
+export function show(id, values) {
+  main.replaceChildren(...(id ? [copyOf(id)] : firstStep));
+  update(values);
+  const [heading] = all("h1");
+  heading?.setAttribute("tabindex", "-1");
+  heading?.focus();
+  scrollTo(0, 0);
+}
+
+/** A form was not accepted. `code` names the cause, and `fields` the fields to correct. */
+export class Refusal extends Error {
+  /**
+   * @param {string} code
+   * @param {string[]} fields
+   */
+  constructor(code, fields = []) {
+    super(code);
+    this.code = code;
+    this.fields = fields;
+  }
+}
+
+/** @type {(error: unknown, code: string) => boolean} */
+export const hasCode = (error, code) => error instanceof Refusal && error.code === code;
+
+/**
+ * Sends a POST, or a GET if there is no body, and returns the response's JSON. Throws a Refusal otherwise.
+ * @type {(path: string, body?: object, headers?: Record<string, string>) => Promise<any>}
+ */
+export async function send(path, body, headers = {}) {
+  const timeout = new AbortController();
+  setTimeout(() => timeout.abort(), TIMEOUT_MS);
+  const response = await fetch(path, {
+    method: body ? "POST" : "GET",
+    headers: { "Content-Type": "application/json", ...headers },
+    body: body ? JSON.stringify(body) : null,
+    signal: timeout.signal,
+    redirect: "error",
+  }).catch(() => null);
+  const result = await response?.json().catch(() => null);
+  // Without JSON, the response is from something else, such as a Wi-Fi's sign-in page.
+  if (!response || !result || response.status >= 500) throw new Refusal("not_saved");
+  if (response.ok) return result;
+  if (response.status === 429) throw new Refusal(Number(response.headers.get("Retry-After")) > 60 ? "full" : "often");
+  throw new Refusal(result.type, Object.keys(result.errors ?? {}));
+}
+
+/** Marks a field as invalid, and returns the sentence that says why. @param {Field} field */
+function mark(field) {
+  const [error] = all(`#${field.id}-error`);
+  field.setAttribute("aria-invalid", "true");
+  field.setAttribute("aria-describedby", `${field.id}-error`);
+  field.closest("details")?.setAttribute("open", "");
+  if (error) error.hidden = false;
+  const label = field.labels?.[0]?.firstChild?.textContent?.trim().replace(/\.$/, "");
+  return `${label}: ${error?.textContent ?? ""}`;
+}
+
+/** Moves the focus to an alert that names each faulty field. @type {(form: HTMLFormElement, refusal: Refusal) => void} */
+function explain(form, { code, fields }) {
+  const sentences = page.errors[code] ? [] : fields.flatMap((name) => fieldOf(form, name) ?? []).map(mark);
+  const [alert] = all("[role=alert]", form);
+  if (!alert) return;
+  alert.textContent = sentences.join("\n") || (page.errors[code] ?? page.errors.refused ?? "");
+  alert.hidden = false;
+  alert.focus();
+}
+
+/** Checks a form and sends it. A second tap is ignored while the first is under way. @param {HTMLFormElement} form */
+export async function submit(form) {
+  if (form.hasAttribute("aria-busy")) return;
+  for (const error of all(".error", form)) error.hidden = true;
+  for (const field of all("[aria-invalid]", form)) {
+    field.removeAttribute("aria-invalid");
+    field.removeAttribute("aria-describedby");
+  }
+  const invalid = all(":invalid", form).filter((field) => !field.closest("[hidden]"));
+  const names = invalid.map((field) => field.id);
+  form.setAttribute("aria-busy", "true");
+  try {
+    if (names.length) throw new Refusal("invalid", names);
+    await forms[form.dataset.form ?? ""]?.(form);
+  } catch (error) {
+    explain(form, error instanceof Refusal ? error : new Refusal("refused"));
+    if (!(error instanceof Refusal)) throw error;
+  } finally {
+    form.removeAttribute("aria-busy");
+  }
+}
+
+/** Returns a value after the link's `#`, without what a mail program has added. @param {string} name */
+export const linkValue = (name) =>
+  new RegExp(`(?:[#&;]|%26)${name}(?:=|%3D)([\\w-]*)`, "i").exec(location.hash)?.[1] ?? null;
+
+/** Returns a random UUID. Safari 15.0 and pages without TLS lack `crypto.randomUUID`. */
+export function newId() {
+  const hex = Array.from(crypto.getRandomValues(new Uint8Array(32)), (byte) => (byte % 16).toString(16)).join("");
+  return hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-");
+}
+
+/** Shows the visitor's name, and keeps the details for the next form. @param {import("../subjects/visitor.js").Person} [person] */
+export function remember(person) {
+  if (person) typed.write(person);
+  const { name = "", email = null, phone = null } = visitor() ?? {};
+  update({ firstName: name.split(" ")[0], visitor: [name, email ?? phone].filter(Boolean).join(", ") });
+}
+
+/** Keeps the tokens in the link, which the next page's URL lacks. */
+export function readLink() {
+  const [token, id] = [linkValue("v"), linkValue("c")?.toLowerCase()];
+  if (token) via.write(token.slice(0, 64));
+  if (id && /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(id)) conversation.write(id);
+}
+
+/** The fields that have been filled in, so that one which the visitor empties stays empty. */
+const prefilled = new WeakSet();
+
+onShow.push(() => {
+  const person = visitor();
+  for (const name of /** @type {const} */ (["name", "email", "phone"]))
+    for (const field of /** @type {HTMLInputElement[]} */ (all(`input[name=${name}]`))) {
+      if (!prefilled.has(field)) field.value ||= person?.[name] ?? "";
+      prefilled.add(field);
+    }
+});
+
+/** The next person at a shared screen gets neither this one's details nor the session that joining opened. */
+actions.forget = async () => {
+  attempt(() => sessionStorage.clear());
+  confirmed.write(null);
+  via.write(null);
+  if (isSignedIn.read()) await send("/access/sign-out", {});
+  isSignedIn.write(null);
+  location.replace(location.pathname + location.search);
+};

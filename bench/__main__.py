@@ -21,6 +21,7 @@ from bench import (
     mailing_rate,
     page,
     posting,
+    public_pages,
     register,
     screens,
 )
@@ -39,6 +40,7 @@ PARTS = {
     "import": importing,
     "page": page,
     "screens": screens,
+    "public-pages": public_pages,
     "register": register,
     "mailing": mailing,
     "mailing-rate": mailing_rate,

@@ -15,7 +15,6 @@ from playwright.sync_api import Browser, Page
 
 from bench.results import Results, Row, limit_row
 from infra.config import SERVICES
-from infra.domain.texts import ADDRESSES
 from infra.secrets import stored_data_keys
 from samtal.demo.state import DEFAULT_SCALE
 from tests.access.authenticator import Authenticator
@@ -29,7 +28,7 @@ VARIANTS = (
     *("/goals?goal=members_total", "/activities?list=held", "/units?list=agreements"),
     *("/calls?list=offers", "/calls?list=fees", "/calls?list=done"),
 )
-BY_LINK = ("/svara", "/avregistrera")
+BY_LINK = ("/svara", "/avregistrera", "/link", "/link/{unit}", "/signature/{id}")
 """Screens that need a token from a message."""
 
 LISTS = {
@@ -37,7 +36,6 @@ LISTS = {
     "/doors/campaigns/{id}": "/doors/results",
     "/me/activities/{id}": "/me",
     "/prospects/{id}": "/calls",
-    f"{ADDRESSES['petition']}/{{id}}": "/me/help",
     "/activities/{id}": "/activities?list=held",
 }
 """The screens that link to a thing's screen, where that is not the address above it."""
@@ -93,13 +91,15 @@ def list_screens(page: Page, unit: str) -> dict[str, str]:
     screens: dict[str, str] = {}
     for path in (*paths, *VARIANTS):
         prefix, has_id, suffix = path.partition("{id}")
+        if path in BY_LINK:
+            continue
         if has_id:
             time_shown(page, LISTS.get(path, prefix.rstrip("/")))
             links = page.eval_on_selector_all("main a", "links => links.map((a) => a.pathname)")
             for link in filter(re.compile(prefix + r"[0-9a-f-]{36}").fullmatch, links):
                 screens.setdefault(path, link + suffix)
-        elif path not in BY_LINK:
-            screens[path] = path.format(code=unit, unit=LARGEST_BRANCH)
+        else:
+            screens[path] = path.format(code=unit)
     return screens
 
 

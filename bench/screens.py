@@ -23,7 +23,7 @@ from tests.support.process import Running
 
 SCALES = {"full": 1, "default": DEFAULT_SCALE}
 LARGEST_BRANCH = "0180"
-CHAIRS = {"party": "SE", "district": "skane", "largest branch": LARGEST_BRANCH}
+CHAIRS = {"party": "SE", "district": "blekinge", "largest branch": LARGEST_BRANCH}
 VARIANTS = (
     *("/goals?goal=members_total", "/activities?list=held", "/units?list=agreements"),
     *("/calls?list=offers", "/calls?list=fees", "/calls?list=done"),

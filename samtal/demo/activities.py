@@ -12,7 +12,7 @@ from infra.domain.tree import ROOT
 from samtal.demo import annual_plan, people
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member
-from samtal.demo.plan import Branch, Plan
+from samtal.demo.plan import Branch, Plan, is_holiday
 from samtal.demo.profiles import FEATURED
 
 
@@ -48,7 +48,19 @@ EVENINGS = (
     Subject("theme_meeting", "Trygg i centrum?", "Kulturhuset", 11, 18),
     Subject(DECISION_MEETING, "Medlemsmöte", "Folkets hus", 20, 0),
 )
+DESCRIPTIONS = {
+    "theme_meeting": "Vi börjar med fika, och pratar sedan i små grupper. Det vi kommer fram till "
+    "blir förslag till styrelsen. Du behöver inte vara medlem.",
+    "door_knocking": "Vi går två och två, och frågar vad folk vill förändra. Är du ny får du gå "
+    "med någon som har gjort det förut.",
+    "study_circle": "Vi läser en kort text till varje träff, och pratar om vad den betyder här.",
+    "social": "Träffa andra som är nya, och fråga om allt. Vi bjuder på kaffe.",
+    "union_meeting": "Ett skyddsombud berättar om dina rättigheter, och svarar på frågor.",
+    "language_evening": "Öva svenska över en kopp kaffe. Alla nivåer är välkomna.",
+    "maths_help": "Ta med läxan, så löser vi den tillsammans. Det kostar ingenting.",
+}
 TUESDAY, THURSDAY, SATURDAY = 1, 3, 5
+WEEK, SERIES_COUNT = timedelta(days=7), 6
 PLANNED_AHEAD = timedelta(days=56)
 TO_REPORT = 2
 """How many of the demo branch's latest activities are left for visitors to report attendance."""
@@ -67,7 +79,9 @@ def yearly_counts(plan: Plan, year: int) -> dict[Branch, int]:
 def usual_count(plan: Plan, branch: Branch, year: int) -> int:
     """Return how many activities a branch holds in `year`, given its size and profile."""
     growth = branch.profile.growth * min(2, year - plan.years[0])
-    return max(0, round(branch.profile.activities * sqrt(branch.size / 50)) + growth)
+    usual = branch.profile.activities * sqrt(branch.size / 50)
+    luck = plan.luck(branch.code, "activities", year) / 100
+    return max(0, round(usual * luck**2) + growth)
 
 
 def generate(plan: Plan) -> list[Activity]:
@@ -101,7 +115,9 @@ def _activity_weight(day: date) -> float:
 
 
 def _next(weekday: int, day: date) -> date:
-    return day + timedelta(days=(weekday - day.weekday()) % 7)
+    """Return the first `weekday` from `day` on that is not a holiday."""
+    day += timedelta(days=(weekday - day.weekday()) % 7)
+    return _next(weekday, day + WEEK) if is_holiday(day) else day
 
 
 def planning(plan: Plan, activity: Activity, members: list[Member]) -> Fact:
@@ -121,6 +137,7 @@ def _body(plan: Plan, activity: Activity) -> dict[str, object]:
         "unit": activity.branch.code,
         "kind": subject.kind,
         "title": subject.title,
+        "description": DESCRIPTIONS.get(subject.kind),
         "mode": "physical",
         "place": subject.place,
         "starts_at": starts_at.isoformat(),
@@ -149,11 +166,14 @@ def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -
 
 
 def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Plan a series of six Thursday meetings. The first meeting has a waiting list."""
-    activity = Activity(plan.id("series"), plan.demo, _next(THURSDAY, plan.day(14)), CIRCLE)
+    """Plan a weekly series that avoids the holidays. The first meeting has a waiting list."""
+    days = (_next(weekday, plan.day(14)) for weekday in range(THURSDAY, -1, -1))
+    day = next(d for d in days if not any(is_holiday(d + n * WEEK) for n in range(SERIES_COUNT)))
+    activity = Activity(plan.id("series"), plan.demo, day, CIRCLE)
     signups = _signups(plan, activity, members, plan.started_on)
     body = _body(plan, activity) | {"mode": "hybrid", "link": "https://mote.example.org/skolan"}
-    body |= {"entry_id": None, "limit": max(1, len(signups) - 1), "every": "week", "count": 6}
+    body |= {"entry_id": None, "limit": max(1, len(signups) - 1), "every": "week"}
+    body["count"] = SERIES_COUNT
     yield Fact(plan.started_on, [Request("campaign", "/activities/series", body), *signups])
 
 

@@ -1,14 +1,12 @@
-"""Conversations with voters: the campaign, volunteers' reports, and areas with their doors."""
+"""Conversations with voters: the campaign and the volunteers' reports."""
 
 import math
 from collections.abc import Iterator
 from datetime import date
-from functools import partial
 from random import Random
 
 from infra.domain.tree import ROOT
-from samtal.client import Client
-from samtal.demo.facts import BatchItem, Count, Fact, Request, Step
+from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 
@@ -44,36 +42,18 @@ ONLINE_TEXTS = {
     ),
 }
 WORKPLACES = ("Sjukhuset", "Bussdepån", "Centrallagret")
-AREAS = (
-    ("Norra kvarteren", "Provgatan", 2, 25),
-    ("Östra kvarteren", "Exempelgatan", 2, 0),
-    ("Södra kvarteren", "Testvägen", 2, 18),
-    ("Stationsområdet", "Skissgatan", 2, 40),
-    ("Västra kvarteren", "Demovägen", 4, 32),
-    ("Vid idrottsplatsen", "Fiktivgatan", 5, 0),
-)
-"""The demo's door-knocking areas, as (name, street, entrances, visited doors)."""
+CAMPAIGN_DAYS = 60
+"""The campaign begins this many days before the demo's first run, and ends as many after it."""
 
-FLOORS, DOORS_PER_FLOOR = 5, 4
-OUTCOMES = {"no_answer": 11, "declined": 5, "return_later": 3, "conversation": 9}
-TOWN_CENTRES = {"1293": (13.752, 56.152), "1280": (12.995, 55.59), "0180": (18.045, 59.335)}
-"""Maps a branch's code to the longitude and latitude where its door-knocking areas start."""
 
-WIDTH_DEGREES, HEIGHT_DEGREES = 0.007, 0.004
-DISTRICTS = (
-    ("Provby", 1480, 1050, 410),
-    ("Exempelby", 1320, 1010, 330),
-    ("Skissby", 1610, 1420, 370),
-    ("Testby", 1150, 930, 240),
-)
-"""Invented election districts: the name, the electorate, the voters and the party's votes."""
-DISTRICT_STREETS = {"Övningsgatan": 12, "Mallvägen": 9}
-"""The streets of the first election district, with the number of addresses on each."""
+def canvass_day(plan: Plan) -> date:
+    """Return the day of the demo's canvass, which is over at whatever hour the demo first runs."""
+    return plan.working_day(-1)
 
 
 def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:
     total = ELECTION_YEAR_CONVERSATIONS if is_election_year(year) else CONVERSATIONS
-    return plan.divide(plan.scaled(total), lambda profile: profile.talking)
+    return plan.divide(plan.scaled(total), lambda each: each.talking, "talks", year)
 
 
 def _talking_weight(day: date) -> float:
@@ -85,14 +65,20 @@ def _talking_weight(day: date) -> float:
     return weight * (0.3 if days_left < 0 else 1 + 7 * math.exp(-days_left / 14))
 
 
-def campaign(plan: Plan) -> Iterator[Fact]:
-    """Yield a campaign for the year of the demo's first run, and the demo branch's workplaces."""
-    year, campaign_id = plan.started_on.year, plan.id("campaign")
+def campaign(plan: Plan, reports: list[Fact]) -> Iterator[Fact]:
+    """Yield a campaign that is half over, and the demo branch's workplaces.
+
+    The campaign's goal is twice what `reports` give it by the demo's first run.
+    """
+    campaign_id = plan.id("campaign")
     body = {"id": campaign_id, "unit": ROOT, "name": "Samtalskampanjen", "method": "door_knocking"}
-    term = {"starts_on": f"{year}-01-01", "ends_on": f"{year}-12-31"}
+    term = {"starts_on": plan.day(-CAMPAIGN_DAYS), "ends_on": plan.day(CAMPAIGN_DAYS)}
     steps = [Request("campaign", "/campaigns", body | term)]
     steps.append(Request("campaign", f"/campaigns/{campaign_id}", ONLINE_TEXTS, "PATCH"))
-    goals = plan.divide(sum(yearly_totals(plan, year).values()) // 2, lambda _: 1)
+    so_far = [f.counts for f in reports if plan.day(-CAMPAIGN_DAYS) <= f.on <= plan.started_on]
+    names = [f"conversations.{arena}" for arena in OUTDOORS]
+    total = sum(each.change for counts in so_far for each in counts if each.name in names)
+    goals = plan.divide(2 * total, lambda _: 1, "campaign")
     for unit, branches in {**plan.districts, plan.demo.code: [plan.demo]}.items():
         goal = {"target": max(1, sum(goals[branch] for branch in branches))}
         steps.append(Request("campaign", f"/campaigns/{campaign_id}/goals/{unit}", goal, "PUT"))
@@ -113,7 +99,10 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
         for day, branch, number in plan.schedule(counts, year, _talking_weight):
             arenas = [a for a in ARENAS if branch.profile.knocks_doors or a not in OUTDOORS]
             (arena,) = rng.choices(arenas, [ARENAS[each] for each in arenas])
-            size, is_in_campaign = sizes[branch][number], year == plan.started_on.year
+            if arena == "door" and branch.is_demo and canvass_day(plan) <= day <= plan.started_on:
+                arena = "neighbourhood"  # The latest results at the doors are those of the canvass.
+            size = sizes[branch][number]
+            is_in_campaign = abs((day - plan.started_on).days) <= CAMPAIGN_DAYS
             body = {
                 "id": plan.id("report", branch.code, year, number),
                 "unit": branch.code,
@@ -121,7 +110,7 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
                 "held_on": day,
                 "count": size,
                 "logged_by": rng.choice(active[branch]),
-                "topics": _draw_topics(rng),
+                "topics": draw_topics(rng),
                 "campaign_id": plan.id("campaign")
                 if is_in_campaign and arena in OUTDOORS
                 else None,
@@ -129,7 +118,7 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
             if arena == "workplace" and branch.is_demo:
                 body["workplace"] = rng.choice(WORKPLACES)
             item = BatchItem("campaign", "/conversations/batch", body)
-            yield Fact(day, [item], _counts(day, branch.path, arena, size))
+            yield Fact(day, [item], count_conversations(day, branch.path, arena, size))
 
 
 def _split(rng: Random, total: int, mean: int) -> list[int]:
@@ -140,104 +129,10 @@ def _split(rng: Random, total: int, mean: int) -> list[int]:
     return sizes
 
 
-def _draw_topics(rng: Random) -> list[str]:
+def draw_topics(rng: Random) -> list[str]:
     return sorted(set(rng.choices(list(TOPICS), list(TOPICS.values()), k=rng.choice((0, 1, 1, 2)))))
 
 
-def _counts(day: date, path: Path, arena: str, count: int) -> list[Count]:
+def count_conversations(day: date, path: Path, arena: str, count: int) -> list[Count]:
     names = ("conversations", f"conversations.{arena}", "campaign.run", "digital.use")
     return [Count(name, day, path, count) for name in names if count]
-
-
-def areas(plan: Plan) -> Iterator[Fact]:
-    """Yield door-knocking areas at various stages of completion, and the election districts."""
-    for branch in plan.featured:
-        if branch.code in TOWN_CENTRES:
-            for number in range(len(AREAS) if branch.is_demo else 2):
-                yield _area(plan, branch, number)
-    yield _districts(plan)
-
-
-def _districts(plan: Plan) -> Fact:
-    """Create election districts south of the demo's areas, in Swedish grid coordinates."""
-    unit, districts, results = plan.demo.code, [], []
-    for number, (name, eligible, voted, party) in enumerate(DISTRICTS):
-        district = {"code": f"{unit}010{number}", "name": name}
-        east, north = 422_000 + number % 2 * 900, 6_222_000 + number // 2 * 700
-        corners = ((0, 0), (500, -150), (900, 0), (900, 700), (500, 550), (0, 700), (0, 0))
-        ring = [[east + x, north + y] for x, y in corners]
-        districts.append({**district, "geometry": {"type": "Polygon", "coordinates": [ring]}})
-        votes = {"eligible": eligible, "voted": voted, "valid": voted - 10, "party": party}
-        results.append({**district, "votes": votes})
-    election = {"unit": unit, "election": "Ett påhittat val", "results": results}
-    steps = [
-        Request("campaign", "/election-districts", {"unit": unit, "districts": districts}, "PUT"),
-        Request("campaign", "/election-results", election, "PUT"),
-    ]
-    for number, (street, addresses) in enumerate(DISTRICT_STREETS.items(), start=1):
-        area = {
-            "id": plan.id("district area", street),
-            "unit": unit,
-            "name": f"{DISTRICTS[0][0]} {number}",
-            "district": districts[0]["code"],
-            "entrances": [{"label": f"{street} {n + 1}"} for n in range(addresses)],
-        }
-        steps.append(Request("campaign", "/areas", area))
-    return Fact(plan.started_on, steps)
-
-
-def _area(plan: Plan, branch: Branch, number: int) -> Fact:
-    name, street, entrances, visited = AREAS[number]
-    area_id, rng = plan.id("area", branch.code, name), plan.random("area", branch.code, name)
-    west, south = TOWN_CENTRES[branch.code]
-    west += number % 3 * 1.15 * WIDTH_DEGREES
-    south += number // 3 * 1.15 * HEIGHT_DEGREES
-    east, north = west + WIDTH_DEGREES, south + HEIGHT_DEGREES
-    ring = [[west, south], [east, south], [east, north], [west, north], [west, south]]
-    body = {
-        "id": area_id,
-        "unit": branch.code,
-        "name": name,
-        "polygon": {"type": "Polygon", "coordinates": [ring]},
-        "entrances": [
-            {"label": f"{street} {2 * n + 2}", "floors": FLOORS, "doors": DOORS_PER_FLOOR}
-            for n in range(entrances)
-        ],
-        "campaign_id": plan.id("campaign"),
-        "mode": "visits",
-    }
-    outcomes = rng.choices(list(OUTCOMES), list(OUTCOMES.values()), k=visited)
-    visits: list[dict[str, object]] = [
-        {
-            "id": plan.id("visit", area_id, door),
-            "area_id": area_id,
-            "door": _door_reference(door),
-            "outcome": outcome,
-            "topics": _draw_topics(rng) if outcome == "conversation" else [],
-        }
-        for door, outcome in enumerate(outcomes)
-    ]
-    steps: list[Step] = [Request("campaign", "/areas", body)]
-    if visits:
-        steps.append(partial(_visit, plan, area_id, visits))
-    if visited == entrances * FLOORS * DOORS_PER_FLOOR:
-        steps.append(Request("campaign", f"/areas/{area_id}/release", {"reason": "done"}))
-    counts = _counts(plan.started_on, branch.path, "door", outcomes.count("conversation"))
-    return Fact(plan.started_on, steps, counts)
-
-
-def _door_reference(number: int) -> str:
-    floor, door = divmod(number, DOORS_PER_FLOOR)
-    entrance, floor = divmod(floor, FLOORS)
-    return f"{entrance + 1}.{floor + 1}.{door + 1}"
-
-
-def _visit(plan: Plan, area_id: str, visits: list[dict[str, object]], client: Client) -> None:
-    assignment = {
-        "id": plan.id("assignment", area_id),
-        "assignee": plan.id("volunteer", area_id),
-        "until": f"{plan.day(60)}T20:00:00Z",
-    }
-    # A replay must send the same time, so the visits use the time of the area assignment.
-    at = client.post("campaign", f"/areas/{area_id}/assignments", assignment)["assigned_at"]
-    client.post("campaign", "/visits/batch", {"items": [v | {"visited_at": at} for v in visits]})

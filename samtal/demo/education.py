@@ -131,7 +131,7 @@ def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     """
     offered = [each.id for each in members if not each.is_recruit and not each.left_on]
     for kind, offset, capacity, enrolled in OWN_SESSIONS:
-        starts_at = datetime.combine(plan.day(offset), time(18), clock.TIME_ZONE)
+        starts_at = datetime.combine(plan.working_day(offset), time(18), clock.TIME_ZONE)
         session_id = plan.id("own session", offset)
         body = {
             "id": session_id,

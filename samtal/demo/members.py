@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from random import Random
 
-from infra.clock import add_months
 from infra.domain.programme.current import PROGRAMME
 from samtal.demo import people
 from samtal.demo.facts import BatchItem, Count, Fact, Request
@@ -15,8 +14,8 @@ from services.access.sign_in.demo_roles import DEMO_BRANCH
 
 YEARLY_NEW_MEMBERS = 9_237
 ASSOCIATIONS = {
-    f"{DEMO_BRANCH}-tyringe": ("Tyringe förening", 0.18),
-    f"{DEMO_BRANCH}-sosdala": ("Sösdala förening", 0.1),
+    f"{DEMO_BRANCH}-morrum": ("Mörrum förening", 0.18),
+    f"{DEMO_BRANCH}-svangsta": ("Svängsta förening", 0.1),
 }
 """The demo branch's associations, with their shares of its members."""
 
@@ -37,6 +36,9 @@ WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
 """The name of the counter of new members who are still waiting for their welcome call."""
 
+INVOICE_DAYS, MEAN_PAYING_DAYS = 45, 50
+"""How long before New Year the fee for a calendar year is invoiced, and how long paying takes."""
+UNPAID_SHARE = 0.06
 LAPSED_EVERY = 40
 """One in this many of the demo branch's earlier members has stopped paying over a year ago."""
 FEE_CALLS = ((-3, "will_pay"), (-2, "no_reply"))
@@ -56,6 +58,7 @@ class Member:
     source: str
     paid_until: date
     left_on: date | None
+    reason: str
     is_active: bool = False
     prospect_id: str | None = None
 
@@ -78,13 +81,13 @@ def generate(plan: Plan) -> list[Member]:
             member = _draw(plan, rng, len(members), branch, plan.first_day - timedelta(days))
             if number < (ACTIVE_IN_DEMO if branch.is_demo else ACTIVE):
                 member.is_active, member.left_on = True, None
-                member.paid_until = add_months(member.paid_until, 12)
-            elif branch.is_demo and number % LAPSED_EVERY == 0:
-                member.paid_until = plan.day(-400)
+                member.paid_until = _end_of_fee_year(plan.started_on)
+            elif branch.is_demo and number % LAPSED_EVERY == 0 and not member.left_on:
+                member.paid_until = plan.first_day - timedelta(days=1)
             members.append(member)
     joins = [(plan.day(offset), plan.demo) for offset in LATEST_JOINING_DAYS]
     for year in plan.years:
-        days_and_branches = plan.schedule(yearly_new_members(plan), year, _joining_weight)
+        days_and_branches = plan.schedule(yearly_new_members(plan, year), year, _joining_weight)
         joins += [(day, branch) for day, branch, _ in days_and_branches]
     for day, branch in joins:
         members.append(_draw(plan, rng, len(members), branch, day))
@@ -92,8 +95,8 @@ def generate(plan: Plan) -> list[Member]:
     return members
 
 
-def yearly_new_members(plan: Plan) -> dict[Branch, int]:
-    return plan.divide(plan.scaled(YEARLY_NEW_MEMBERS), lambda profile: profile.recruiting)
+def yearly_new_members(plan: Plan, year: int) -> dict[Branch, int]:
+    return plan.divide(plan.scaled(YEARLY_NEW_MEMBERS), lambda each: each.recruiting, "joins", year)
 
 
 def _joining_weight(day: date) -> float:
@@ -117,18 +120,30 @@ def _draw(plan: Plan, rng: Random, number: int, branch: Branch, joined_on: date)
             if rng.random() < share:
                 path = (code, *branch.path)
     person, paid_until = people.draw(rng, joined_on, new=is_recruit), _paid(plan, rng, joined_on)
+    (reason,) = rng.choices(list(REASONS), list(REASONS.values()))
+    if left_on is not None:
+        if reason == "unpaid" and left_on.year <= _end_of_fee_year(joined_on).year:
+            reason = "own_request"
+        paid_until = min(paid_until, date(left_on.year - (reason == "unpaid"), 12, 31))
     member_id = plan.id("member", number)
-    member = Member(member_id, person, branch, path, joined_on, source, paid_until, left_on)
+    member = Member(member_id, person, branch, path, joined_on, source, paid_until, left_on, reason)
     if source in ("conversation", "activity") and rng.random() < (0.7 if branch.is_demo else 0.1):
         member.prospect_id = plan.id("prospect", number)
     return member
 
 
 def _paid(plan: Plan, rng: Random, joined_on: date) -> date:
-    """Return a random anniversary of `joined_on` until which the member has paid the fee."""
-    (horizon,) = rng.choices((plan.day(-105), plan.started_on, plan.day(45)), (20, 10, 70))
-    paid_until = add_months(joined_on, 12 * max(1, horizon.year - joined_on.year))
-    return paid_until if paid_until > horizon else add_months(paid_until, 12)
+    """Return the end of the last calendar year that a member has paid for at the first run."""
+    delay = timedelta(days=min(300, int(rng.expovariate(1 / MEAN_PAYING_DAYS))))
+    paid_until = _end_of_fee_year(plan.started_on - delay)
+    if rng.random() < UNPAID_SHARE:
+        paid_until = date(plan.years[0], 12, 31)
+    return max(paid_until, _end_of_fee_year(joined_on))
+
+
+def _end_of_fee_year(paid_on: date) -> date:
+    """Return the last day that a payment covers. Late in the year, it pays for the next year."""
+    return date((paid_on + timedelta(days=INVOICE_DAYS)).year, 12, 31)
 
 
 def _give_contacts(plan: Plan, members: list[Member]) -> None:
@@ -169,15 +184,13 @@ def join(member: Member) -> Fact:
     return Fact(day, [BatchItem("membership", "/members/batch", body)], counts)
 
 
-def departures(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    rng = plan.random("leaves")
+def departures(members: list[Member]) -> Iterator[Fact]:
     for member in members:
         if (day := member.left_on) is not None:
-            (reason,) = rng.choices(list(REASONS), list(REASONS.values()))
-            body = {"left_on": day, "reason": reason}
+            body = {"left_on": day, "reason": member.reason}
             counts = [
                 Count("members_total", day, member.path, -1),
-                Count("members_left", day, member.path, reason != "death"),
+                Count("members_left", day, member.path, member.reason != "death"),
             ]
             yield Fact(day, [Request("membership", f"/members/{member.id}/leave", body)], counts)
 

@@ -15,6 +15,7 @@ from samtal.demo.facts import Count, Fact, Request, Step
 from samtal.demo.members import ASSOCIATIONS, YEARLY_NEW_MEMBERS
 from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
+from services.access.sign_in.demo_roles import DEMO_BRANCH
 
 TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
 ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
@@ -29,10 +30,10 @@ BASELINES = {
 
 WELCOMED_TARGET = 0.75
 AGREEMENTS = (
-    ("1293", "Distriktet ordnar en ringkväll för att nå fler väljare.", -24, 50),
-    ("1293", "Distriktet utbildar tio nya dörrknackare.", -190, -110),
-    ("1283", "Ombudsmannen hjälper till att hitta en medlemsansvarig.", -40, 20),
-    ("1287", "Distriktet kallar till ett årsmöte, så att en ordförande kan väljas.", -60, -5),
+    (DEMO_BRANCH, "Distriktet ordnar en ringkväll för att nå fler väljare.", -24, 50),
+    (DEMO_BRANCH, "Distriktet utbildar tio nya dörrknackare.", -190, -110),
+    ("1081", "Ombudsmannen hjälper till att hitta en medlemsansvarig.", -40, 20),
+    ("1060", "Distriktet kallar till ett årsmöte, så att en ordförande kan väljas.", -60, -5),
 )
 """Help that a district has promised: (branch, text, start, end), in days from the first run."""
 
@@ -86,7 +87,7 @@ def _show_members(plan: Plan, client: Client) -> None:
 def _set_fee(client: Client) -> None:
     rule = client.get("membership", "/joining/rule")
     if rule["fee_text"] is None:
-        fee = {"fee_text": "200 kr om året.", "payment_url": "https://example.org/betala"}
+        fee = {"fee_text": "200 kr per kalenderår.", "payment_url": "https://example.org/betala"}
         client.put("membership", "/joining/rule", rule | fee)
 
 
@@ -161,7 +162,7 @@ def commitments(plan: Plan) -> Iterator[Fact]:
     """Yield the demo events in which units tick off commitments (duties set by the party)."""
     reporting: list[tuple[str, Path, float]] = [
         ("party", (ROOT,), 0.85),
-        *(("district", (district, ROOT), 0.25) for district in plan.districts),
+        *(("district", (district, ROOT), 0.2) for district in plan.districts),
         *(("branch", branch.path, 0.7) for branch in plan.featured),
     ]
     for unit_kind, path, share in reporting:

@@ -25,6 +25,8 @@ MIN_BRANCHES = 4
 MIN_BRANCH_SIZE = 30
 DEMO_BRANCH_SIZE, DEMO_BRANCH_SHARE = 220, 0.12
 """The size of the branch that demo visitors sign in to, and its largest share of all members."""
+HOLIDAYS = ((12, 24), (12, 25), (12, 31), (1, 1))
+"""The days, as (month, day), on which the demo holds no course, canvass or evening meeting."""
 
 Path = tuple[str, ...]
 """The codes of a unit and of the units above it."""
@@ -75,6 +77,16 @@ class Plan:
         """Return the day that is `offset` days after the first run."""
         return self.started_on + timedelta(days=offset)
 
+    def working_day(self, offset: int) -> date:
+        """Return `day(offset)`, moved away from the first run until it is no holiday."""
+        while is_holiday(self.day(offset)):
+            offset += 1 if offset > 0 else -1
+        return self.day(offset)
+
+    def luck(self, code: str, *about: object) -> int:
+        """Return a percentage around 100, so that similar branches get different figures."""
+        return 100 if code == DEMO_BRANCH else self.random("luck", code, *about).randint(75, 125)
+
     def scaled(self, figure: int) -> int:
         return max(1, round(figure * self.scale))
 
@@ -95,7 +107,11 @@ class Plan:
         members = self.scaled(MEMBERS)
         count = max(MIN_BRANCHES, round(members / MEMBERS_PER_BRANCH))
         units = _in_order_of_founding(self.units)[:count]
-        weights = {unit.code: unit.population or 0 for unit in units if unit.code != DEMO_BRANCH}
+        weights = {
+            unit.code: (unit.population or 0) * self.luck(unit.code) ** 2
+            for unit in units
+            if unit.code != DEMO_BRANCH
+        }
         own = max(MIN_BRANCH_SIZE, min(DEMO_BRANCH_SIZE, round(members * DEMO_BRANCH_SHARE)))
         rest = apportion(max(0, members - own - MIN_BRANCH_SIZE * len(weights)), weights)
         sizes = {DEMO_BRANCH: own} | {code: MIN_BRANCH_SIZE + n for code, n in rest.items()}
@@ -133,9 +149,15 @@ class Plan:
             districts.setdefault(branch.district, []).append(branch)
         return districts
 
-    def divide(self, total: int, weight: Callable[[Profile], int]) -> dict[Branch, int]:
-        """Divide a total among the branches, in proportion to size * `weight(branch.profile)`."""
-        parts = apportion(total, {b.code: b.size * weight(b.profile) for b in self.branches})
+    def divide(
+        self, total: int, weight: Callable[[Profile], int], *about: object
+    ) -> dict[Branch, int]:
+        """Divide a total among the branches, by size * `weight(profile)` * luck in `about`."""
+        weights = {
+            each.code: each.size * weight(each.profile) * self.luck(each.code, *about)
+            for each in self.branches
+        }
+        parts = apportion(total, weights)
         return {branch: parts[branch.code] for branch in self.branches}
 
     def schedule(
@@ -156,6 +178,10 @@ class Plan:
         sums = list(accumulate(map(weight, days)))
         for rank, (_, branch, number) in enumerate(turns):
             yield days[bisect_right(sums, sums[-1] * rank / len(turns))], branch, number
+
+
+def is_holiday(day: date) -> bool:
+    return (day.month, day.day) in HOLIDAYS
 
 
 def is_election_year(year: int) -> bool:

@@ -53,13 +53,12 @@ LEADERLESS = Profile(
 
 FEATURED = {
     DEMO_BRANCH: replace(THRIVING, recruiting=140, talking=88, activities=13, growth=4),
-    "1280": STEADY,  # Malmö
-    "1283": UNWELCOMING,  # Helsingborg
-    "1287": LEADERLESS,  # Trelleborg
+    "1080": STEADY,  # Karlskrona
+    "1081": UNWELCOMING,  # Ronneby
+    "1060": LEADERLESS,  # Olofström
+    "1083": THRIVING,  # Sölvesborg
+    "1280": INDOORS,  # Malmö
     "1281": THRIVING,  # Lund
-    "1282": INDOORS,  # Landskrona
-    "1290": STEADY,  # Kristianstad
-    "1286": THRIVING,  # Ystad
     "0180": STEADY,  # Stockholm
 }
 """The profiles of the branches that visitors see first, by unit code."""

@@ -38,10 +38,13 @@ JOINING_CODE = re.compile(r"kod för att bli medlem i .*:\s+([\d ]{14})".encode(
 SIGNATURE_CODE = re.compile(r"kod för att skriva under .*:\s+([\d ]{14})".encode())
 
 PETITION = {
-    "title": "Behåll kvällsbussen till Tyringe",
-    "text": "Kvällsbussen ska sluta gå efter klockan 19. Vi vill att regionen tänker om.",
+    "title": "Behåll kvällsbussen till Svängsta",
+    "text": "Kvällsbussen ska sluta gå efter klockan 19. Då kommer den som jobbar sent inte hem, "
+    "och unga kan inte ta sig till träningen.\n\nVi vill att regionen tänker om. "
+    "[Läs förslaget till ny tidtabell](https://example.org/tidtabell).",
     "recipient": "regionens trafiknämnd",
 }
+PETITION_UPDATE = "Över 400 har skrivit under! Nämnden har lovat att ta emot namnen. Dela gärna."
 SIGNERS = ("Alva Provberg", "Elias Testlund", "Noor Exempel", "Sixten Provén", "Ylva Testdal")
 PAPER_SIGNATURES = 407
 
@@ -146,10 +149,12 @@ def petition(plan: Plan) -> Iterator[Fact]:
     """Yield the demo branch's petition. Most signatures are on paper, so few e-mails are sent."""
     petition_id, day = plan.id("petition"), plan.started_on
     body = {"id": petition_id, "unit": plan.demo.code, **PETITION, "last_day": plan.day(90)}
+    update_path = f"/petitions/{petition_id}/updates/{plan.id('petition update')}"
     steps: list[Step] = [
         Request("membership", "/petitions", body),
         Request("membership", f"/petitions/{petition_id}", {"paper": PAPER_SIGNATURES}, "PATCH"),
         partial(_sign, petition_id),
+        Request("membership", update_path, {"text": PETITION_UPDATE}, "PUT"),
     ]
     count = Count("signatures", day, plan.demo.path, PAPER_SIGNATURES + len(SIGNERS))
     yield Fact(day, steps, [count])

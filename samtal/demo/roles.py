@@ -106,7 +106,7 @@ def appointment(plan: Plan, held_role: HeldRole) -> Fact:
     if title:
         body |= {"title": title, "sphere": ELECTED_IN_DEMO[title]}
     if held_role.is_elected:
-        body["mandate_until"] = date(plan.started_on.year + 1, 3, 31)
+        body["mandate_until"] = date(plan.started_on.year + (plan.started_on.month > 2), 3, 31)
     counts = [Count(name, day, path) for name in COUNTS_OF_ROLE.get(role, ())]
     if role == "welcome_officer" and path[0] in ASSOCIATIONS:
         counts = []  # The goal leaves associations out.

@@ -12,10 +12,10 @@ from infra.config import DEMO_FILE
 DEFAULT_SCALE = 0.02
 DEFAULT_SEED = 1
 PARTY_NAME = "Exempelpartiet"
-RESUME_DAYS = 7
-"""For how many days an interrupted first run of the demo can be resumed."""
+RESUME_DAYS = 3
+"""For how many days an interrupted first run can be resumed. Later, its canvass is too old."""
 
-VERSION = 10
+VERSION = 11
 """The version of the demo's data. Increment it when the same seed starts to give different data."""
 
 

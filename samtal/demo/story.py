@@ -8,11 +8,13 @@ from samtal.demo import (
     activities,
     annual_plan,
     conversations,
+    doors,
     education,
     members,
     organisation,
     proposals,
     replies,
+    retention,
     roles,
     statements,
     trials,
@@ -43,6 +45,7 @@ def stages(plan: Plan) -> list[Stage]:
     other_roles = [held_role for held_role in held if held_role not in first_roles]
     author = proposals.find_author(plan, own, held)
     calendar = activities.generate(plan)
+    reports = list(conversations.reports(plan, by_branch))
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
     return [
         stage("Units", organisation.units(plan)),
@@ -50,11 +53,11 @@ def stages(plan: Plan) -> list[Stage]:
         stage("The demo branch", (roles.appointment(plan, held_role) for held_role in first_roles)),
         stage(
             "Targets and plans",
-            conversations.campaign(plan),
+            conversations.campaign(plan, reports),
             organisation.targets(plan),
             annual_plan.templates(plan),
             education.catalogue(plan),
-            trials.trials(plan),
+            trials.trials(plan, everybody),
             members.prospects(plan, everybody),
             after=SERVICES,
         ),
@@ -64,8 +67,8 @@ def stages(plan: Plan) -> list[Stage]:
             annual_plan.annual_plans(plan),
             education.sessions(plan),
         ),
-        stage("Members", map(members.join, everybody[size:])),
-        stage("Conversations", conversations.reports(plan, by_branch)),
+        stage("Members", map(members.join, everybody[size:]), retention.former_members(plan)),
+        stage("Conversations", reports),
         stage(
             "Roles and calls",
             (wave.invitation() for wave in waves),
@@ -81,7 +84,7 @@ def stages(plan: Plan) -> list[Stage]:
             voice.consultations(plan, everybody),
             statements.consultations(plan, own, author),
             voice.nominations(plan, own),
-            conversations.areas(plan),
+            doors.areas(plan),
             activities.series(plan, own),
             activities.conferences(plan),
             (activities.planning(plan, activity, own) for activity in calendar),
@@ -104,7 +107,8 @@ def stages(plan: Plan) -> list[Stage]:
             voice.harassment(plan, held),
             voice.visibility(plan, held),
         ),
-        stage("Departures", members.departures(plan, everybody)),
+        stage("Departures", members.departures(everybody)),
+        stage("Departures", retention.follow_members(plan)),
         stage("Mailings", voice.mailings(plan, activities.next_open(plan, calendar))),
         stage("Counting", organisation.reports(plan), after=("training", "membership", "metrics")),
     ]

@@ -10,10 +10,19 @@ from infra import clock
 from infra.database import Database, insert_ignore
 from samtal.client import Client
 from samtal.demo.facts import Fact, Request
+from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from services.membership.welcome.trials.models import Trial
 from services.membership.welcome.trials.schemas import Group
 
+FOLLOWED_DAYS = 90
+ENROLMENT_DAYS = (-360, -120)
+"""The first and last day on which the finished trial could enrol, relative to the first run."""
+
+MIN_SIZE, MAX_SIZE = 40, 2240
+"""The least that the API accepts, and how many it takes to show the hoped-for difference."""
+
+ATTENDING_SHARES = (0.26, 0.2)
 FINISHED = {
     "name": "Hjälper det att få en mentor direkt?",
     "arms": [
@@ -21,8 +30,7 @@ FINISHED = {
         {"name": "Bara ringning"},
     ],
     "outcome": "attended",
-    "days": 90,
-    "size": 2240,
+    "days": FOLLOWED_DAYS,
     "hoped_points": 5,
 }
 RUNNING = {
@@ -38,44 +46,59 @@ RUNNING = {
     "outcome": "took_task",
     "days": 60,
 }
-INVENTED = {
-    "enrolled": (1127, 1113),
-    "opted_out": (4, 3),
-    "counted": (1123, 1110),
-    "called": (1011, 1004),
-    "reached": (842, 829),
-    "with_address": (1032, 1015),
-    "erased": (2, 3),
-    "with_outcome": (292, 222),
-}
 
 
 @dataclass(frozen=True, slots=True)
 class FinishedTrial(Request):
     """Writes a finished A/B test straight to the database, because the API cannot backdate one."""
 
+    started_on: date = date.min
     ends_on: date = date.min
+    groups: tuple[Group, ...] = ()
 
     def __call__(self, client: Client) -> None:
-        groups = [Group(**{name: pair[n] for name, pair in INVENTED.items()}) for n in (0, 1)]
         trial = Trial(
             **{**self.body, "id": UUID(str(self.body["id"]))},
-            started_at=clock.start_of(self.ends_on - timedelta(days=180)),
+            started_at=clock.start_of(self.started_on),
             status="finished",
             enrolled=self.body["size"],
             ends_on=self.ends_on,
-            groups=[asdict(group) for group in groups],
+            groups=[asdict(group) for group in self.groups],
         )
         database = Database(client.settings.database(self.service), self.service)
         with closing(database), database.transaction() as session:
             insert_ignore(session, Trial, [trial])
 
 
-def trials(plan: Plan) -> Iterator[Fact]:
-    finished = {"id": plan.id("trial", "finished"), **FINISHED}
+def trials(plan: Plan, members: list[Member]) -> Iterator[Fact]:
+    """Yield the running trial, and the finished one if enough of `members` joined for it."""
+    first, last = map(plan.day, ENROLMENT_DAYS)
+    joiners = [each for each in members if first <= each.joined_on <= last]
+    enrolled = sorted(joiners, key=lambda each: each.joined_on)[-MAX_SIZE:]
+    steps: list[Request] = []
+    if len(enrolled) >= MIN_SIZE:
+        finished = FinishedTrial(
+            "membership",
+            "/trials",
+            {"id": plan.id("trial", "finished"), "size": len(enrolled), **FINISHED},
+            started_on=enrolled[0].joined_on,
+            ends_on=enrolled[-1].joined_on + timedelta(days=FOLLOWED_DAYS),
+            groups=tuple(_group(plan, enrolled[n::2], ATTENDING_SHARES[n]) for n in (0, 1)),
+        )
+        steps.append(finished)
     running = {"id": plan.id("trial", "running"), "size": max(100, plan.scaled(2188)), **RUNNING}
-    steps = [
-        FinishedTrial("membership", "/trials", finished, ends_on=plan.day(-29)),
-        Request("membership", "/trials", running),
-    ]
-    yield Fact(plan.started_on, steps)
+    yield Fact(plan.started_on, [*steps, Request("membership", "/trials", running)])
+
+
+def _group(plan: Plan, members: list[Member], attending_share: float) -> Group:
+    called = sum(each.joined_on >= plan.welcomes_from(each.branch) for each in members)
+    return Group(
+        enrolled=len(members),
+        opted_out=0,
+        counted=len(members),
+        called=called,
+        reached=called,
+        with_address=sum("email" in each.person for each in members),
+        erased=0,
+        with_outcome=round(len(members) * attending_share),
+    )

@@ -147,7 +147,7 @@ def take_all(browser: Browser) -> None:
         take(page, "targets", "/goals/targets")
         take(page, "breakdown", "/goals/targets?goal=members_recruited")
         take(page, "goal", "/goals?goal=members_recruited")
-        take(page, "units", "/units?unit=skane")
+        take(page, "units", "/units?unit=blekinge")
         take(page, "unit", f"/units/{BRANCH}")
         page.goto("/consultations")
         closed = page.get_by_role("row").filter(has_text="Avslutad").get_by_role("link")

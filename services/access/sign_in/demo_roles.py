@@ -1,13 +1,14 @@
 """Lets users try each role when they run the demo on their own computer."""
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, time, timedelta
 from pathlib import Path
 from typing import Annotated
 
 import orjson
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.config import DEMO_FILE
 from infra.domain.organisation.roles import FIRST_LEADER, LEADERS, OFFICER_ROLES
 from infra.domain.tree import ROOT, Tree
@@ -16,10 +17,13 @@ from infra.validation.fields import Word
 from services.access.roles.holders import holder_ids
 from services.access.sessions.browsers import BrowserHeaders
 
-DEMO_BRANCH = "1293"
-"""The unit code of Hässleholm, the branch in which demo visitors can sign in as an officer."""
+DEMO_BRANCH = "1082"
+"""The unit code of Karlshamn, the branch in which demo visitors can sign in as an officer."""
 
-LINK_DURATION = timedelta(hours=12)
+DEMO_DISTRICT = "blekinge"
+
+CANVASS_END = time(21)
+MIN_CANVASS = timedelta(hours=1)
 
 DEMO_ROLES = (
     *(
@@ -27,7 +31,7 @@ DEMO_ROLES = (
         for role in ("member", "volunteer", *OFFICER_ROLES)
         if role not in LEADERS
     ),
-    *((FIRST_LEADER, unit) for unit in (DEMO_BRANCH, "skane", ROOT)),
+    *((FIRST_LEADER, unit) for unit in (DEMO_BRANCH, DEMO_DISTRICT, ROOT)),
 )
 """The (role, unit) pairs that the demo offers."""
 
@@ -69,6 +73,13 @@ class DemoSignInResponse:
     """The result of a demo sign-in. A volunteer gets the `token` of a link for door-knocking."""
 
     token: str | None
+
+
+def find_canvass_end(now: datetime) -> datetime:
+    """Return when a demo volunteer's link expires: this evening, or the next if it is too late."""
+    local = (now + MIN_CANVASS).astimezone(clock.TIME_ZONE)
+    day = local.date() + timedelta(days=local.time() > CANVASS_END)
+    return datetime.combine(day, CANVASS_END, clock.TIME_ZONE)
 
 
 def read_progress(home: Path) -> float:

@@ -272,7 +272,9 @@ class SignInEntrypoints(AccessBase):
             raise invalid("role", "Use a role and a unit of GET /demo-roles.")
         phone_secret = phones.COOKIE.read(self.settings, headers)
         if body.role == "volunteer":
-            link = CanvassLinkRequest(unit=body.unit, until=clock.now() + demo_roles.LINK_DURATION)
+            link = CanvassLinkRequest(
+                unit=body.unit, until=demo_roles.find_canvass_end(clock.now())
+            )
             with self.database.transaction() as session:
                 phones.close_session(session, phone_secret)
                 end_browser_session(session, self.settings, headers)

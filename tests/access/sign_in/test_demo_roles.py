@@ -1,17 +1,18 @@
-from datetime import date
+from datetime import date, datetime
 from pathlib import Path
 from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
-from infra.clock import now, today
+from infra.clock import TIME_ZONE, now, today
 from infra.config import DEMO_CALLER, DEMO_FILE
 from infra.domain.tree import ROOT, Node, Tree
 from services.access.roles.holders import KnownRole
 from services.access.sign_in.demo_roles import (
     DEMO_BRANCH,
     DEMO_ROLES,
+    find_canvass_end,
     list_demo_roles,
     read_progress,
 )
@@ -31,6 +32,12 @@ def ready(session: Session, tree: Tree, progress: float) -> list[tuple[str, str]
 def test_progress_is_complete_unless_stated(tmp_path: Path, state: str, progress: float) -> None:
     (tmp_path / DEMO_FILE).write_text(state)
     assert read_progress(tmp_path) == progress
+
+
+@pytest.mark.parametrize(("hour", "day"), [(2, 5), (14, 5), (21, 6), (23, 6)])
+def test_volunteer_link_expires_in_the_evening(hour: int, day: int) -> None:
+    end = find_canvass_end(datetime(2026, 5, 5, hour, 21, tzinfo=TIME_ZONE))
+    assert end == datetime(2026, 5, day, 21, tzinfo=TIME_ZONE)
 
 
 def test_roles_are_listed_before_units_exist(session: Session) -> None:

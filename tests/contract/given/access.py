@@ -275,7 +275,7 @@ EXAMPLES = {
     "access POST /sign-out": Example(empty, replay="harmless"),
     "access POST /token": Example(partial(_signed_in, "/token"), replay="differs"),
     "access POST /demo-roles/sign-in": Example(
-        lambda _: {"role": "volunteer", "unit": "1293"}, replay="differs"
+        lambda _: {"role": "volunteer", "unit": "1082"}, replay="differs"
     ),
     "access GET /unit-tree/{code}": Example(path={"code": lambda given: given.district}),
     "access GET /covers/{name}": Example(path={"name": lambda _: "b5122e/users/tile-0.svg"}),

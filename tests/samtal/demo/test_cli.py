@@ -90,12 +90,12 @@ def test_complete_demo_is_not_played_again(played: Running) -> None:
 
 def test_demo_fails_if_board_differs(played: Running) -> None:
     year = clock.today().year - 1
-    body = {"unit": "1280", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
+    body = {"unit": "1080", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
     logged = played.call("POST", "campaign", "/conversations", body).json()
     result = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env, ok=False)
     played.call("POST", "campaign", f"/conversations/{logged['id']}/void", {})
     assert result.returncode == 1
-    for difference in ("SE {} conversations.door:", "skane {} conv", "1280 {} conversations:"):
+    for difference in ("SE {} conversations.door:", "blekinge {} conv", "1080 {} conversations:"):
         assert difference.format(year) in result.stderr
 
 
@@ -134,7 +134,7 @@ def test_every_role_can_be_tried_except_through_proxy(played: Running) -> None:
 
 def test_first_day_shows_topics_and_invited_chair(played: Running) -> None:
     assert played.call("GET", "campaign", "/conversations/topics").json()["items"]
-    holders = played.call("GET", "access", "/holders?unit=1293&role=chair").json()["items"]
+    holders = played.call("GET", "access", "/holders?unit=1082&role=chair").json()["items"]
     assert [each["state"] for each in holders] == ["passkey"]
 
 

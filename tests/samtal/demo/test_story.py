@@ -1,26 +1,28 @@
 """Rules about the invented party, tested on the generated facts without any service."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime, time
 from functools import cache
 from typing import Any
 
 import orjson
 import pytest
 
+from infra import clock
 from samtal.demo import conversations, members, organisation, people, profiles, story
 from samtal.demo.check import Expected
 from samtal.demo.facts import Fact, Request
-from samtal.demo.plan import Plan
+from samtal.demo.plan import Plan, is_holiday
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
-from services.access.sign_in.demo_roles import DEMO_ROLES
+from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT, DEMO_ROLES
 from services.metrics.goals.pace import pace_of_goal
 from services.metrics.goals.programme import GOALS
 from tests.support.process import PROJECT
 
-NEW_YEAR, SUMMER, CHRISTMAS = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 29)
-on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, CHRISTMAS], ids=str)
+NEW_YEAR, SUMMER, YEAR_END = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 31)
+on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, YEAR_END], ids=str)
 TEXT_FIELDS = {
     *("share_texts", "arguments"),
     *("title", "name", "text", "description", "question", "options", "subject", "place"),
@@ -55,6 +57,11 @@ def bodies(today: date, path: str) -> list[Any]:
     return [each.body for each in requests_of(first_run(today)) if each.path == path]
 
 
+def members_of(today: date) -> list[Any]:
+    """Return the requests that add members, except those who left before the demo's history."""
+    return [each for each in bodies(today, "/members/batch") if "left_on" not in each]
+
+
 def statuses(today: date, key: str, district: str) -> dict[str, str]:
     (body,) = bodies(today, f"/targets/{key}/{today.year}/{district}/break-down")
     return {
@@ -74,31 +81,31 @@ def test_party_has_2000_members_in_35_branches(today: date) -> None:
     assert 25 <= min(sizes) <= max(sizes) <= 300
 
 
-@pytest.mark.parametrize("today", [SUMMER, CHRISTMAS], ids=str)
+@pytest.mark.parametrize("today", [SUMMER, YEAR_END], ids=str)
 @pytest.mark.parametrize("key", ["members_recruited", "conversations"])
 def test_statuses_are_mixed(today: date, key: str) -> None:
-    for unit in ("SE", "skane"):
+    for unit in ("SE", DEMO_DISTRICT):
         by_unit = list(statuses(today, key, unit).values())
         assert "no_target" not in by_unit
         assert 0.15 < by_unit.count("behind") / len(by_unit) < 0.7
 
 
 def test_no_branch_is_behind_on_2_january() -> None:
-    for unit, status in statuses(NEW_YEAR, "members_recruited", "skane").items():
+    for unit, status in statuses(NEW_YEAR, "members_recruited", DEMO_DISTRICT).items():
         has_recruited = board(NEW_YEAR).value("members_recruited", unit, NEW_YEAR.year)
         assert status == ("on_pace" if has_recruited else "too_early")
     for key in ("members_recruited", "conversations"):
         target = organisation.party_targets(plan_of(NEW_YEAR), 2027)[key]
         value = board(NEW_YEAR).value(key, "SE", 2027)
         assert pace_of_goal(GOALS[key], value, target, 2027, NEW_YEAR).status == "on_pace"
-        assert board(NEW_YEAR).value(key, "1293", 2027)
+        assert board(NEW_YEAR).value(key, DEMO_BRANCH, 2027)
     assert board(NEW_YEAR).value("local_activities", "SE", 2027) == 1
 
 
 def test_results_follow_from_roles_and_doors() -> None:
     def per_member(key: str, profile: profiles.Profile) -> float:
-        branches = [each for each in plan_of(CHRISTMAS).branches if each.profile == profile]
-        total = sum(board(CHRISTMAS).value(key, each.code, 2026) or 0 for each in branches)
+        branches = [each for each in plan_of(YEAR_END).branches if each.profile == profile]
+        total = sum(board(YEAR_END).value(key, each.code, 2026) or 0 for each in branches)
         return total / sum(each.size for each in branches)
 
     assert per_member("members_welcomed", profiles.UNWELCOMING) == 0
@@ -113,17 +120,44 @@ def test_results_follow_from_roles_and_doors() -> None:
 @on_any_day
 def test_demo_branch_has_things_to_do(today: date) -> None:
     paths = {request.path for request in requests_of(first_run(today))}
-    activities = [each for each in bodies(today, "/activities") if each["unit"] == "1293"]
+    activities = [each for each in bodies(today, "/activities") if each["unit"] == DEMO_BRANCH]
     unreported = [m for m in activities if f"/activities/{m['id']}/attendance" not in paths]
     coming = [each for each in unreported if each["starts_at"] > str(today)]
     assert len(coming) >= 2
     assert len(unreported) - len(coming) == 2
     assert "/interest" in paths
-    own = [each for each in bodies(today, "/members/batch") if each["unit"].startswith("1293")]
+    own = [each for each in members_of(today) if each["unit"].startswith(DEMO_BRANCH)]
     new = [each for each in own if (today - each["joined_on"]).days < 30]
     assert sum(f"/members/{each['id']}/calls" not in paths for each in new) >= 3
     assert {each["phone"] for each in own} <= set(people.FIXED_NUMBERS)
     assert all("email" in each for each in own if (today - each["joined_on"]).days > 180)
+
+
+def test_no_three_districts_have_the_same_result() -> None:
+    districts = plan_of(YEAR_END).districts
+    results = Counter(board(YEAR_END).value("conversations", code, 2026) for code in districts)
+    assert max(results.values()) < 3
+
+
+@on_any_day
+def test_fees_follow_the_calendar_year(today: date) -> None:
+    days = [each["paid_until"] for each in members_of(today)]
+    assert {(day.month, day.day) for day in days} == {(12, 31)}
+    assert 0.4 < sum(day >= today for day in days) / len(days) < 0.95
+
+
+@pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, date(2026, 12, 11)], ids=str)
+def test_canvass_and_evenings_are_at_plausible_times(today: date) -> None:
+    def local(instant: str) -> datetime:
+        return datetime.fromisoformat(instant).astimezone(clock.TIME_ZONE)
+
+    batches = bodies(today, "/visits/batch")
+    visits = [local(visit["visited_at"]) for batch in batches for visit in batch["items"]]
+    assert all(time(17) < each.time() < time(20) and each.date() < today for each in visits)
+    sessions = [local(s["starts_at"]) for s in bodies(today, "/sessions") if "starts_at" in s]
+    assert not any(is_holiday(each.date()) for each in (*visits, *sessions))
+    (campaign,) = bodies(today, "/campaigns")
+    assert campaign["starts_on"] < min(visits).date() < today < campaign["ends_on"]
 
 
 def test_roles_to_try_are_filled_in_first_stages() -> None:
@@ -147,9 +181,9 @@ def test_later_run_adds_facts_and_changes_none() -> None:
 
 
 def test_full_scale_has_the_programmes_figures() -> None:
-    plan = plan_of(CHRISTMAS, 1)
+    plan = plan_of(YEAR_END, 1)
     assert (len(plan.branches), sum(each.size for each in plan.branches)) == (290, 95_000)
-    assert sum(members.yearly_new_members(plan).values()) == 9_237
+    assert sum(members.yearly_new_members(plan, 2026).values()) == 9_237
     totals = [sum(conversations.yearly_totals(plan, year).values()) for year in plan.years]
     assert totals == [212_000, 1_600_000]
     assert organisation.party_targets(plan, 2025)["members_recruited"] == 10_000
@@ -158,7 +192,7 @@ def test_full_scale_has_the_programmes_figures() -> None:
 def test_every_text_has_english() -> None:
     def texts() -> Iterator[Any]:
         yield PARTY_NAME
-        for request in requests_of(first_run(CHRISTMAS)):
+        for request in requests_of(first_run(YEAR_END)):
             fields = {"role", "reason"} if request.path == "/me/nominees" else TEXT_FIELDS
             goals: Any = request.body.get("goals", ())
             yield from (goal["baseline"]["source"] for goal in goals if "baseline" in goal)
@@ -169,6 +203,6 @@ def test_every_text_has_english() -> None:
             yield from (text for arm in arms for text in arm.values())
 
     english = orjson.loads((PROJECT / "web/demo/en.json").read_bytes())
-    assert set(texts()) == set(english)
+    assert set(texts()) - {None} == set(english)
     # The page translates back, so two texts cannot share a translation.
     assert len(set(english.values())) == len(english)

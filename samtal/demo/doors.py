@@ -1,0 +1,117 @@
+"""The demo's election districts, its door-knocking areas and the visits of its latest canvass."""
+
+from collections.abc import Iterator
+from datetime import datetime, time, timedelta
+from pathlib import Path
+from typing import Any
+
+import orjson
+
+from infra import clock
+from samtal.demo.conversations import canvass_day, count_conversations, draw_topics
+from samtal.demo.facts import Fact, Request
+from samtal.demo.plan import Branch, Plan
+
+BORDERS = Path(__file__).parent / "karlshamn" / "borders.json"
+ELECTION = "gränser från 2022 med påhittade valresultat"
+"""The screen shows this right after the source of the borders."""
+
+STREETS = (
+    ("Provgatan", 3, 41),
+    ("Exempelgatan", 4, 0),
+    ("Testvägen", 3, 18),
+    ("Skissgatan", 2, 40),
+    ("Demovägen", 4, 32),
+    ("Fiktivgatan", 5, 0),
+    ("Övningsgatan", 2, 40),
+    ("Mallvägen", 3, 0),
+)
+"""The doors of each area in BORDERS, as (street, entrances, visited doors)."""
+
+CAPITAL, AREAS_IN_CAPITAL = "0180", ("Norra kvarteren", "Östra kvarteren")
+"""A branch whose areas have no borders, and the names of those areas."""
+
+FLOORS, DOORS_PER_FLOOR = 5, 4
+OUTCOMES = {"no_answer": 11, "declined": 5, "return_later": 3, "conversation": 9}
+CANVASS_START, TIME_PER_DOOR = time(17, 30), timedelta(minutes=3)
+ASSIGNED_FOR = timedelta(days=21, hours=3)
+
+
+def areas(plan: Plan) -> Iterator[Fact]:
+    """Yield the election districts, and door-knocking areas at various stages of completion."""
+    borders = orjson.loads(BORDERS.read_bytes())
+    yield _districts(plan, borders["districts"])
+    for area, street in zip(borders["areas"], STREETS, strict=True):
+        yield _area(plan, plan.demo, area, *street)
+    for branch in plan.branches:
+        for name, street in zip(AREAS_IN_CAPITAL, STREETS, strict=False):
+            if branch.code == CAPITAL:
+                yield _area(plan, branch, {"name": name}, *street)
+
+
+def _districts(plan: Plan, districts: list[dict[str, Any]]) -> Fact:
+    """Return the requests that store the real election districts, with invented results."""
+    unit, rng, results = plan.demo.code, plan.random("election"), []
+    for district in districts:
+        eligible = rng.randint(1050, 1700)
+        voted = round(eligible * rng.uniform(0.72, 0.9))
+        valid = voted - rng.randint(5, 20)
+        party = round(valid * rng.uniform(0.22, 0.42))
+        votes = {"eligible": eligible, "voted": voted, "valid": valid, "party": party}
+        results.append({"code": district["code"], "name": district["name"], "votes": votes})
+    election = {"unit": unit, "election": ELECTION, "results": results}
+    steps = [
+        Request("campaign", "/election-districts", {"unit": unit, "districts": districts}, "PUT"),
+        Request("campaign", "/election-results", election, "PUT"),
+    ]
+    return Fact(plan.started_on, steps)
+
+
+def _area(
+    plan: Plan, branch: Branch, area: dict[str, Any], street: str, entrances: int, visited: int
+) -> Fact:
+    area_id, rng = plan.id("area", area["name"]), plan.random("area", area["name"])
+    body = {
+        **area,
+        "id": area_id,
+        "unit": branch.code,
+        "entrances": [
+            {"label": f"{street} {2 * n + 2}", "floors": FLOORS, "doors": DOORS_PER_FLOOR}
+            for n in range(entrances)
+        ],
+        "campaign_id": plan.id("campaign"),
+        "mode": "visits",
+    }
+    start = datetime.combine(canvass_day(plan), CANVASS_START, clock.TIME_ZONE)
+    assignment = {
+        "id": plan.id("assignment", area_id),
+        "assignee": plan.id("volunteer", area_id),
+        "assigned_at": clock.rfc3339(start),
+        "until": clock.rfc3339(start + ASSIGNED_FOR),
+    }
+    outcomes = rng.choices(list(OUTCOMES), list(OUTCOMES.values()), k=visited)
+    visits = [
+        {
+            "id": plan.id("visit", area_id, door),
+            "area_id": area_id,
+            "door": _door_reference(door),
+            "visited_at": clock.rfc3339(start + (door + 1) * TIME_PER_DOOR),
+            "outcome": outcome,
+            "topics": draw_topics(rng) if outcome == "conversation" else [],
+        }
+        for door, outcome in enumerate(outcomes)
+    ]
+    steps = [Request("campaign", "/areas", body)]
+    if visits:
+        steps.append(Request("campaign", f"/areas/{area_id}/assignments", assignment))
+        steps.append(Request("campaign", "/visits/batch", {"items": visits}))
+    if visited == entrances * FLOORS * DOORS_PER_FLOOR:
+        steps.append(Request("campaign", f"/areas/{area_id}/release", {"reason": "done"}))
+    counts = count_conversations(start.date(), branch.path, "door", outcomes.count("conversation"))
+    return Fact(plan.started_on, steps, counts)
+
+
+def _door_reference(number: int) -> str:
+    floor, door = divmod(number, DOORS_PER_FLOOR)
+    entrance, floor = divmod(floor, FLOORS)
+    return f"{entrance + 1}.{floor + 1}.{door + 1}"

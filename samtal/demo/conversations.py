@@ -1,6 +1,7 @@
 """Conversations with voters: the campaign and the volunteers' reports."""
 
 import math
+from collections import Counter
 from collections.abc import Iterator
 from datetime import date
 from random import Random
@@ -11,7 +12,9 @@ from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 
 CONVERSATIONS, ELECTION_YEAR_CONVERSATIONS = 212_000, 1_600_000
-REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 60
+REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 100
+"""Mean conversations per report. Large reports save time, but make a branch's topics uneven."""
+
 ARENAS = {
     "door": 42,
     "neighbourhood": 14,
@@ -68,17 +71,19 @@ def _talking_weight(day: date) -> float:
 def campaign(plan: Plan, reports: list[Fact]) -> Iterator[Fact]:
     """Yield a campaign that is half over, and the demo branch's workplaces.
 
-    The campaign's goal is twice what `reports` give it by the demo's first run.
+    The goals are about twice what `reports` give it by the first run, and no unit has met its goal.
     """
     campaign_id = plan.id("campaign")
     body = {"id": campaign_id, "unit": ROOT, "name": "Samtalskampanjen", "method": "door_knocking"}
     term = {"starts_on": plan.day(-CAMPAIGN_DAYS), "ends_on": plan.day(CAMPAIGN_DAYS)}
     steps = [Request("campaign", "/campaigns", body | term)]
     steps.append(Request("campaign", f"/campaigns/{campaign_id}", ONLINE_TEXTS, "PATCH"))
-    so_far = [f.counts for f in reports if plan.day(-CAMPAIGN_DAYS) <= f.on <= plan.started_on]
-    names = [f"conversations.{arena}" for arena in OUTDOORS]
-    total = sum(each.change for counts in so_far for each in counts if each.name in names)
-    goals = plan.divide(2 * total, lambda _: 1, "campaign")
+    names, so_far = [f"conversations.{arena}" for arena in OUTDOORS], Counter[str]()
+    for name, day, path, change in (count for fact in reports for count in fact.counts):
+        if name in names and plan.day(-CAMPAIGN_DAYS) <= day <= plan.started_on:
+            so_far[path[0]] += change
+    shares = plan.divide(2 * so_far.total(), lambda _: 1, "campaign")
+    goals = {branch: max(share, so_far[branch.code] * 3 // 2) for branch, share in shares.items()}
     for unit, branches in {**plan.districts, plan.demo.code: [plan.demo]}.items():
         goal = {"target": max(1, sum(goals[branch] for branch in branches))}
         steps.append(Request("campaign", f"/campaigns/{campaign_id}/goals/{unit}", goal, "PUT"))
@@ -94,7 +99,10 @@ def reports(plan: Plan, members: dict[Branch, list[Member]]) -> Iterator[Fact]:
     for year in plan.years:
         rng = plan.random("conversations", year)
         mean = ELECTION_YEAR_REPORT_SIZE if is_election_year(year) else REPORT_SIZE
-        sizes = {b: _split(rng, total, mean) for b, total in yearly_totals(plan, year).items()}
+        sizes = {
+            branch: _split(rng, total, REPORT_SIZE if branch.is_demo else mean)
+            for branch, total in yearly_totals(plan, year).items()
+        }
         counts = {branch: len(each) for branch, each in sizes.items()}
         for day, branch, number in plan.schedule(counts, year, _talking_weight):
             arenas = [a for a in ARENAS if branch.profile.knocks_doors or a not in OUTDOORS]

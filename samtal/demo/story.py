@@ -46,6 +46,7 @@ def stages(plan: Plan) -> list[Stage]:
     author = proposals.find_author(plan, own, held)
     calendar = activities.generate(plan)
     reports = list(conversations.reports(plan, by_branch))
+    areas = list(doors.areas(plan))
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
     return [
         stage("Units", organisation.units(plan)),
@@ -53,7 +54,7 @@ def stages(plan: Plan) -> list[Stage]:
         stage("The demo branch", (roles.appointment(plan, held_role) for held_role in first_roles)),
         stage(
             "Targets and plans",
-            conversations.campaign(plan, reports),
+            conversations.campaign(plan, reports + areas),
             organisation.targets(plan),
             annual_plan.templates(plan),
             education.catalogue(plan),
@@ -84,7 +85,7 @@ def stages(plan: Plan) -> list[Stage]:
             voice.consultations(plan, everybody),
             statements.consultations(plan, own, author),
             voice.nominations(plan, own),
-            doors.areas(plan),
+            areas,
             activities.series(plan, own),
             activities.conferences(plan),
             (activities.planning(plan, activity, own) for activity in calendar),

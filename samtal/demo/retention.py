@@ -33,8 +33,6 @@ class Followed(Request):
     It writes straight to the database, because the API cannot backdate an import.
     """
 
-    __slots__ = ()
-
     def __call__(self, client: Client) -> None:
         statement = update(Member).where(
             Member.source == "import",

@@ -37,11 +37,11 @@ export default function districtsPage({ unit }) {
     const read = button(t("districts.read_results"), () => openResultsForm(unit), { variant: "primary" });
     const suggested = districts.filter(({ areas, potential }) => potential && !areas).slice(0, SUGGESTIONS);
     const start = election ? suggestion(unit, suggested) : empty(t("districts.no_results"), read);
+    const credit = html`<p class="soft">${t("districts.source", { source })}${election ? `, ${election}` : ""}</p>`;
     return html`<div class="columns wide">
-        ${card({ title: t("districts.begin") }, start)}${card({}, map.view(districts, suggested))}
+        ${card({ title: t("districts.begin") }, start)}${card({}, [map.view(districts, suggested), credit])}
       </div>
-      ${card({}, (election ? resultsTable : plainTable).view(districts))}
-      <p class="soft">${t("districts.source", { source })}${election ? `, ${election}` : ""}</p>`;
+      ${card({}, (election ? resultsTable : plainTable).view(districts))}`;
   }
 
   return () => {

@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.database.queries import get_row
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import LIFETIME
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, TooManyRequests
@@ -73,7 +74,8 @@ class InterestRequest:
 
     `token` lets the person withdraw the request later. `activity_id` is an activity that they plan
     to attend, and `series` includes its later dates. `conversation_id` is the conversation with a
-    volunteer that led to the request. `via` is the token in a member's personal link.
+    volunteer that led to the request. `via` is the token in a member's personal link. `language`
+    is the language of the mail to a new prospect.
 
     A request without an activity also asks for invitations and mailings. With an activity, it does
     so only if `wants_mail` is true. They begin when the person has confirmed by a mailed link, or
@@ -93,6 +95,7 @@ class InterestRequest:
     series: bool = False
     conversation_id: UUID | None = None
     wants_mail: bool = False
+    language: Language = DEFAULT_LANGUAGE
     via: Via = None
     proof: Proof = None
 
@@ -206,6 +209,7 @@ def register_interest(
             request.wish,
             recruiter=recruiter,
             notice_version=notice_version,
+            language=request.language,
         )
     earlier = requests_of(session, [prospect.id])
     stored = InterestToken(

@@ -110,6 +110,7 @@ def register_confirmed_prospect(
     email: str,
     via: str | None,
     notice_version: int | None = None,
+    language: str | None = None,
 ) -> Prospect:
     """Register a prospect who has confirmed their e-mail address and agreed to be contacted.
 
@@ -121,7 +122,13 @@ def register_confirmed_prospect(
         unit=unit, consent_at=clock.now(), source=source, name=name, email=email
     )
     prospect, _ = register_prospect(
-        session, tree, request, vault, recruiter=recruiter, notice_version=notice_version
+        session,
+        tree,
+        request,
+        vault,
+        recruiter=recruiter,
+        notice_version=notice_version,
+        language=language,
     )
     return prospect
 

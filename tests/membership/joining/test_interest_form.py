@@ -144,6 +144,15 @@ def test_withdrawal_does_not_delete_prospect_that_officer_registered(form: Form)
     assert (form.wishes(), form.counted()) == ({prospect.id: []}, 1)
 
 
+def test_prospect_gets_mail_in_language_of_form(form: Form) -> None:
+    form.send(email=ADDRESS, language="en")
+
+    lookup = RecipientsRequest(person_ids=list(form.wishes()), purpose="Invitation")
+    with form.database.transaction() as session:
+        (recipient,) = get_recipients(session, form.vault, lookup, "mail").recipients
+    assert recipient.language == "en"
+
+
 def test_invited_prospect_who_signs_up_stays_one_person(form: Form) -> None:
     prospect = create_prospect(form.database, form.vault, email=ADDRESS)
 

@@ -241,6 +241,7 @@ def confirm_form(
             email=email,
             via=via,
             notice_version=details["notice_version"],
+            language=details["language"],
         )
     return signature
 

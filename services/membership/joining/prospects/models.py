@@ -48,6 +48,7 @@ class ProspectData(TypedDict, total=False):
     phone: str | None
     union: UnionData | None
     birth_year: BirthYearData | None
+    language: str | None
 
 
 PERSONAL_FIELDS = tuple(ProspectData.__annotations__)

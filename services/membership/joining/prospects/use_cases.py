@@ -56,6 +56,7 @@ def register_prospect(
     match: bool = True,
     recruiter: str | None = None,
     notice_version: int | None = None,
+    language: str | None = None,
 ) -> tuple[Prospect, bool]:
     """Register a prospect (somebody interested in joining). Returns (prospect, created).
 
@@ -63,8 +64,9 @@ def register_prospect(
 
     `wish` is what the person asked for on the public form, and is otherwise None. Requests from
     that form never reuse a prospect, because anyone can enter another person's phone number in it.
+    `language` is that of the page that the person used, and becomes the language of their mail.
     """
-    requested = _new_prospect(request, vault)
+    requested = _new_prospect(request, vault, language)
     requested.wish, requested.invited_by = wish, recruiter
     requested.has_unverified_email = wish is not None
     requested.notice_version = notice_version
@@ -102,10 +104,12 @@ def _check_registration(session: Session, tree: Tree, request: ProspectRequest) 
     tree.check_active_on(request.unit, registered_on)
 
 
-def _new_prospect(request: ProspectRequest, vault: Vault) -> Prospect:
+def _new_prospect(request: ProspectRequest, vault: Vault, language: str | None) -> Prospect:
     registered_on = clock.day_of(request.consent_at)
     public = {name: getattr(request, name) for name in PUBLIC_FIELDS}
     personal = _personal_part(request)
+    if language:
+        personal["language"] = language
     consent_at = clock.rfc3339(request.consent_at)
     return Prospect(
         id=request.id,

@@ -9,6 +9,7 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in, wait_until_loaded
 from tests.web.menus import choose_list, choose_more, open_place, open_tab
+from tests.web.test_calls import add_interest
 from tests.web.test_doors import click, row_of
 
 
@@ -40,7 +41,7 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
     dialog.get_by_label("Beskrivning").fill("En kväll i mars.")
     click(dialog, "Spara")
     choose_more(row_of(page, "Lediga", "En kväll i mars."), "Ändra")
-    dialog.get_by_label("Kultur").check()
+    add_interest(page, "Kultur")
     check(page)
     click(dialog, "Spara")
     expect(row_of(page, "Lediga", "Ordna filmkväll")).to_contain_text("1 medlem")

@@ -10,10 +10,10 @@ import { newId } from "../../api/requests.js";
 import { getUnit } from "../../api/session.js";
 import { difference, openForm } from "../../parts/form.js";
 import { html } from "../../parts/html.js";
-import { loadOnce, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { personQuery, pick } from "../../parts/pickers.js";
-import { PURPOSES, readWords, shown } from "../../subjects/roles/cells.js";
+import { InterestsField } from "../../subjects/calls/interests.js";
+import { PURPOSES, shown } from "../../subjects/roles/cells.js";
 import { t } from "../../texts/app/index.js";
 import { give } from "./held_roles.js";
 
@@ -35,31 +35,22 @@ const withdraw = (task_id) => post("/membership/tasks/{task_id}/withdraw", { pat
  * @param {(details: Details) => Promise<Outcome | void>} save
  */
 function openTaskForm(heading, before, save) {
-  const words = loadOnce(() => readWords("interest"));
+  const interests = new InterestsField(before.interests);
   const title = { value: before.title, maxLength: 80, hint: t("calls.task_hint"), invalid: t("tasks.no_contact") };
   const texts = { hint: t("tasks.description_hint"), invalid: t("tasks.no_contact") };
   const description = { value: before.description, maxLength: 1000, rows: 3, ...texts };
-  const interests = {
-    values: before.interests,
-    isOptional: true,
-    hint: t("tasks.interests_hint"),
-    invalid: t("tasks.interests_invalid"),
-  };
   return openForm({
     title: heading,
-    isWide: true,
     fields: (f) => html`
       ${f.input("title", t("tasks.what"), title)}
       ${f.textarea("description", t("tasks.description"), description)}
-      <div class="task-interests">
-        ${part(words, (choices) => f.choices("interests", t("tasks.interests"), choices, interests))}
-      </div>`,
+      ${interests.view(f, { hint: t("tasks.interests_hint"), invalid: t("tasks.interests_invalid") })}`,
     explain,
     save: (values) =>
       save({
         title: values.text("title"),
         description: values.text("description"),
-        interests: words.value ? values.all("interests") : before.interests,
+        interests: interests.chosen,
       }),
   });
 }

@@ -1,4 +1,4 @@
-/** The field for what a member is interested in. The vocabulary is too long for tick boxes. */
+/** The field for the interests of a member or a task. The vocabulary is too long for tick boxes. */
 
 /** @import { Fields } from "../../parts/fields.js" */
 import { getAll } from "../../api/client.js";
@@ -15,12 +15,16 @@ export class InterestsField {
   #known;
   #chosen;
 
-  /** @param {string[]} known The member's interests so far. */
+  /** @param {string[]} known The interests so far. */
   constructor(known) {
     this.#known = known;
     this.#chosen = new Set(known);
     // Until the labels have come, the words stand in for them.
     if (known.length) this.#readWords().then(redraw, () => {});
+  }
+
+  get chosen() {
+    return [...this.#chosen];
   }
 
   get changes() {
@@ -56,11 +60,14 @@ export class InterestsField {
     return button(label, remove, { variant: "tertiary", icon: "x", about: t("calls.remove") });
   }
 
-  /** @param {Fields} fields */
-  view(fields) {
-    const field = fields.declare("interests", t("calls.interests"), { isOptional: true });
+  /**
+   * @param {Fields} fields
+   * @param {{hint?: string, invalid?: string}} texts
+   */
+  view(fields, texts = {}) {
+    const field = fields.declare("interests", t("calls.interests"), { ...texts, isOptional: true });
     return html`<fieldset class="choices" id=${field.id} tabindex="-1" aria-describedby=${field.describedBy}>
-      <legend class="ds-label">${field.label}</legend>
+      <legend class="ds-label">${field.label}</legend>${field.hint}
       <div class="buttons">
         ${button(t("calls.interest_add"), () => this.#add(), { icon: "plus" })}
         ${[...this.#chosen].map((word) => this.#removeButton(word))}

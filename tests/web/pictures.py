@@ -110,7 +110,7 @@ def take_all(browser: Browser) -> None:
         for name in ("goals", "calls", "activities", "doors", "plan", "roles", "mailings", "fees"):
             take(page, name, f"/{name}")
         take(page, "members", "/members?list=new")
-        take(page, "activity", first_row(page, "/activities"))
+        take(page, "activity", first_row(page, "/activities?list=upcoming"))
         take(page, "activity-templates", "/activities/templates")
         take(page, "activity-template", first_row(page, "/activities/templates"))
         for name in ("tasks", "nominations"):

@@ -168,6 +168,8 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     )
     number = page.get_by_role("link", name="070-174 06 31")
     expect(number).to_have_attribute("href", "tel:+46701740631")
+    message = re.compile(r"^sms:\+46701740631\?&body=Hej%20.*intresse")
+    expect(page.get_by_role("link", name="Skicka sms")).to_have_attribute("href", message)
 
     answer(page, name, "Tackade nej")
     press(page, "Spara")
@@ -175,6 +177,7 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
     open_list(page, "Klara senaste 30 dagarna", 1)
     press(page, f"Öppna: {name}")
+    expect(page.locator("a[href^='sms:']")).to_have_count(0)
     press(page, "Ta bort: Tackade nej")
     open_list(page, "Intresserade att ringa", 1)
     assert figures(embedded, unit) == before
@@ -313,7 +316,7 @@ def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System
     expect(row_of(page, "Tyra Tyst")).to_contain_text("Ring inte")
     press(page, "Öppna: Tyra Tyst")
     expect(page.get_by_role("dialog")).to_contain_text("har bett om att inte bli uppringd")
-    expect(page.locator("a[href^='tel:']")).to_have_count(0)
+    expect(page.locator("a[href^='tel:'], a[href^='sms:']")).to_have_count(0)
     check(page)
 
 

@@ -143,6 +143,31 @@ def test_district_without_addresses_shows_outline_and_no_total(
     ]
 
 
+def test_doors_open_on_map_of_districts_with_progress(page: Page, embedded: System) -> None:
+    unit = "0881"
+    sign_in(page, embedded, "programme_officer", unit)
+    page.goto("/doors/districts")
+    click(page, "Läs in gränser")
+    byn, skogen = (
+        district("08810101", "Byn", square()),
+        district("08810102", "Skogen", square(501_000)),
+    )
+    send_file(page, borders(byn, skogen))
+    expect(row_of(page, "Valdistrikt", "Skogen")).to_be_visible()
+    area = {"unit": unit, "name": "Torget", "door_count": 40, "district": "08810101"}
+    assert embedded.call("POST", "campaign", "/areas", area).ok
+
+    page.goto("/doors")
+
+    expect(page.locator(".levels li")).to_have_text(["Inte påbörjat 1", "Inga områden än 1"])
+    check(page)
+    page.locator(".border-map [data-level=waiting]").click()
+    expect(page.get_by_role("dialog").get_by_role("link", name="Torget")).to_be_visible()
+    page.keyboard.press("Escape")
+    click(page, "Tabell")
+    expect(row_of(page, "Så långt har ni kommit", "Byn")).to_contain_text("Inte påbörjat")
+
+
 def test_district_read_twice_gets_each_address_once(page: Page, embedded: System) -> None:
     unit, dialog = "0861", page.get_by_role("dialog")
     sign_in(page, embedded, "programme_officer", unit)

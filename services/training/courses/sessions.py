@@ -125,6 +125,8 @@ class SessionsQuery(UnitPageQuery):
     """Only sessions of this course."""
     from_: Annotated[date | None, Day(data_key="from")] = None
     """Only sessions that start on this day or later."""
+    to: Annotated[date | None, Day()] = None
+    """Only sessions that start on this day or earlier."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -152,7 +154,7 @@ def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[Co
     """Return a page of course sessions in a unit and its sub-units, earliest first."""
     course_sessions = select(CourseSession).where(
         is_within(CourseSession.unit, tree, query.unit),
-        CourseSession.starts_on >= (query.from_ or date.min),
+        CourseSession.starts_on.between(query.from_ or date.min, query.to or date.max),
         *matches(CourseSession, query, "course_id"),
     )
     if query.stage is not None:

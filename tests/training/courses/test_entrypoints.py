@@ -237,6 +237,14 @@ def test_member_of_another_unit_is_refused_like_an_unknown_id(client: Client) ->
     ]
 
 
+def test_sessions_are_listed_until_a_day(client: Client) -> None:
+    course_session = post_session(client)
+    day = SOON.astimezone(clock.TIME_ZONE).date()
+    for last, is_listed in ((day, True), (day - timedelta(days=1), False)):
+        listed = client.call("GET", f"/sessions?unit=skane&to={last}&limit=500")[1]["items"]
+        assert (course_session in [each["id"] for each in listed]) == is_listed
+
+
 def test_other_units_cannot_access_restricted_session(client: Client) -> None:
     course_session = post_session(client, open=False)
     day = SOON.astimezone(clock.TIME_ZONE).date()

@@ -1,6 +1,6 @@
-/** A unit's activities: coming, waiting for a report, held and cancelled. */
+/** A unit's calendar: a month, or the activities that are coming, wait for a report, were held or were cancelled. */
 
-/** @import { Screen, Unit } from "../../types.js" */
+/** @import { Context, Screen, Unit } from "../../types.js" */
 /** @import { Column } from "../../parts/table.js" */
 /** @import { Activity } from "../../subjects/activities/activity_form.js" */
 import { download, get } from "../../api/client.js";
@@ -15,10 +15,11 @@ import { planActivity } from "../../subjects/activities/activity_form.js";
 import { cancelReasonOf, gradeOf, kindOf, placeOf } from "../../subjects/activities/details.js";
 import { startTimeOf } from "../../subjects/activities/times.js";
 import { t } from "../../texts/app/index.js";
-import { formatDate, formatNumber } from "../../texts/formats.js";
+import { formatDate, formatNumber, today } from "../../texts/formats.js";
 import { reportAttendance } from "./attendance.js";
 import { openSubscription } from "./calendar.js";
 import { count as countUnreported } from "./count.js";
+import { monthView, wideScreen } from "./month.js";
 
 const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancelled"]);
 const MAX_REMINDERS = 2;
@@ -28,7 +29,35 @@ const MAX_REMINDERS = 2;
 /** @typedef {Campaign["StageCounts"][]} Years */
 
 /** @type {Screen} */
-export default function activities({ session, unit, query }) {
+export default function calendar(context) {
+  const { session, unit, query } = context;
+  const isMonth = !query.has("list") && (query.has("month") || wideScreen.matches);
+  const reminders = query.has("list") || query.has("month") ? () => nothing : reminderCard(unit);
+  const { view, saveButton } = isMonth ? { view: monthView(context), saveButton: null } : stageList(context);
+  const plan = button(t("activities.plan"), () => planActivity(unit), { variant: "primary", icon: "plus" });
+  // The unit's calendar has the annual plan too.
+  const subscribe =
+    session.scopes.includes("campaign:write") &&
+    button(t("activities.calendar"), () => openSubscription(unit), { icon: "calendar-days" });
+  return () => {
+    // A phone's heading has no room for the switch.
+    const [inHeading, below] = wideScreen.matches ? [viewSwitch(isMonth), nothing] : [nothing, viewSwitch(isMonth)];
+    const heading = { title: t("place.calendar"), actions: html`${inHeading}${plan}` };
+    return page({ ...heading, more: [subscribe, saveButton?.()] }, html`${reminders()}${below}${view()}`);
+  };
+}
+
+/** @param {boolean} isMonth */
+const viewSwitch = (isMonth) => html`<div class="segments">
+  <a href=${addressOf("/activities", { month: today().slice(0, 7) })} aria-current=${isMonth ? "true" : nothing}>${t("month.title")}</a>
+  <a href=${addressOf("/activities", { list: "upcoming" })} aria-current=${isMonth ? nothing : "true"}>${t("frame.list")}</a>
+</div>`;
+
+/**
+ * Starts to load the list that the address names. Returns the functions that draw it and the button that saves it.
+ * @param {Context} context
+ */
+function stageList({ unit, query }) {
   const filter = filterOf(query);
   const { stage, year, own } = filter;
   const organiser = { unit: unit.code, own };
@@ -37,7 +66,6 @@ export default function activities({ session, unit, query }) {
     get("/campaign/activities", { query: { ...organiser, ...days, stage, limit: 50, cursor } }),
   );
   const counts = load(async () => (await get("/campaign/activities/counts", { query: organiser })).items);
-  const reminders = query.has("list") ? () => nothing : reminderCard(unit);
   const table = new Table({
     label: t(`activities.stage.${stage}`),
     key: (activity) => activity.id,
@@ -46,21 +74,17 @@ export default function activities({ session, unit, query }) {
   });
   const save = () =>
     download("/campaign/activities.xlsx", { query: { ...organiser, ...days, stage } }, t("activities.file"));
-  const actions = button(t("activities.plan"), () => planActivity(unit), { variant: "primary", icon: "plus" });
-  // The unit's calendar has the annual plan too.
-  const subscribe =
-    session.scopes.includes("campaign:write") &&
-    button(t("activities.calendar"), () => openSubscription(unit), { icon: "calendar-days" });
-  return () => {
-    const total = sum(
+  const total = () =>
+    sum(
       counts.value?.filter((each) => !year || each.year === year),
       stage,
     );
-    const more = [subscribe, Boolean(total) && button(t("activities.download"), () => act(save), { icon: "download" })];
-    const content = html`<div class="toolbar">
-        ${stageMenu(filter, counts.value)}${yearMenu(filter, counts.value ?? [])}${organiserLink(unit, filter)}</div>
-      ${part(list, ({ items, more }) => table.view(items, { more, total }))}`;
-    return page({ title: t("place.calendar"), actions, more }, html`${reminders()}${card({}, content)}`);
+  const content = () => html`<div class="toolbar">
+      ${stageMenu(filter, counts.value)}${yearMenu(filter, counts.value ?? [])}${organiserLink(unit, filter)}</div>
+    ${part(list, ({ items, more }) => table.view(items, { more, total: total() }))}`;
+  return {
+    view: () => card({}, content()),
+    saveButton: () => Boolean(total()) && button(t("activities.download"), () => act(save), { icon: "download" }),
   };
 }
 

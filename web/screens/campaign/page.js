@@ -1,4 +1,4 @@
-/** The door-knocking of a unit: the ongoing canvass, and the areas. */
+/** The door-knocking of a unit: the ongoing canvass, the map, and the areas. */
 
 /** @import { Screen, Unit } from "../../types.js" */
 /** @import { Area } from "./status.js" */
@@ -18,6 +18,7 @@ import { Canvass } from "./canvass.js";
 import { figures } from "./figures.js";
 import { openAddressForm } from "./import/addresses.js";
 import { phoneName } from "./phone_name.js";
+import { progressMap } from "./progress_map.js";
 import { sectionPage } from "./sections.js";
 import { areaLink, reopen, statusTag, takeBack } from "./status.js";
 
@@ -30,6 +31,7 @@ export default function doors({ unit, query }) {
   const totals = load(() => get("/campaign/areas/progress", { query: { unit: unit.code } }));
   const areas = loadPages((cursor) => get("/campaign/areas", { query: { unit: unit.code, status, cursor } }));
   const canvass = new Canvass(unit);
+  const map = progressMap(unit);
   const table = areaTable(unit, status);
   setInterval(() => canvass.isOn && !document.hidden && reloadAll(), REFRESH_MS);
 
@@ -50,7 +52,7 @@ export default function doors({ unit, query }) {
       : nothing;
     const list = part(areas, ({ items, more }) => table.view(items, { more, total: sums?.[status ?? "areas"] }));
     const parts = [
-      canvass.view(sums),
+      html`${canvass.view(sums)}${map()}`,
       html`<div class="toolbar">${sums?.areas === 0 ? nothing : statusMenu(status, sums)}${paste}${add}${districts}</div>${card({}, list)}`,
     ];
     // A reader who has chosen a list came for its rows.

@@ -31,14 +31,15 @@ const MOVING_FIELDS = ["starts_at", "ends_at", "place", "link", "mode"];
 const EVENING = { starts_at: instantOf(today(), "18:00"), ends_at: instantOf(today(), "20:00"), all_day: false };
 
 /**
- * Opens the dialog for a new activity. `from` is the first day that suits. Preset values without a field are sent as they are.
+ * Opens the dialog for a new activity. `day` is a chosen day, and `from` is the first day that suits.
+ * Preset values without a field are sent as they are.
  * @param {Pick<Unit, "code">} unit
- * @param {Preset & {from?: string}} preset
+ * @param {Preset & {day?: string, from?: string}} preset
  */
-export function planActivity(unit, { from = "", ...preset } = {}, times = new Times(EVENING)) {
+export function planActivity(unit, { day: chosenDay, from = "", ...preset } = {}, times = new Times(EVENING)) {
   const id = newId();
   const soonest = addDays(today(), DAYS_TO_INVITE);
-  times.day = from > soonest ? from : soonest;
+  times.day = chosenDay ?? (from > soonest ? from : soonest);
   /** @type {Draft} */
   const draft = { kind: FIRST_KIND, mode: "physical", ...preset, open: preset.open ?? true };
   const templates = loadOnce(() => getAll("/campaign/templates", { query: { unit: unit.code } }));

@@ -10,6 +10,7 @@ import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, today } from "../../texts/formats.js";
 import { storedText } from "../../texts/stored/index.js";
 import { STEPS } from "./entries.js";
+import { textMessageLink } from "./text_message.js";
 
 /** @typedef {Membership["PersonToCall"]} Person */
 
@@ -53,7 +54,7 @@ export function contactCell(person) {
   const flags = [];
   if (person.do_not_call) flags.push(tag(t("calls.do_not_call"), "danger"));
   if (person.email_bounced) flags.push(tag(t("calls.bounced"), "warning"));
-  return html`${contactLink(person)}${tags(flags)}`;
+  return html`${contactLink(person)}${textMessageLink(person)}${tags(flags)}`;
 }
 
 /** @param {string} when */

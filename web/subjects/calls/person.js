@@ -17,6 +17,7 @@ import { CallForm } from "./call_form.js";
 import { COLUMNS, nameOf } from "./cells.js";
 import { callEntry, mentorEntry, STEPS, taskEntry, withdrawOffers } from "./entries.js";
 import { readMentors } from "./mentors.js";
+import { textMessageLink } from "./text_message.js";
 
 /**
  * @typedef {{id: string, title: string, day: string, by?: string | null, entry: Entry | (() => Promise<void>)}} Recorded
@@ -102,7 +103,7 @@ function details(person) {
   const { phone, email } = person.contact ?? {};
   const columns = [COLUMNS.wishes, COLUMNS.joined, COLUMNS.fee];
   return facts([
-    [t("calls.phone"), phone && (person.do_not_call ? phone : phoneLink(phone))],
+    [t("calls.phone"), phone && (person.do_not_call ? phone : html`${phoneLink(phone)}${textMessageLink(person)}`)],
     [t("calls.email"), email && (person.email_bounced ? email : mailLink(email))],
     ...columns.map(({ label, cell }) => /** @type {[string, unknown]} */ ([label, cell(person)])),
   ]);

@@ -80,8 +80,9 @@ function readDetails(values) {
 /**
  * @param {Unit} unit
  * @param {string} [kind] The kind of the course that is chosen at first.
+ * @param {string} [day]
  */
-export function planSession(unit, kind = "member_education") {
+export function planSession(unit, kind = "member_education", day = undefined) {
   const choices = loadOnce(async () => {
     const [all, places] = await Promise.all([
       getAll("/training/courses", { query: { unit: unit.code } }),
@@ -104,7 +105,7 @@ export function planSession(unit, kind = "member_education") {
       const titles = courses.map((each) => ({ value: each.id ?? "", label: each.title }));
       const modes = MODES.map((value) => ({ value, label: t(`courses.mode.${value}`) }));
       return html`${fields.select("course_id", t("invite.which.course"), titles, { value: courses.find((each) => each.kind === kind)?.id })}
-        ${timeFields(fields, {})}${fields.select("mode", t("courses.mode"), modes, { onChange })}
+        ${timeFields(fields, day ? { starts_on: day } : {})}${fields.select("mode", t("courses.mode"), modes, { onChange })}
         ${venueFields(fields, mode, places, { place: unit.code })}`;
     },
     save: async (values) => {

@@ -117,8 +117,9 @@ async function createOutlines(unit, { code, name, borders }) {
 /**
  * @param {string} unit
  * @param {District} district
+ * @param {unknown} areaList Links to the district's areas, if the caller has them.
  */
-export async function openDistrict(unit, district) {
+export async function openDistrict(unit, district, areaList = nothing) {
   const { name, borders, eligible, areas } = district;
   const figures = facts([
     [t("districts.eligible"), eligible && formatNumber(eligible)],
@@ -128,7 +129,9 @@ export async function openDistrict(unit, district) {
   ]);
   const choice = await openDialog(
     name,
-    (close) => html`${figures}${borders.length ? outline(borders, t("doors.border")) : nothing}
+    (close) => html`${figures}
+      ${district.potential ? html`<p class="soft">${t("districts.potential_about", { party })}</p>` : nothing}
+      ${borders.length ? outline(borders, t("doors.border")) : nothing}${areaList}
       <p>${areas ? t("districts.has_areas", { count: areas }) : t("districts.next")}</p>
       <div class="buttons">
         ${button(t("addresses.title"), () => close("addresses"), { variant: "primary" })}

@@ -1,21 +1,19 @@
-/** The election districts on a map, shaded by one of their figures. It needs no server with maps. */
+/** The election districts on a map, shaded by one of their figures. */
 
 /** @import { Measure } from "./forms.js" */
 /** @import { District } from "./page.js" */
-import { project } from "../../../canvass/outline.js";
 import { redraw } from "../../../parts/drawing.js";
 import { html, nothing, svg } from "../../../parts/html.js";
-import { button } from "../../../parts/layout.js";
 import { t } from "../../../texts/app/index.js";
+import { BorderMap } from "../border_map.js";
 import { formatMeasure, MEASURES, measureLabel } from "./forms.js";
 
 const [LIGHTEST, DARKEST] = [0.08, 0.85];
-const MAX_ZOOM = 16;
 
 export class DistrictMap {
   /** @type {Measure} */
   #measure = "potential";
-  #zoom = 1;
+  #map = new BorderMap();
 
   /** @param {(district: District) => unknown} onChoose */
   constructor(onChoose) {
@@ -29,27 +27,21 @@ export class DistrictMap {
   view(districts, suggested) {
     const values = districts.flatMap((district) => district[this.#measure] ?? []);
     const [low, high] = [Math.min(...values), Math.max(...values)];
-    const { width, height, pathOf } = project(districts.flatMap(({ borders }) => borders));
-    /** @param {District} district */
-    const shape = (district) => {
+    /** @type {(district: District, path: string) => unknown} */
+    const shape = (district, path) => {
       const value = district[this.#measure];
       const shade =
         typeof value === "number" ? LIGHTEST + ((DARKEST - LIGHTEST) * (value - low)) / (high - low || 1) : 0;
-      return svg`<path d=${pathOf(district.borders)} fill-opacity=${shade} ?data-suggested=${suggested.includes(district)}
+      return svg`<path d=${path} fill-opacity=${shade} ?data-suggested=${suggested.includes(district)}
         @click=${() => this.onChoose(district)}><title>${describe(district)}</title></path>`;
     };
-    const size = `${this.#zoom * 100}%`;
-    const look = { isIconOnly: true, isRepeatable: true };
     // The suggested come last, so that no neighbour covers their outline.
     const ordered = [...districts.filter((district) => !suggested.includes(district)), ...suggested];
     return html`<div class="toolbar">
         ${values.length ? this.#measureMenu() : nothing}
-        ${button(t("doors.zoom_in"), () => this.#zoomBy(2), { ...look, icon: "plus" })}
-        ${button(t("doors.zoom_out"), () => this.#zoomBy(0.5), { ...look, icon: "minus" })}
+        ${this.#map.buttons()}
       </div>
-      <div class="district-map" role="img" tabindex="0" aria-label=${t("doors.map")}>
-        <svg viewBox="0 0 ${width} ${height}" width=${size} height=${size}>${ordered.map(shape)}</svg>
-      </div>
+      ${this.#map.view(ordered, shape)}
       ${values.length ? this.#legend(low, high) : nothing}`;
   }
 
@@ -67,17 +59,6 @@ export class DistrictMap {
   #legend = (low, high) => html`<div class="toolbar">
     <span class="shading">${formatMeasure(this.#measure, low)}<i></i>${formatMeasure(this.#measure, high)}</span>
     <span class="suggested-key"><i></i>${t("districts.suggested")}</span></div>`;
-
-  /** The map grows within a frame that scrolls, and keeps its centre. @param {number} factor */
-  #zoomBy(factor) {
-    const frame = document.querySelector(".district-map");
-    if (!frame || this.#zoom * factor < 1 || this.#zoom * factor > MAX_ZOOM) return;
-    const { scrollLeft, scrollTop, clientWidth, clientHeight } = frame;
-    this.#zoom *= factor;
-    redraw();
-    const margin = (factor - 1) / 2;
-    frame.scrollTo(scrollLeft * factor + clientWidth * margin, scrollTop * factor + clientHeight * margin);
-  }
 }
 
 /** @param {District} district */

@@ -61,14 +61,14 @@ export default function districtsPage({ unit }) {
 function suggestion(unit, districts) {
   const entries = districts.map((district, index) => ({
     title: district.name,
-    about: t("districts.suggestion", { count: district.potential ?? 0, party: elections.party[0] }),
+    about: t("districts.suggestion", { count: district.potential ?? 0 }),
     end: button(t("districts.choose"), () => openDistrict(unit.code, district), {
       variant: index ? "secondary" : "primary",
       about: district.name,
     }),
   }));
   return html`${entries.length ? rows(entries) : html`<p>${t("districts.all_begun")}</p>`}
-    <p class="soft">${t("districts.assumes", { party: elections.party[0] })}</p>`;
+    <p class="soft">${t("districts.potential_about", { party: elections.party[0] })} ${t("districts.without_areas")}</p>`;
 }
 
 /**

@@ -1,0 +1,189 @@
+/** One month of a unit's meetings, courses and canvasses: a table of weeks, or a list on a narrow screen. */
+
+/** @import { Context } from "../../types.js" */
+/** @import { Entry } from "./month_entries.js" */
+import { addressWith } from "../../parts/address.js";
+import { coverTile } from "../../parts/cover.js";
+import { openDialog } from "../../parts/dialog.js";
+import { loadStyles, redraw } from "../../parts/drawing.js";
+import { html, nothing } from "../../parts/html.js";
+import { icon } from "../../parts/icon.js";
+import { button, card, dateBadge, empty, rows } from "../../parts/layout.js";
+import { part } from "../../parts/loading.js";
+import { planActivity } from "../../subjects/activities/activity_form.js";
+import { kindWith } from "../../subjects/activities/details.js";
+import { planSession } from "../../subjects/courses/session_form.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, capitalise, formatDate, formatLongDay, formatNumber, today } from "../../texts/formats.js";
+import { entriesOf, ICONS, loadEntries } from "./month_entries.js";
+
+await loadStyles(new URL("month.css", import.meta.url));
+
+const KINDS = /** @type {const} */ (["meeting", "course", "canvass"]);
+const MAX_IN_DAY = 3;
+const MAX_NEXT = 3;
+const NEXT_DAYS = 60;
+/** @type {Record<string, number | undefined>} */
+const ARROW_DAYS = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
+
+/** Matches while seven columns fit. */
+export const wideScreen = matchMedia("(min-width: 64rem)");
+wideScreen.addEventListener("change", redraw);
+
+/** Returns the weeks that cover a month such as `2027-03`, each with its days from Monday. @param {string} month */
+function weeksOf(month) {
+  const first = `${month}-01`;
+  const weeks = [];
+  let monday = addDays(first, -((new Date(first).getUTCDay() + 6) % 7));
+  while (monday.slice(0, 7) <= month) {
+    weeks.push(Array.from({ length: 7 }, (_, index) => addDays(monday, index)));
+    monday = addDays(monday, 7);
+  }
+  return weeks;
+}
+
+/**
+ * Starts to load the month that the address names, or else this month. Returns the function that draws it.
+ * @param {Context} context
+ */
+export function monthView(context) {
+  const { unit, query } = context;
+  const month = /^20\d\d-(0[1-9]|1[0-2])$/.exec(query.get("month") ?? "")?.[0] ?? today().slice(0, 7);
+  const weeks = weeksOf(month);
+  // A month with every branch's activities would hide those of the district or the party.
+  const isAbove = unit.kind === "party" || unit.kind === "district";
+  const own = isAbove && !query.has("below");
+  const sources = loadEntries(context, { first: weeks[0][0], last: weeks[weeks.length - 1][6], own });
+  const next = loadEntries(context, { first: today(), last: addDays(today(), NEXT_DAYS), own: isAbove });
+  const below = html`<a href=${addressWith({ month, below: own ? 1 : null })}>${t(own ? "activities.show_below" : "activities.show_own")}</a>`;
+  const title = capitalise(formatDate(`${month}-01`, { month: "long", year: "numeric" }));
+
+  return () => {
+    const entries = entriesOf(sources);
+    const ofMonth = entries.filter(({ days }) => days.some((day) => day.startsWith(month)));
+    const days = () => (wideScreen.matches ? weekTable(context, { title, month, weeks }, entries) : list(ofMonth));
+    const content = html`<div class="toolbar month-heading">
+        <h2>${title}</h2>${monthLinks(month)}<span class="buttons">${legend(ofMonth)}${isAbove ? below : nothing}</span>
+      </div>
+      ${sources.map((source) => part(source, () => nothing))}
+      ${sources.some(({ value }) => value) ? days() : nothing}`;
+    return html`${wideScreen.matches ? nextCards(entriesOf(next)) : nothing}${card({}, content)}`;
+  };
+}
+
+/** @param {string} month */
+function monthLinks(month) {
+  const addressAt = (/** @type {string} */ day) => addressWith({ month: day.slice(0, 7) });
+  return html`
+    ${button(t("month.previous"), addressAt(addDays(`${month}-01`, -1)), { icon: "chevron-left", isIconOnly: true })}
+    ${button(t("month.next"), addressAt(addDays(`${month}-01`, 31)), { icon: "chevron-right", isIconOnly: true })}
+    ${today().startsWith(month) ? nothing : button(t("month.today"), addressAt(today()), { variant: "tertiary" })}`;
+}
+
+/** @param {Entry[]} entries */
+const legend = (entries) =>
+  KINDS.map((kind) => {
+    const count = entries.filter((entry) => entry.kind === kind).length;
+    return count
+      ? html`<span class="month-key" data-kind=${kind}>${icon(ICONS[kind])}${t(`month.kinds.${kind}`)} <b>${formatNumber(count)}</b></span>`
+      : nothing;
+  });
+
+/** @param {Entry} entry */
+const titleLink = ({ address, title }) => html`<a href=${address}>${title}</a>`;
+
+/** The next things that happen, whichever month is shown. A series gets one card. @param {Entry[]} entries */
+function nextCards(entries) {
+  const coming = entries.filter(({ isOver }) => !isOver);
+  const firsts = coming.filter((entry) => coming.find(({ series }) => series === entry.series) === entry);
+  const cards = firsts.slice(0, MAX_NEXT).map((entry) => {
+    const day = capitalise(formatDate(entry.days[0], { weekday: "short", day: "numeric", month: "short" }));
+    return html`<li class="card">${coverTile(entry.series, ICONS[entry.kind], "large")}
+      <div><b>${titleLink(entry)}</b><span class="detail">${day} ${entry.time}</span>${entry.note}</div></li>`;
+  });
+  return cards.length
+    ? html`<ul class="month-next" aria-label=${t("activities.stage.upcoming")}>${cards}</ul>`
+    : nothing;
+}
+
+/** @param {Entry[]} entries */
+function list(entries) {
+  const listed = entries.map((entry) => {
+    const when = `${capitalise(formatDate(entry.days[0], { weekday: "long" }))} ${entry.time}`.trim();
+    const about = [t(`month.kind.${entry.kind}`), when, entry.note].filter(Boolean).join(" · ");
+    return { lead: dateBadge(entry.days[0]), title: titleLink(entry), about };
+  });
+  return listed.length ? rows(listed) : empty(t("month.empty"));
+}
+
+/**
+ * @param {Context} context
+ * @param {{title: string, month: string, weeks: string[][]}} shown
+ * @param {Entry[]} entries
+ */
+function weekTable(context, { title, month, weeks }, entries) {
+  const cell = (/** @type {string} */ day) => {
+    const ofDay = entries.filter(({ days }) => days.includes(day));
+    return html`<td ?data-outside=${!day.startsWith(month)}>${dayButton(context, day)}${dayEntries(day, ofDay)}</td>`;
+  };
+  return html`<div class="month"><table aria-label=${title}>
+      <thead><tr>${weeks[0].map((day) => html`<th scope="col">${capitalise(formatDate(day, { weekday: "short" }))}</th>`)}</tr></thead>
+      <tbody>${weeks.map((week) => html`<tr>${week.map(cell)}</tr>`)}</tbody>
+    </table></div>
+    <p class="soft">${t("month.hint")}</p>`;
+}
+
+/**
+ * @param {Context} context
+ * @param {string} day
+ */
+function dayButton(context, day) {
+  const moveFocus = (/** @type {KeyboardEvent} */ event) => {
+    const days = ARROW_DAYS[event.key];
+    // With Alt or Command, an arrow key goes back or forward in the browser.
+    if (!days || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    document.getElementById(`day-${addDays(day, days)}`)?.focus();
+  };
+  return html`<button type="button" id="day-${day}" aria-current=${day === today() ? "date" : nothing}
+    aria-label=${t("month.plan_on", { day: formatLongDay(day) })} @click=${() => planOn(context, day)}
+    @keydown=${moveFocus}>${Number(day.slice(8))}${icon("plus")}</button>`;
+}
+
+/**
+ * @param {string} day
+ * @param {Entry[]} entries
+ */
+function dayEntries(day, entries) {
+  const shown = entries.length > MAX_IN_DAY ? entries.slice(0, MAX_IN_DAY - 1) : entries;
+  const links = shown.map(
+    (entry) => html`<a href=${entry.address} data-kind=${entry.kind} ?data-over=${entry.isOver}>
+      <span class="when">${icon(ICONS[entry.kind])}<span class="ds-sr-only">${t(`month.kind.${entry.kind}`)}</span>
+        ${day === entry.days[0] ? entry.time : t("month.continues")}</span>
+      <b title=${entry.title}>${entry.title}</b> ${entry.note}</a>`,
+  );
+  const [count, about] = [entries.length - shown.length, capitalise(formatLongDay(day))];
+  const showAll = () => openDialog(about, () => list(entries));
+  return html`${links}${count ? button(t("month.more", { count }), showAll, { variant: "tertiary", about }) : nothing}`;
+}
+
+/**
+ * Asks what to plan, among what the role may plan, and opens its form with the day filled in.
+ * @param {Context} context
+ * @param {string} day
+ */
+async function planOn({ session, unit }, day) {
+  const kind = kindWith("at_doors");
+  const forms = {
+    meeting: () => planActivity(unit, { day }),
+    course: session.scopes.includes("training:write") ? () => planSession(unit, undefined, day) : null,
+    canvass: kind ? () => planActivity(unit, { day, kind }) : null,
+  };
+  /** @type {Entry["kind"] | undefined} */
+  const chosen = await openDialog(t("month.plan_on", { day: formatLongDay(day) }), (close) => {
+    const choice = (/** @type {Entry["kind"]} */ each) =>
+      forms[each] ? button(t(`month.kind.${each}`), () => close(each), { icon: ICONS[each] }) : nothing;
+    return html`<div class="buttons">${KINDS.map(choice)}</div>`;
+  });
+  if (chosen) await forms[chosen]?.();
+}

@@ -1,0 +1,115 @@
+/** Activities and course sessions, in the one form that the month shows. */
+
+/** @import { Context, IconName } from "../../types.js" */
+/** @import { Activity } from "../../subjects/activities/activity_form.js" */
+import { getAll } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { load } from "../../parts/loading.js";
+import { hasRule } from "../../subjects/activities/details.js";
+import { startTimeOf } from "../../subjects/activities/times.js";
+import { t } from "../../texts/app/index.js";
+import { addDays, dayOf, formatTime, instantOf } from "../../texts/formats.js";
+
+/**
+ * @typedef {object} Entry
+ * @property {"meeting" | "course" | "canvass"} kind
+ * @property {string} title
+ * @property {string} address
+ * @property {string} series The id that all dates of a series share.
+ * @property {string[]} days The days that it covers, in the programme's time zone.
+ * @property {number} start In milliseconds since 1970.
+ * @property {string} time
+ * @property {string} note Such as how many are coming.
+ * @property {boolean} isOver
+ */
+
+/** @type {Record<Entry["kind"], IconName>} */
+export const ICONS = { meeting: "messages-square", course: "graduation-cap", canvass: "door-open" };
+
+const DAY_MS = 86_400_000;
+/** The services filter by the first day, so reading starts this much earlier to find what is still going on. */
+const LONGEST_DAYS = 14;
+
+/**
+ * Returns the days that a period covers. An evening that lasts past midnight covers only its first day.
+ * @param {string} first
+ * @param {number} start
+ * @param {number} end
+ */
+function daysOf(first, start, end) {
+  const later = end - start < DAY_MS ? 0 : (Date.parse(dayOf(end - 1)) - Date.parse(dayOf(start))) / DAY_MS;
+  return Array.from({ length: later + 1 }, (_, index) => addDays(first, index));
+}
+
+/** @type {(activity: Activity, isOver: boolean) => string} */
+function activityNote(activity, isOver) {
+  if (activity.status === "held") return t("month.came", { count: activity.members + activity.guests });
+  if (isOver) return t("activities.stage.unreported");
+  const count = activity.signed_up_members + activity.signed_up_prospects;
+  return count ? t("month.coming", { count }) : "";
+}
+
+/** @type {(activity: Activity, unit: string) => Entry} */
+function fromActivity(activity, unit) {
+  const [start, end] = [Date.parse(activity.starts_at), Date.parse(activity.ends_at)];
+  const isOver = activity.status === "held" || end <= Date.now();
+  return {
+    kind: hasRule(activity.kind, "at_doors") ? "canvass" : "meeting",
+    title: activity.title,
+    address: addressOf(`/activities/${activity.id}`),
+    series: activity.series_id ?? activity.id,
+    days: daysOf(activity.held_on, start, end),
+    start,
+    time: startTimeOf(activity),
+    note: [activity.unit !== unit && activity.unit_name, activityNote(activity, isOver)].filter(Boolean).join(" · "),
+    isOver,
+  };
+}
+
+/** @type {(session: Training["SessionResponse"], isOver: boolean) => string} */
+function sessionNote({ capacity, enrolled, completed }, isOver) {
+  if (isOver) return enrolled && !completed ? t("courses.to_record") : t("month.came", { count: completed });
+  if (!capacity) return enrolled ? t("month.coming", { count: enrolled }) : "";
+  return capacity > enrolled ? t("courses.free_seats", { count: capacity - enrolled }) : t("courses.full");
+}
+
+/** @type {(session: Training["SessionResponse"]) => Entry} */
+function fromSession(session) {
+  const { id, title, starts_on, starts_at, ends_at } = session;
+  const start = Date.parse(starts_at ?? instantOf(starts_on));
+  const end = Date.parse(ends_at ?? instantOf(addDays(starts_on, 1)));
+  const isOver = end <= Date.now();
+  return {
+    kind: "course",
+    title,
+    address: addressOf(`/courses/sessions/${id}`),
+    series: id ?? "",
+    days: daysOf(starts_on, start, end),
+    start,
+    time: starts_at ? formatTime(starts_at) : "",
+    note: sessionNote(session, isOver),
+    isOver,
+  };
+}
+
+/**
+ * Starts to load what is not cancelled between two days. Returns one resource for each service that the role may read.
+ * @param {Context} context
+ * @param {{first: string, last: string, own: boolean}} filter `own` leaves out the units below.
+ */
+export function loadEntries({ session, unit }, { first, last, own }) {
+  const query = { unit: unit.code, from: addDays(first, -LONGEST_DAYS), to: last };
+  const readActivities = async () =>
+    (await getAll("/campaign/activities", { query: { ...query, own } }))
+      .filter(({ status }) => status !== "cancelled")
+      .map((activity) => fromActivity(activity, unit.code));
+  // A self-paced course has one session with the course's own id, and belongs to no day.
+  const readSessions = async () =>
+    (await getAll("/training/sessions", { query }))
+      .filter((each) => each.status !== "cancelled" && each.id !== each.course_id && (!own || each.unit === unit.code))
+      .map(fromSession);
+  return [load(readActivities), ...(session.scopes.includes("training:write") ? [load(readSessions)] : [])];
+}
+
+/** Returns the entries that have arrived, earliest first. @param {ReturnType<typeof loadEntries>} sources */
+export const entriesOf = (sources) => sources.flatMap(({ value }) => value ?? []).sort((a, b) => a.start - b.start);

@@ -73,6 +73,7 @@ forms.interest = async (form) => {
     series: isTicked(form, "series"),
     conversation_id: conversation.read(),
     wants_mail: wantsMail,
+    language: /** @type {Mail["TemplateResponse"]["language"]} */ (document.documentElement.lang),
     via: via.read(),
     notice_version: page.noticeVersion,
     proof: confirmed.read()?.proof ?? null,

@@ -75,16 +75,18 @@ function sessionNote({ capacity, enrolled, completed }, isOver) {
 
 /** @type {(session: Training["SessionResponse"]) => Entry} */
 function fromSession(session) {
-  const { id, title, starts_on, starts_at, ends_at } = session;
-  const start = Date.parse(starts_at ?? instantOf(starts_on));
-  const end = Date.parse(ends_at ?? instantOf(addDays(starts_on, 1)));
+  const { id, title, starts_at, ends_at } = session;
+  // Only a request may leave out the day.
+  const day = /** @type {string} */ (session.starts_on);
+  const start = Date.parse(starts_at ?? instantOf(day));
+  const end = Date.parse(ends_at ?? instantOf(addDays(day, 1)));
   const isOver = end <= Date.now();
   return {
     kind: "course",
     title,
     address: addressOf(`/courses/sessions/${id}`),
-    series: id ?? "",
-    days: daysOf(starts_on, start, end),
+    series: id,
+    days: daysOf(day, start, end),
     start,
     time: starts_at ? formatTime(starts_at) : "",
     note: sessionNote(session, isOver),

@@ -3750,6 +3750,7 @@ export default {
   "tasks.grade": "How did the task work?",
   "tasks.held": { one: "{count} role", other: "{count} roles" },
   "tasks.holds": "Already has",
+  "tasks.interests": "Interests",
   "tasks.interests_hint": "Members with the same interests are suggested first.",
   "tasks.interests_invalid": "Choose at most 20 interests.",
   "tasks.list.candidates": "Candidates",

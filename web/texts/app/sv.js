@@ -3730,6 +3730,7 @@ export default {
   "tasks.grade": "Hur fungerade sysslan?",
   "tasks.held": { one: "{count} uppdrag eller syssla", other: "{count} uppdrag och sysslor" },
   "tasks.holds": "Har redan",
+  "tasks.interests": "Intressen",
   "tasks.interests_hint": "Medlemmar med samma intressen föreslås först.",
   "tasks.interests_invalid": "Välj högst 20 intressen.",
   "tasks.list.candidates": "Kandidater",

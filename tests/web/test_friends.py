@@ -62,7 +62,7 @@ def test_friend_comes_joins_later_and_is_credited(
     ok(maja.use_code())
     share_cookies(page, maja)
     embedded.settle()
-    page.goto("/me")
+    page.goto("/me/calendar")
     click(page, "Språkkafé")
     from_dialog = share(page, "Fråga en vän: Språkkafé")
     page.keyboard.press("Escape")

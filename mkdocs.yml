@@ -12,58 +12,77 @@ theme:
   palette:
     - {media: "(prefers-color-scheme: light)", scheme: default, primary: red}
     - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: red}
+# The first level is the reader, and the second is the reader's need. docs/index.md has the same order.
 nav:
-  - Samtal: index.md
+  - Start: index.md
   - glossary.md
-  - browsers.md
-  - Members:
-      - members.md
-      - sv/medlemmar.md
   - Officers:
-      - officers.md
-      - sv/funktionarer.md
-      - year.md
-      - sv/aret.md
-      - first-day.md
-      - rules.md
-      - goals.md
-      - screens.md
-  - make-it-yours.md
-  - data-protection.md
+      - Tutorial:
+          - first-day.md
+      - How-to guides:
+          - officers.md
+          - year.md
+      - På svenska:
+          - sv/funktionarer.md
+          - sv/aret.md
+      - Reference:
+          - rules.md
+          - goals.md
+          - screens.md
+      - Explanation:
+          - data-protection.md
+  - Members:
+      - How-to guides:
+          - members.md
+      - På svenska:
+          - sv/medlemmar.md
+      - Reference:
+          - browsers.md
   - Operators:
       - operating/index.md
-      - operating/install.md
-      - operating/configure.md
-      - operating/mail.md
-      - operating/import.md
-      - operating/upgrade.md
-      - operating/monitor.md
-      - operating/runbook.md
-      - operating/back-up.md
-      - security.md
-  - Callers:
-      - tutorial.md
-      - calling.md
-      - exports.md
-  - Subscribers:
-      - subscribing.md
-      - events.md
+      - Tutorials:
+          - operating/install.md
+          - make-it-yours.md
+      - How-to guides:
+          - operating/mail.md
+          - operating/import.md
+          - operating/monitor.md
+          - operating/back-up.md
+          - operating/upgrade.md
+          - operating/runbook.md
+      - Reference:
+          - operating/configure.md
+      - Explanation:
+          - security.md
+  - Integrators:
+      - Tutorial:
+          - tutorial.md
+      - How-to guides:
+          - calling.md
+          - subscribing.md
+          - exports.md
+      - Reference:
+          - events.md
   - Contributors:
-      - architecture.md
-      - contributing/layout.md
-      - contributing/tests.md
-      - contributing/add-a-route.md
-      - contributing/add-an-event.md
-      - contributing/add-a-counter-and-a-goal.md
-      - contributing/add-a-screen.md
-      - contributing/add-a-message.md
-      - contributing/add-a-request-field.md
-      - contributing/add-a-member-field.md
-      - contributing/add-a-service.md
-      - contributing/nameko.md
-      - contributing/make-a-release.md
-      - performance.md
-      - style.md
+      - Tutorial:
+          - contributing/add-a-route.md
+      - How-to guides:
+          - contributing/tests.md
+          - contributing/add-an-event.md
+          - contributing/add-a-counter-and-a-goal.md
+          - contributing/add-a-screen.md
+          - contributing/add-a-message.md
+          - contributing/add-a-request-field.md
+          - contributing/add-a-member-field.md
+          - contributing/add-a-service.md
+          - contributing/nameko.md
+          - contributing/make-a-release.md
+      - Reference:
+          - contributing/layout.md
+          - style.md
+      - Explanation:
+          - architecture.md
+          - performance.md
 validation:
   nav: {omitted_files: ignore}
   links: {anchors: warn}

@@ -276,6 +276,23 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
+  campaign.board_answer_published.v1:
+    address: board_answer_published
+    title: campaign.board_answer_published.v1
+    description: Exchange `campaign.events`, routing key `board_answer_published`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.board_answer_published.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
   campaign.conference_attended.v1:
     address: conference_attended
     title: campaign.conference_attended.v1
@@ -395,13 +412,13 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  campaign.policy_input_answered.v1:
-    address: policy_input_answered
-    title: campaign.policy_input_answered.v1
-    description: Exchange `campaign.events`, routing key `policy_input_answered`.
+  campaign.proposal_answered.v1:
+    address: proposal_answered
+    title: campaign.proposal_answered.v1
+    description: Exchange `campaign.events`, routing key `proposal_answered`.
     messages:
       event:
-        $ref: '#/components/messages/campaign.policy_input_answered.v1'
+        $ref: '#/components/messages/campaign.proposal_answered.v1'
     bindings:
       amqp:
         is: routingKey
@@ -412,13 +429,30 @@ channels:
           autoDelete: false
           vhost: /
         bindingVersion: 0.3.0
-  campaign.policy_input_received.v1:
-    address: policy_input_received
-    title: campaign.policy_input_received.v1
-    description: Exchange `campaign.events`, routing key `policy_input_received`.
+  campaign.proposal_authors_alerted.v1:
+    address: proposal_authors_alerted
+    title: campaign.proposal_authors_alerted.v1
+    description: Exchange `campaign.events`, routing key `proposal_authors_alerted`.
     messages:
       event:
-        $ref: '#/components/messages/campaign.policy_input_received.v1'
+        $ref: '#/components/messages/campaign.proposal_authors_alerted.v1'
+    bindings:
+      amqp:
+        is: routingKey
+        exchange:
+          name: campaign.events
+          type: topic
+          durable: true
+          autoDelete: false
+          vhost: /
+        bindingVersion: 0.3.0
+  campaign.proposal_received.v1:
+    address: proposal_received
+    title: campaign.proposal_received.v1
+    description: Exchange `campaign.events`, routing key `proposal_received`.
+    messages:
+      event:
+        $ref: '#/components/messages/campaign.proposal_received.v1'
     bindings:
       amqp:
         is: routingKey
@@ -1900,6 +1934,19 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
+  campaign.publishes.campaign.board_answer_published.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.board_answer_published.v1'
+    messages:
+    - $ref: '#/channels/campaign.board_answer_published.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
   campaign.publishes.campaign.conference_attended.v1:
     action: send
     channel:
@@ -1991,12 +2038,12 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  campaign.publishes.campaign.policy_input_answered.v1:
+  campaign.publishes.campaign.proposal_answered.v1:
     action: send
     channel:
-      $ref: '#/channels/campaign.policy_input_answered.v1'
+      $ref: '#/channels/campaign.proposal_answered.v1'
     messages:
-    - $ref: '#/channels/campaign.policy_input_answered.v1/messages/event'
+    - $ref: '#/channels/campaign.proposal_answered.v1/messages/event'
     tags:
     - name: campaign
     bindings:
@@ -2004,12 +2051,25 @@ operations:
         deliveryMode: 2
         mandatory: true
         bindingVersion: 0.3.0
-  campaign.publishes.campaign.policy_input_received.v1:
+  campaign.publishes.campaign.proposal_authors_alerted.v1:
     action: send
     channel:
-      $ref: '#/channels/campaign.policy_input_received.v1'
+      $ref: '#/channels/campaign.proposal_authors_alerted.v1'
     messages:
-    - $ref: '#/channels/campaign.policy_input_received.v1/messages/event'
+    - $ref: '#/channels/campaign.proposal_authors_alerted.v1/messages/event'
+    tags:
+    - name: campaign
+    bindings:
+      amqp:
+        deliveryMode: 2
+        mandatory: true
+        bindingVersion: 0.3.0
+  campaign.publishes.campaign.proposal_received.v1:
+    action: send
+    channel:
+      $ref: '#/channels/campaign.proposal_received.v1'
+    messages:
+    - $ref: '#/channels/campaign.proposal_received.v1/messages/event'
     tags:
     - name: campaign
     bindings:
@@ -3199,6 +3259,24 @@ operations:
     tags:
     - name: membership
     description: Reads `member_id`, `held_on`.
+  mail.send_board_answers.campaign.board_answer_published.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.board_answer_published.v1'
+    messages:
+    - $ref: '#/channels/campaign.board_answer_published.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `consultation_id`, `unit`, `units`, `opened_at`.
+  metrics.count.campaign.board_answer_published.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.board_answer_published.v1'
+    messages:
+    - $ref: '#/channels/campaign.board_answer_published.v1/messages/event'
+    tags:
+    - name: metrics
+    description: Reads `unit`, `answered_on`, `on_time`.
   membership.count_attendance.campaign.conference_attended.v1:
     action: receive
     channel:
@@ -3262,24 +3340,33 @@ operations:
     tags:
     - name: mail
     description: Reads `activity_id`, `activity_ids`, `member_id`.
-  metrics.count_others.campaign.policy_input_answered.v1:
+  metrics.count_others.campaign.proposal_answered.v1:
     action: receive
     channel:
-      $ref: '#/channels/campaign.policy_input_answered.v1'
+      $ref: '#/channels/campaign.proposal_answered.v1'
     messages:
-    - $ref: '#/channels/campaign.policy_input_answered.v1/messages/event'
+    - $ref: '#/channels/campaign.proposal_answered.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `from`, `answered_on`.
-  metrics.count_others.campaign.policy_input_received.v1:
+    description: Reads `unit`, `source`, `answered_on`.
+  mail.notify_authors.campaign.proposal_authors_alerted.v1:
     action: receive
     channel:
-      $ref: '#/channels/campaign.policy_input_received.v1'
+      $ref: '#/channels/campaign.proposal_authors_alerted.v1'
     messages:
-    - $ref: '#/channels/campaign.policy_input_received.v1/messages/event'
+    - $ref: '#/channels/campaign.proposal_authors_alerted.v1/messages/event'
+    tags:
+    - name: mail
+    description: Reads `proposal_ids`.
+  metrics.count_others.campaign.proposal_received.v1:
+    action: receive
+    channel:
+      $ref: '#/channels/campaign.proposal_received.v1'
+    messages:
+    - $ref: '#/channels/campaign.proposal_received.v1/messages/event'
     tags:
     - name: metrics
-    description: Reads `unit`, `from`.
+    description: Reads `unit`, `source`.
   mail.confirm_signups.campaign.seat_assigned.v1:
     action: receive
     channel:
@@ -5004,6 +5091,48 @@ components:
             held_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.board_answer_published.v1:
+      name: campaign.board_answer_published.v1
+      title: board_answer_published
+      summary: The unit's board has answered a consultation's result. The event does not include the text.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.board_answer_published.v1
+            dataschema:
+              const: urn:samtal:campaign.board_answer_published.v1
+            data:
+              $ref: '#/components/schemas/campaign.board_answer_published.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.board_answer_published.v1
+          subject: consultation/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.board_answer_published.v1
+          correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
+          traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
+          data:
+            consultation_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            unit: '1280'
+            units:
+            - '1280'
+            - SE
+            opened_at: '2026-05-01T16:20:31.482913Z'
+            answered_on: '2026-05-01'
+            on_time: false
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.conference_attended.v1:
       name: campaign.conference_attended.v1
       title: conference_attended
@@ -5275,10 +5404,10 @@ components:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    campaign.policy_input_answered.v1:
-      name: campaign.policy_input_answered.v1
-      title: policy_input_answered
-      summary: A policy proposal or opinion was answered. The submitting unit can read the answer.
+    campaign.proposal_answered.v1:
+      name: campaign.proposal_answered.v1
+      title: proposal_answered
+      summary: A proposal from `unit` was answered or declined, or a consultation with it has opened.
       contentType: application/json
       payload:
         allOf:
@@ -5288,36 +5417,35 @@ components:
             source:
               const: /campaign
             type:
-              const: campaign.policy_input_answered.v1
+              const: campaign.proposal_answered.v1
             dataschema:
-              const: urn:samtal:campaign.policy_input_answered.v1
+              const: urn:samtal:campaign.proposal_answered.v1
             data:
-              $ref: '#/components/schemas/campaign.policy_input_answered.v1'
+              $ref: '#/components/schemas/campaign.proposal_answered.v1'
       examples:
       - payload:
           specversion: '1.0'
           id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           source: /campaign
-          type: campaign.policy_input_answered.v1
-          subject: policy_input/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          type: campaign.proposal_answered.v1
+          subject: proposal/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
-          dataschema: urn:samtal:campaign.policy_input_answered.v1
+          dataschema: urn:samtal:campaign.proposal_answered.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
-            input_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            proposal_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
-            topic: skola
-            from: conversation
+            source: member
             answered_on: '2026-05-01'
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
-    campaign.policy_input_received.v1:
-      name: campaign.policy_input_received.v1
-      title: policy_input_received
-      summary: A unit submitted a proposal or an opinion. The event does not include the text.
+    campaign.proposal_authors_alerted.v1:
+      name: campaign.proposal_authors_alerted.v1
+      title: proposal_authors_alerted
+      summary: Members' proposals got an outcome, or were passed to `unit`, so their authors are mailed.
       contentType: application/json
       payload:
         allOf:
@@ -5327,29 +5455,62 @@ components:
             source:
               const: /campaign
             type:
-              const: campaign.policy_input_received.v1
+              const: campaign.proposal_authors_alerted.v1
             dataschema:
-              const: urn:samtal:campaign.policy_input_received.v1
+              const: urn:samtal:campaign.proposal_authors_alerted.v1
             data:
-              $ref: '#/components/schemas/campaign.policy_input_received.v1'
+              $ref: '#/components/schemas/campaign.proposal_authors_alerted.v1'
       examples:
       - payload:
           specversion: '1.0'
           id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           source: /campaign
-          type: campaign.policy_input_received.v1
-          subject: policy_input/019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+          type: campaign.proposal_authors_alerted.v1
+          subject: unit/1280
           time: '2026-05-01T16:20:31.482913Z'
           datacontenttype: application/json
-          dataschema: urn:samtal:campaign.policy_input_received.v1
+          dataschema: urn:samtal:campaign.proposal_authors_alerted.v1
           correlationid: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
           causationid: 019ac0de-4000-7aaa-8bbb-0c0d0e0f1011
           traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
           data:
-            input_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
-            topic: skola
-            from: conversation
+            proposal_ids:
+            - 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
+            - ffffffff-ffff-ffff-ffff-ffffffffffff
+          position: 9007199254740991
+          epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
+    campaign.proposal_received.v1:
+      name: campaign.proposal_received.v1
+      title: proposal_received
+      summary: A unit received a proposal. To protect the author, the event does not say which.
+      contentType: application/json
+      payload:
+        allOf:
+        - $ref: '#/components/schemas/envelope'
+        - type: object
+          properties:
+            source:
+              const: /campaign
+            type:
+              const: campaign.proposal_received.v1
+            dataschema:
+              const: urn:samtal:campaign.proposal_received.v1
+            data:
+              $ref: '#/components/schemas/campaign.proposal_received.v1'
+      examples:
+      - payload:
+          specversion: '1.0'
+          id: 019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5
+          source: /campaign
+          type: campaign.proposal_received.v1
+          subject: unit/1280
+          time: '2026-05-01T16:20:31.482913Z'
+          datacontenttype: application/json
+          dataschema: urn:samtal:campaign.proposal_received.v1
+          data:
+            unit: '1280'
+            source: member
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     campaign.seat_assigned.v1:
@@ -5932,7 +6093,7 @@ components:
     membership.application_submitted.v1:
       name: membership.application_submitted.v1
       title: application_submitted
-      summary: Somebody sent the joining form, but has not yet confirmed it. Statistics must ignore it.
+      summary: Somebody who sent the joining form needs a mail. Statistics must ignore it.
       contentType: application/json
       payload:
         allOf:
@@ -8974,6 +9135,57 @@ components:
       - member_id
       - unit
       - held_on
+    campaign.board_answer_published.v1:
+      title: campaign.board_answer_published.v1
+      description: The unit's board has answered a consultation's result. The event does not include the
+        text. Those who were asked are the members of `units` who were confirmed at `opened_at`. `on_time`
+        is true if the answer came within the programme's period.
+      x-subject: consultation/{consultation_id}
+      type: object
+      properties:
+        consultation_id:
+          type: string
+          format: uuid
+        unit:
+          type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+          minLength: 1
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+          examples:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        units:
+          type: array
+          maxItems: 400
+          items:
+            type: string
+            pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
+            minLength: 1
+            maxLength: 64
+            description: 'A unit''s code: letters, digits and hyphens, at most 64.'
+            examples:
+            - '1280'
+            - SE
+            - stockholms-lan
+            - 1280-rosengard
+        opened_at:
+          type: string
+          format: date-time
+        answered_on:
+          type: string
+          format: date
+        on_time:
+          type: boolean
+      required:
+      - consultation_id
+      - unit
+      - units
+      - opened_at
+      - answered_on
+      - on_time
     campaign.conference_attended.v1:
       title: campaign.conference_attended.v1
       description: A branch or a district attended the yearly conference. Published once per unit.
@@ -9006,7 +9218,7 @@ components:
       description: A consultation (a poll of members) has closed. `results` covers the party and each
         district. To keep the ballot secret, units with fewer than 5 answers are left out. If their results
         could be worked out by subtracting the others from the party's, the smallest other unit is left
-        out too.
+        out too. A consultation with statements has an empty `results`.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -9229,13 +9441,13 @@ components:
       required:
       - activity_id
       - member_id
-    campaign.policy_input_answered.v1:
-      title: campaign.policy_input_answered.v1
-      description: A policy proposal or opinion was answered. The submitting unit can read the answer.
-      x-subject: policy_input/{input_id}
+    campaign.proposal_answered.v1:
+      title: campaign.proposal_answered.v1
+      description: A proposal from `unit` was answered or declined, or a consultation with it has opened.
+      x-subject: proposal/{proposal_id}
       type: object
       properties:
-        input_id:
+        proposal_id:
           type: string
           format: uuid
         unit:
@@ -9249,39 +9461,27 @@ components:
           - SE
           - stockholms-lan
           - 1280-rosengard
-        topic:
-          type: string
-          minLength: 1
-          maxLength: 50
-          examples:
-          - skola
-          - trygghet
-        from:
+        source:
           type: string
           enum:
-          - conversation
-          - meeting
-          - consultation
           - member
+          - meeting
+          - doors
           description: This list may grow within the version. Accept values that you do not know.
         answered_on:
           type: string
           format: date
       required:
-      - input_id
+      - proposal_id
       - unit
-      - topic
-      - from
+      - source
       - answered_on
-    campaign.policy_input_received.v1:
-      title: campaign.policy_input_received.v1
-      description: A unit submitted a proposal or an opinion. The event does not include the text.
-      x-subject: policy_input/{input_id}
+    campaign.proposal_authors_alerted.v1:
+      title: campaign.proposal_authors_alerted.v1
+      description: Members' proposals got an outcome, or were passed to `unit`, so their authors are mailed.
+      x-subject: unit/{unit}
       type: object
       properties:
-        input_id:
-          type: string
-          format: uuid
         unit:
           type: string
           pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
@@ -9293,26 +9493,43 @@ components:
           - SE
           - stockholms-lan
           - 1280-rosengard
-        topic:
+        proposal_ids:
+          type: array
+          minItems: 1
+          maxItems: 100
+          items:
+            type: string
+            format: uuid
+      required:
+      - unit
+      - proposal_ids
+    campaign.proposal_received.v1:
+      title: campaign.proposal_received.v1
+      description: A unit received a proposal. To protect the author, the event does not say which.
+      x-subject: unit/{unit}
+      type: object
+      properties:
+        unit:
           type: string
+          pattern: ^[A-Za-z0-9](?:[A-Za-z0-9-]{0,62}[A-Za-z0-9])?$
           minLength: 1
-          maxLength: 50
+          maxLength: 64
+          description: 'A unit''s code: letters, digits and hyphens, at most 64.'
           examples:
-          - skola
-          - trygghet
-        from:
+          - '1280'
+          - SE
+          - stockholms-lan
+          - 1280-rosengard
+        source:
           type: string
           enum:
-          - conversation
-          - meeting
-          - consultation
           - member
+          - meeting
+          - doors
           description: This list may grow within the version. Accept values that you do not know.
       required:
-      - input_id
       - unit
-      - topic
-      - from
+      - source
     campaign.seat_assigned.v1:
       title: campaign.seat_assigned.v1
       description: A member or a prospect on the waiting list got a seat.
@@ -9718,8 +9935,7 @@ components:
       - application_id
     membership.application_submitted.v1:
       title: membership.application_submitted.v1
-      description: Somebody sent the joining form, but has not yet confirmed it. Statistics must ignore
-        it.
+      description: Somebody who sent the joining form needs a mail. Statistics must ignore it.
       x-subject: application/{application_id}
       type: object
       properties:

@@ -76,7 +76,7 @@ def campaign(plan: Plan, reports: list[Fact]) -> Iterator[Fact]:
     campaign_id = plan.id("campaign")
     body = {"id": campaign_id, "unit": ROOT, "name": "Samtalskampanjen", "method": "door_knocking"}
     term = {"starts_on": plan.day(-CAMPAIGN_DAYS), "ends_on": plan.day(CAMPAIGN_DAYS)}
-    steps = [Request("campaign", "/campaigns", body | term)]
+    steps = [Request("campaign", "/campaigns", {**body, **term})]
     steps.append(Request("campaign", f"/campaigns/{campaign_id}", ONLINE_TEXTS, "PATCH"))
     names, so_far = [f"conversations.{arena}" for arena in OUTDOORS], Counter[str]()
     for name, day, path, change in (count for fact in reports for count in fact.counts):

@@ -166,7 +166,8 @@ class Composer:
 def _encode_sender(sender: str, *, is_utf8: bool) -> str:
     """Return the folded value of the From header, which is the same in every e-mail."""
     chosen = UTF8_POLICY if is_utf8 else POLICY
-    return chosen.fold(*chosen.header_store_parse("From", sender)).removeprefix("From:").strip()
+    line: str = chosen.fold(*chosen.header_store_parse("From", sender))
+    return line.removeprefix("From:").strip()
 
 
 def _encode_subject(subject: str) -> str:
@@ -232,7 +233,7 @@ def _set_alternatives(email: EmailMessage, *, plain: str, html: str) -> None:
     """
     email.set_raw("Content-Type", f'multipart/alternative; boundary="{TEXT_BOUNDARY}"')
     for subtype, text in (("plain", plain), ("html", html)):
-        part = MIMEPart(email.policy)
+        part = EmailMessage(email.policy)
         part.set_raw("Content-Type", f'text/{subtype}; charset="utf-8"')
         part.set_raw("Content-Transfer-Encoding", "quoted-printable")
         lines = b"\n".join(text.encode().splitlines()) + b"\n"

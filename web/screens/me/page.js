@@ -27,7 +27,7 @@ const COMING_ROWS = 2;
 
 /** @param {Campaign["OwnQuestionResponse"]} consultation */
 const questionRow = ({ id, question }) => ({
-  lead: coverTile(id, "megaphone"),
+  lead: coverTile(question, "megaphone"),
   title: question,
   end: button(t("answer.title"), `/me/consultations/${id}`, { about: question }),
 });

@@ -104,7 +104,9 @@ def read_result_and_reply(page: Page) -> None:
         row = page.locator("[data-verdict=uniting] li").filter(has_text=text)
         expect(row).to_contain_text(re.compile(r"100\s% håller med"))
     dividing = page.locator("[data-verdict=dividing] li")
-    expect(dividing).to_contain_text([re.compile(rf"(?s){DIVISIVE}.*60\s% håller med.*40\s% emot")])
+    expect(dividing).to_contain_text(
+        [re.compile(rf"{DIVISIVE}.*60\s% håller med.*40\s% emot", re.DOTALL)]
+    )
     check(page)
     page.get_by_role("button", name="Svara senast").click()
     page.get_by_label("Ert svar").fill(REPLY)

@@ -14,7 +14,18 @@ FORMATS = [str(each.format) for each in (JpegImageFile, PngImageFile, WebPImageF
 MAX_PIXELS = 13_000_000
 """A small file can expand to gigabytes. With this limit, a conversion needs about 200 MB."""
 
-TOO_MANY_PIXELS = f"Has more than {MAX_PIXELS // 1_000_000} megapixels. Send a smaller picture."
+MAX_SIDE = 20_000
+"""Each row has a cost of its own, so a narrow picture would need twice as much memory."""
+
+MAX_SCANS = 100
+"""A JPEG normally has at most ten scans. Each visits all pixels, and a file can hold thousands."""
+
+START_OF_SCAN = b"\xff\xda"
+
+TOO_MANY_PIXELS = (
+    f"Has more than {MAX_PIXELS // 1_000_000} megapixels, or a side over {MAX_SIDE:,} pixels. "
+    "Send a smaller picture."
+)
 UNREADABLE = (
     "Not a JPEG, PNG or WebP picture, or damaged. Save it in one of these formats. "
     "SVG is not accepted."
@@ -33,8 +44,10 @@ def convert_image(file: bytes, sizes: Sequence[tuple[int, int]]) -> list[bytes]:
     """
     try:
         with Image.open(BytesIO(file), formats=FORMATS) as image:
-            if image.width * image.height > MAX_PIXELS:
+            if image.width * image.height > MAX_PIXELS or max(image.size) > MAX_SIDE:
                 raise ImageError(TOO_MANY_PIXELS)
+            if isinstance(image, JpegImageFile) and file.count(START_OF_SCAN) > MAX_SCANS:
+                raise ImageError(UNREADABLE)
             ImageOps.exif_transpose(image, in_place=True)
             cropped = ImageOps.fit(image.convert("RGBA"), sizes[0])
     except Image.DecompressionBombError:

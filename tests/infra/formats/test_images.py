@@ -64,7 +64,15 @@ def test_other_files_are_refused_with_a_remedy(file: bytes) -> None:
         convert_image(file, SIZES)
 
 
-@pytest.mark.parametrize("side", [4000, 60_000])
-def test_decompression_bomb_is_refused_before_it_is_decoded(side: int) -> None:
+@pytest.mark.parametrize("size", [(4000, 4000), (60_000, 60_000), (1, 13_000_000)])
+def test_decompression_bomb_is_refused_before_it_is_decoded(size: tuple[int, int]) -> None:
     with pytest.raises(ImageError, match="more than 13 megapixels"):
-        convert_image(png_that_claims(side, side), SIZES)
+        convert_image(png_that_claims(*size), SIZES)
+
+
+def test_jpeg_that_repeats_a_scan_to_waste_time_is_refused() -> None:
+    file = as_file(Image.new("RGB", (40, 30)), "JPEG", progressive=True)
+    assert converted(file).size == SIZES[0]
+    last_scan, end = file[file.rindex(b"\xff\xda") : -2], file[-2:]
+    with pytest.raises(ImageError, match="damaged"):
+        convert_image(file[:-2] + last_scan * 100 + end, SIZES)

@@ -38,6 +38,15 @@ def test_only_messages_with_files_may_be_larger(tmp_path: Path) -> None:
             assert response.status_code == status
 
 
+def test_get_cannot_carry_an_upload(tmp_path: Path) -> None:
+    """Over HTTP/2, such a body of unknown size would not be counted."""
+    with gateway(tmp_path) as (url, _):
+        for path in ("/", "/campaign/a%0Ab", "/mail/mailings", "/membership/interest"):
+            for body, status in ((None, 503), (iter([b"x" * 110_000]), 413)):
+                assert requests.get(url + path, data=body, timeout=60).status_code == status
+        assert requests.get(f"{url}/reading/prometheus", timeout=60).status_code == 404
+
+
 def test_link_tokens_and_anonymous_requests_are_not_logged(tmp_path: Path) -> None:
     with gateway(tmp_path) as (url, log):
         calendar = f"{url}/campaign/units/1280/calendar.ics?token=opensesame"

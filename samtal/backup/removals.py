@@ -4,19 +4,21 @@ They are saved to an encrypted file in the data folder, so that they survive a f
 """
 
 import os
+from contextlib import suppress
 from datetime import date, datetime
 from typing import TypedDict
 from uuid import UUID
 
 import click
 from cryptography.fernet import InvalidToken
-from sqlalchemy import select
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.config import Config
 from infra.database import insert_ignore
 from infra.domain.organisation.units import load_tree
+from infra.domain.pictures import Picture
 from infra.events.feed_table import FeedHead
 from infra.security.encryption import Cipher
 from samtal.backup.archive import move
@@ -50,6 +52,8 @@ from services.membership.register.memberships import DepartureRequest, end_membe
 
 FILE = "removals"
 
+PICTURE_SERVICES = ("membership", "campaign")
+
 
 class Removals(TypedDict):
     """The erasures and revocations that a restore must repeat, read before the data is replaced.
@@ -58,7 +62,8 @@ class Removals(TypedDict):
     of erased people's details, which keep them from being imported again. `valid_keys` lists the
     passkeys and canvass links that were still valid, and `signatures` the petition signatures that
     still existed, because deleted rows cannot be listed. `created_at` identifies the installation.
-    `index_keys` is the encrypted IndexKeys of the hashes.
+    `index_keys` is the encrypted IndexKeys of the hashes. `pictures` has, for each service whose
+    data could be read, the version of each picture by the id of its owner.
     """
 
     created_at: str
@@ -69,6 +74,7 @@ class Removals(TypedDict):
     index_keys: str | None
     prospects: list[str]
     signatures: list[str]
+    pictures: dict[str, dict[str, str]]
     valid_keys: list[str]
     connections: dict[str, tuple[str, str, str, str]]
 
@@ -127,9 +133,32 @@ def _read(settings: Config) -> Removals:
             index_keys=index_keys.decode() if index_keys else None,
             prospects=[str(each) for each in session.scalars(prospects)],
             signatures=[str(each) for each in session.scalars(select(Signature.id))],
+            pictures=_list_pictures(settings),
             valid_keys=[str(each) for each in keys],
             connections=connections,
         )
+
+
+def _list_pictures(settings: Config) -> dict[str, dict[str, str]]:
+    pictures = {}
+    for service in PICTURE_SERVICES:
+        # A damaged database may be the very reason for the restore.
+        with (
+            suppress(click.ClickException),
+            open_database(settings, service) as database,
+            database.read_only() as session,
+        ):
+            rows = session.execute(select(Picture.id, Picture.version))
+            pictures[service] = {str(each.id): each.version for each in rows}
+    return pictures
+
+
+def _delete_pictures(settings: Config, service: str, kept: dict[str, str]) -> None:
+    """Delete the pictures that were removed or replaced after the backup."""
+    with open_database(settings, service) as database, database.transaction() as session:
+        for each in session.execute(select(Picture.id, Picture.version)).all():
+            if kept.get(str(each.id)) != each.version:
+                session.execute(delete(Picture).filter_by(id=each.id))
 
 
 def repeat(settings: Config, taken_at: datetime) -> str:
@@ -158,6 +187,10 @@ def repeat(settings: Config, taken_at: datetime) -> str:
     report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
     unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
     if hasher and unbroken_since <= taken_at <= known_until:
+        for service, kept in removals["pictures"].items():
+            _delete_pictures(settings, service, kept)
+        if len(removals["pictures"]) < len(PICTURE_SERVICES):
+            return f"{report}\nRemoved pictures may be back: the replaced data was damaged."
         return report
     return f"{report}\n{since} may be missing: the replaced data was older, or itself restored."
 

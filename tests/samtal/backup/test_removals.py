@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.config import SERVICES
 from infra.database import Database
+from infra.domain.pictures import Owner, Picture, delete_picture, store_picture
 from infra.events.outbox import OutboxRow
 from samtal.backup import restore
 from services.access.connections.models import Connection
@@ -105,6 +106,29 @@ def test_erasures_and_resets_survive_a_failed_restore(samtal: Installation, tmp_
         ] == [STAYS]
         revocations = select(OutboxRow.body).where(OutboxRow.name.contains("tokens_revoked"))
         assert str(RESET) in session.scalars(revocations).one()
+
+
+@pytest.mark.parametrize("service", ["membership", "campaign"])
+def test_removed_and_replaced_pictures_stay_away(
+    samtal: Installation, tmp_path: Path, service: str
+) -> None:
+    kept, removed, replaced = owners = [Owner("any", uuid4(), "") for _ in range(3)]
+    with transaction(samtal, service) as session:
+        for each in owners:
+            store_picture(session, each, "A bus", b"large", b"small")
+    samtal.samtal("backup", tmp_path / "noon")
+    with transaction(samtal, service) as session:
+        delete_picture(session, removed)
+        store_picture(session, replaced, "A tram", b"other", b"small")
+    samtal.samtal("restore", "--replace", tmp_path / "noon")
+    with transaction(samtal, service) as session:
+        assert session.scalars(select(Picture.id)).all() == [kept.id]
+
+
+def test_unreadable_pictures_do_not_stop_a_restore(samtal: Installation, tmp_path: Path) -> None:
+    with transaction(samtal, "campaign") as session:
+        session.execute(text("DROP TABLE picture"))
+    assert "pictures may be back" in samtal.samtal("restore", "--replace", tmp_path / "night")
 
 
 def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path: Path) -> None:

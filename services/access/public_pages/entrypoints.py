@@ -87,7 +87,7 @@ class PublicPageEntrypoints(Service):
         self, render: Render, path: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> Raw:
         language = choose_language(parameters.get("lang"), headers.languages)
-        first, second = PATH.findall(path.lower())[0]
+        first, second = PATH.findall(path)[0]
         key = (render, first, second, language)
         page: Raw = self.page_cache.get(key, partial(self._render_page, *key))
         return page

@@ -60,7 +60,8 @@ class Renderer:
             return self._render_activity(code, activity_id)
         branch = self._find_branch(code)
         if branch is None:
-            is_above = not code or any(each.code.lower() == code for each in self.tree if each.open)
+            unit = self._find_unit(code)
+            is_above = not code or (unit is not None and unit.open)
             return self._render("choice") if is_above else self._render_missing()
         found = self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
         activities = found and found.items
@@ -94,10 +95,14 @@ class Renderer:
         branch = self._find_branch(code)
         return self._render("join", branch, self._ask_details(branch, []))
 
+    def _find_unit(self, code: str) -> Node | None:
+        """Return a unit, also if its code was typed in another case or lost its leading zero."""
+        alike = (each for each in self.tree if each.code.lower() in (code.lower(), f"0{code}"))
+        return self.tree.get(code) or next(alike, None)
+
     def _find_branch(self, code: str) -> Node | None:
         """Return the open branch that a unit is or belongs to, if there is one."""
-        # Spreadsheets drop the leading zero of a numeric code.
-        unit = self.tree.get(code) or self.tree.get(f"0{code}")
+        unit = self._find_unit(code)
         nodes = map(self.tree.get, self.tree.path(unit.code) if unit else ())
         return next((node for node in nodes if node and node.kind == "branch" and node.open), None)
 

@@ -19,6 +19,7 @@ from services.access.public_pages.rendering import Renderer, next_milestone
 from services.access.public_pages.wording import Wording, choose_language
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.images import upload_body
 
 BRANCH = "0330"
 """Knivsta."""
@@ -35,8 +36,10 @@ def preview_of(page: requests.Response) -> dict[str, str]:
     return {name: unescape(value) for name, value in tags}
 
 
-def start_petition(system: System, title: str, text: str = "Bussen behövs.") -> str:
-    body = {"unit": BRANCH, "title": title, "text": text, "recipient": title}
+def start_petition(
+    system: System, title: str, text: str = "Bussen behövs.", unit: str = BRANCH
+) -> str:
+    body = {"unit": unit, "title": title, "text": text, "recipient": title}
     petition = system.call("POST", "membership", "/petitions", body | {"last_day": str(today())})
     return str(ok(petition)["id"])
 
@@ -110,10 +113,10 @@ def test_petition_shows_progress_links_and_updates(embedded: System) -> None:
     assert f'<time datetime="{today()}">' in page
 
 
-def test_page_appears_without_the_service_that_is_down() -> None:
-    units = (("SE", "party", None), (BRANCH, "branch", "SE"))
+def make_renderer(branch: str = BRANCH) -> Renderer:
+    units = (("SE", "party", None), (branch, "branch", "SE"))
     tree = Tree(Node(code, "Knivsta", kind, up, None, True, today()) for code, kind, up in units)
-    working = Renderer(
+    return Renderer(
         wording=Wording("en", is_demo=False),
         tree=tree,
         organisation=OrganisationResponse(name="Party", colour="#ffd500", logo=None),
@@ -122,6 +125,31 @@ def test_page_appears_without_the_service_that_is_down() -> None:
         ask_campaign=lambda _: PublicActivities(items=[]),
         ask_membership=lambda _: PublicDetails(contact_email="knivsta@example.org"),
     )
+
+
+@pytest.mark.parametrize("code", ["Norr-1", "norr-1", "NORR-1"])
+def test_branch_with_capitals_in_its_code_has_a_page(code: str) -> None:
+    assert "knivsta@example.org" in make_renderer("Norr-1").render_meet(code, "").text
+
+
+def test_branch_loads_few_photographs_at_first(embedded: System) -> None:
+    unit = "0305"
+    for number in range(5):
+        owners = {
+            "membership": f"/petitions/{start_petition(embedded, f'Krav {number}', unit=unit)}",
+            "campaign": f"/activities/{plan(embedded, f'Möte {number}', unit=unit)}",
+        }
+        for service, path in owners.items():
+            ok(embedded.call("PUT", service, f"{path}/picture", upload_body()))
+    main = fetch(embedded, f"/mot-oss/{unit}").text.partition("</main>")[0]
+    unfolded = re.sub(r"(?s)<details.*?</details>", "", main)
+    # With the cover, the logo, the font, the scripts and the page itself, five make 15 requests.
+    assert [each.count("small.jpg") for each in (main, unfolded)] == [10, 5]
+    assert main.count('loading="lazy"') >= 10
+
+
+def test_page_appears_without_the_service_that_is_down() -> None:
+    working = make_renderer()
     no_campaign = replace(working, ask_campaign=lambda _: None)
     no_membership = replace(working, ask_membership=lambda _: None)
 

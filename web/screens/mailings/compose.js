@@ -4,7 +4,7 @@
 /** @import { Fields } from "../../parts/fields.js" */
 /** @import { Selection } from "../../subjects/mail/selection.js" */
 import { post } from "../../api/client.js";
-import { hasCode } from "../../api/requests.js";
+import { hasCode, newId } from "../../api/requests.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { confirm } from "../../parts/dialog.js";
 import { redraw } from "../../parts/drawing.js";
@@ -50,7 +50,7 @@ class Composer {
     this.key = draftKey(session);
     const stored = JSON.parse(sessionStorage.getItem(this.key) ?? "{}");
     /** @type {Draft} */
-    this.draft = { id: crypto.randomUUID(), selection: {}, subject: "", text: "", ...stored };
+    this.draft = { id: newId(), selection: {}, subject: "", text: "", ...stored };
     const { member_ids, interest, competence } = this.draft.selection;
     /** A selection from `/members` that is more than a named list. */
     this.brought = member_ids || interest || competence ? this.draft.selection : null;
@@ -150,7 +150,7 @@ class Composer {
       );
     } catch (error) {
       if (!hasCode(error, "id_in_use")) throw error;
-      this.#change({ id: crypto.randomUUID() });
+      this.#change({ id: newId() });
       throw new Invalid({ id: t("mailings.already_sent") });
     }
     sessionStorage.removeItem(this.key);

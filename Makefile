@@ -4,9 +4,10 @@ TESTS ?=
 PYTEST_ARGS ?=
 CHAOS_ARGS ?=
 MUTANTS_ARGS ?=
-# The rules of every service, one pass through RabbitMQ and PostgreSQL, and one story in a browser.
+# The rules of every service, the README's example, one pass through RabbitMQ and PostgreSQL, and one story in a browser.
 SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membership tests/metrics tests/samtal tests/training \
-	tests/scripts tests/e2e/test_smoke.py tests/web/test_calls.py::test_officer_calls_invites_and_gives_newcomer_a_mentor
+	tests/scripts tests/deploy/test_readme.py tests/e2e/test_smoke.py \
+	tests/web/test_calls.py::test_officer_calls_invites_and_gives_newcomer_a_mentor
 # The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 

@@ -35,7 +35,7 @@ MISTAKES = [
     ("infra/config.py", '"SAMTAL_REPLICA"', '"SAMTAL_NAME"', "the variable SAMTAL_NAME is missing"),
     ("docs/architecture.md", "infra/events/relay.py", "infra/really.py", "no infra/really.py"),
     ("docs/architecture.md", "test_kill.py::test_", "test_kill.py::test_no_", "::test_no_"),
-    ("docs/subscribing.md", "import json", "import jason", "the listing is not"),
+    ("docs/subscribing.md", "import sqlite3", "import sqlite", "the listing is not"),
     ("tests/mutants.toml", "events/inbox.py", "gone.py", "toml: there is no infra/gone.py"),
     ("tests/mutants.toml", "events/test_markers.py", "near.py", "there is no tests/infra/near.py"),
     ("tests/mutants.toml", "e2e/test_outages.py", "far.py", "there is no tests/far.py"),

@@ -19,6 +19,12 @@ BAND_LIMITS = np.linspace(-1.5, 1.5, 7)
 CHANCE_MARGIN = 1.1
 """How many times stronger than chance the line must be, to count as a real division."""
 
+MIN_EXPLAINED = 0.5
+"""The share of the variation along the line that must lie between the two groups.
+
+It is lower when a few dissenters made the line, and came too late for the bands to separate them.
+"""
+
 NEGLIGIBLE = 1e-9
 
 
@@ -79,7 +85,7 @@ class Sums:
         return self._tally(slice(None))
 
     def groups(self) -> tuple[Tally, Tally] | None:
-        """Return two groups, the larger first, or None if chance can explain the division.
+        """Return two groups, the larger first, or None if there is no clear division.
 
         Every ballot is in exactly one group. The cut between the bands is made where the variance
         between the groups is largest (Otsu's method).
@@ -87,11 +93,26 @@ class Sums:
         if not self._people.any() or not self._is_divided():
             return None
         below = np.cumsum(self._people, dtype=float)
-        mass = np.cumsum(self._people * np.arange(len(below)), dtype=float)
-        gain = (mass[-1] * below / below[-1] - mass) ** 2
-        cut = int((gain / np.maximum(below * (below[-1] - below), 1)).argmax()) + 1
+        mass = np.cumsum(self._band_positions())
+        # The positions are centred, so the mass above a cut is the opposite of the mass below it.
+        between = mass**2 * below[-1] / np.maximum(below * (below[-1] - below), 1)
+        _, scatter = self._means_and_scatter()
+        if between.max() < MIN_EXPLAINED * (self._line @ scatter @ self._line):
+            return None
+        cut = int(between.argmax()) + 1
         first, second = self._tally(slice(cut)), self._tally(slice(cut, None))
         return (first, second) if first.people >= second.people else (second, first)
+
+    def _band_positions(self) -> NDArray[np.float64]:
+        """Return, for each band, the sum of its ballots' positions on the final line.
+
+        The outermost bands have no end, so a band's number would not show how far away a small camp
+        is. The cut would then go through the middle of a majority that is not divided.
+        """
+        means, _ = self._means_and_scatter()
+        agreed, disagreed = self._answers[:, 0], self._answers[:, 1]
+        centred = agreed - disagreed - means * self._answers.sum(axis=1)
+        return np.asarray(centred @ self._line, np.float64)
 
     def _tally(self, bands: slice) -> Tally:
         return Tally(int(self._people[bands].sum()), *self._answers[bands].sum(axis=0).tolist())

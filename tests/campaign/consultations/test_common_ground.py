@@ -88,6 +88,20 @@ def test_groups_need_100_ballots_and_20_people_each(
     assert result.group_sizes == ([larger, smaller] if has_groups else None)
 
 
+def invented_ballots(majority: int, minority: int, seed: int) -> list[str]:
+    """Mix two camps who follow their side on eight statements nine times in ten."""
+    rng = Random(seed)
+    sides = rng.sample([9] * majority + [1 / 9] * minority, majority + minority)
+    return ["".join(rng.choices("ad", [odds, 1], k=8) + rng.choices("ad", k=7)) for odds in sides]
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_small_camp_does_not_split_the_majority(seed: int) -> None:
+    smaller = (result_of(invented_ballots(260, 40, seed)).group_sizes or [0, 0])[1]
+    assert 30 <= smaller <= 50
+    assert result_of(invented_ballots(190, 10, seed)).group_sizes is None
+
+
 def test_statement_unites_only_with_a_majority_in_each_group() -> None:
     result = result_of(camps(["aa"] * 80, ["ap"] * 10 + ["aa"] * 2 + ["da"] * 8))
 

@@ -1,7 +1,7 @@
 """The mail service's RPC calls about recipients: lists, e-mail addresses and personal links."""
 
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import date, datetime
 from typing import Annotated, Literal
 from uuid import UUID
 
@@ -53,6 +53,8 @@ class AudienceRequest(Selection):
 
     `draw_id` selects only a survey's random sample. `confirmed_by` is a time: members whom the
     party had not verified by then are left out. `after` is the previous page's `next`.
+
+    `in_units_since` adds the members who were in the units on that day or later, but no longer are.
     """
 
     units: list[UnitCode]
@@ -60,6 +62,7 @@ class AudienceRequest(Selection):
     draw_id: UUID | None = None
     only_confirmed: bool = False
     confirmed_by: datetime | None = None
+    in_units_since: date | None = None
     after: UUID | None = None
 
 

@@ -63,8 +63,8 @@ class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}")
 class BoardAnswerPublished(CampaignFact, subject="consultation/{consultation_id}"):
     """The unit's board has answered a consultation's result. The event does not include the text.
 
-    Those who were asked are the members of `units` who were confirmed at `opened_at`. `on_time` is
-    true if the answer came within the programme's period.
+    Those who were asked were confirmed at `opened_at`, and have been members of `units` at some
+    time since. `on_time` is true if the answer came within the programme's period.
     """
 
     consultation_id: UUID

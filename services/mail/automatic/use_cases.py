@@ -120,10 +120,16 @@ def invite_panel(session: Session, event: Event[DrawData]) -> None:
 
 
 def queue_board_answer(session: Session, event: Event[BoardAnswerData]) -> None:
-    """Queue the board's answer to all who were asked, whether or not they took part."""
+    """Queue the board's answer to all who were asked, even if they have moved or did not vote."""
     answer = event.data
+    audience = AudienceRequest(
+        units=answer.units,
+        only_confirmed=True,
+        confirmed_by=answer.opened_at,
+        in_units_since=clock.day_of(answer.opened_at),
+    )
     message = new_message(
-        AudienceRequest(units=answer.units, only_confirmed=True, confirmed_by=answer.opened_at),
+        audience,
         id=automatic_id(answer.consultation_id, "board answer"),
         correlation_id=event.correlation_id,
         kind="board_answer",

@@ -259,7 +259,7 @@ def _find_in_audience(
 ) -> Collection[UUID]:
     """Return the recipients who still belong to the units, role or list that the mail is for."""
     audience, ids = message.audience, {each.person_id for each in recipients}
-    if audience is None:
+    if audience is None or audience.get("in_units_since"):
         return ids
     if audience.get("role") or audience.get("member_list") in ("board", "prospects"):
         return reader.lookups.remaining(audience, ids)

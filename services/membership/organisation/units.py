@@ -6,12 +6,12 @@ from datetime import date
 from typing import Annotated
 
 from marshmallow import ValidationError, validate
-from sqlalchemy import ForeignKey, Select, String, func, select
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy import Select, func, select
+from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.chunks import in_chunks
-from infra.database import Base, insert_ignore
+from infra.database import insert_ignore
 from infra.database.paging import Page, page
 from infra.database.queries import matches
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -28,6 +28,7 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_details.member import Member
+from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.organisation.contact_addresses import delete_contact_address
 from services.membership.roles.held_roles import end_roles_of_unit
 
@@ -45,18 +46,6 @@ The date is far in the past, so that these units are valid on the date of any ev
 
 UNIT_FIELDS = ("name", "kind", "parent", "population")
 UNITS_PER_PART = 100
-
-
-class UnitVersion(Base):
-    """One step in a unit's history: which parent unit it had from the day `valid_from`."""
-
-    __tablename__ = "unit_version"
-
-    unit: Mapped[str] = mapped_column(ForeignKey("unit.code"), primary_key=True)
-    version: Mapped[int] = mapped_column(primary_key=True)
-    parent: Mapped[str | None] = mapped_column(String(64))
-    valid_from: Mapped[date]
-    merged_into: Mapped[str | None] = mapped_column(String(64))
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -155,7 +155,7 @@ def test_consultation_link_in_mail_lets_member_answer(mail: MailSystem) -> None:
 
 
 def test_board_answer_is_mailed_to_everybody_who_was_asked(mail: MailSystem) -> None:
-    member, now = mail.join("2523"), clock.now()
+    member, mover, now = mail.join("2523"), mail.join("2523"), clock.now()
     question = {"unit": "2523", "question": "Vad förenar oss?", "statements": ["A", "B", "C"]}
     question |= {"opens_at": clock.rfc3339(now), "closes_at": clock.rfc3339(now + timedelta(7))}
     path = "/consultations/" + mail.post("campaign", "/consultations", question)["id"]
@@ -167,12 +167,15 @@ def test_board_answer_is_mailed_to_everybody_who_was_asked(mail: MailSystem) -> 
 
     mail.post("campaign", f"{path}/close", {})
     assert "answer_consultation" in to_do()
+    move = {"unit": "2521", "on": str(clock.today())}
+    mail.post("membership", f"/members/{mover.id}/transfer", move)
     mail.post("campaign", f"{path}/board-answer", {"text": "Vi driver bussarna."})
     assert "answer_consultation" not in to_do()
 
     text = mail.wait_for_mail(member, "Styrelsens svar: Vad förenar oss?").text
     assert "Vi driver bussarna." in text
     assert "/svara#r=" in text
+    mail.wait_for_mail(mover, "Styrelsens svar: Vad förenar oss?")
     # Mail is sent in order, so the others' copies would have arrived before a later mailing.
     mail.send_mailing("2523", member_ids=[latecomer.id])
     mail.wait_for_mail(latecomer, "Nytt från oss")

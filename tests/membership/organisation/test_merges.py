@@ -1,5 +1,6 @@
 """Merging a unit into another."""
 
+from datetime import timedelta
 from uuid import UUID
 
 import pytest
@@ -13,6 +14,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
 from services.membership.roles.models import HeldRole
+from tests.membership.factories.mail import audience
 from tests.membership.factories.members import (
     clear_outbox,
     published_events,
@@ -51,6 +53,20 @@ def test_merge_moves_members_prospects_and_children(small_database: Database, va
     assert (tree.children("0003"), tree.check_known("0001").open) == (["0001-by"], False)
     names = [name for name, _ in published_events(small_database)]
     assert names == ["unit_changed", "member_transferred", "unit_changed", "unit_merged"]
+
+
+def test_audience_since_a_day_has_the_members_of_a_merged_unit(
+    small_database: Database, vault: Vault
+) -> None:
+    asked = {seed_member(small_database, vault, unit=unit) for unit in ("0001", "0001-by")}
+    seed_member(small_database, vault, unit="0003")
+
+    merge(small_database, "0001", "0003")
+
+    for days, expected in ((0, asked), (1, set())):
+        since = clock.today() + timedelta(days=days)
+        page = audience(small_database, units=["0001"], in_units_since=since)
+        assert {*page.reachable, *page.no_address} == expected
 
 
 def test_merge_ends_roles_that_it_leaves_behind(small_database: Database, vault: Vault) -> None:

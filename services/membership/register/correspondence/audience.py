@@ -1,10 +1,11 @@
 """Lists the members or prospects whom a message is for, without decrypting anything."""
 
 from collections.abc import Collection
+from datetime import date
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, func, select, true
-from sqlalchemy.orm import Session
+from sqlalchemy import ColumnElement, exists, func, select, true
+from sqlalchemy.orm import Session, aliased
 
 from infra import clock
 from infra.domain.correspondence.recipients import (
@@ -20,7 +21,8 @@ from infra.domain.tree import ROOT, Tree
 from services.membership.joining.prospects.mail_list import is_on_mail_list
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.contact_flags import has_bounced
-from services.membership.member_details.member import Member
+from services.membership.member_details.member import Member, Transfer
+from services.membership.member_details.unit_versions import UnitVersion
 from services.membership.panel.models import Drawn
 from services.membership.register.lists.named_lists import has_words, lists_of_current_members
 from services.membership.roles.models import HeldRole
@@ -87,9 +89,12 @@ def _member_conditions(
     session: Session, tree: Tree, request: AudienceRequest
 ) -> list[ColumnElement[bool]]:
     lists = lists_of_current_members() | {"board": _is_on_board(request.units)}
+    is_in_units = _is_in_units(tree, request.units)
+    if request.in_units_since is not None and ROOT not in request.units:
+        is_in_units |= _was_in_units(session, request.units, request.in_units_since)
     conditions = [
         Member.is_current(),
-        true() if request.is_by_role else _is_in_units(tree, request.units),
+        true() if request.is_by_role else is_in_units,
         lists[request.member_list],
         has_words(session, request.interest, request.competence),
     ]
@@ -122,3 +127,24 @@ def _is_in_units(tree: Tree, units: list[str]) -> ColumnElement[bool]:
         return true()
     codes = {code for unit in units for code in tree.subtree(unit)}
     return (Member.unit if len(codes) <= MAX_INDEXED_UNITS else Member.unit + "").in_(codes)
+
+
+def _was_in_units(session: Session, units: list[str], since: date) -> ColumnElement[bool]:
+    """SQL condition: the member was in or below one of the units, on some day from `since` on.
+
+    A member can leave a unit by a transfer, or because their own unit gets another parent. A merge
+    of two units does both.
+    """
+    later = aliased(UnitVersion)
+    was_replaced = exists().where(
+        later.unit == UnitVersion.unit,
+        later.version > UnitVersion.version,
+        later.valid_from < since,
+    )
+    codes, new = set(units), set(units)
+    while new:
+        children = select(UnitVersion.unit).where(UnitVersion.parent.in_(new), ~was_replaced)
+        new = set(session.scalars(children)) - codes
+        codes |= new
+    moved = select(Transfer.member_id).where(Transfer.from_unit.in_(codes), Transfer.on >= since)
+    return Member.unit.in_(codes) | Member.id.in_(moved)

@@ -10,6 +10,8 @@ import { html, nothing } from "../../lib/lit-html/lit-html.js";
 import { nextLanguage, switchLanguage } from "../../texts/language.js";
 import { addresses } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
+import { isProposing, proposalButton } from "./proposal.js";
+import { status } from "./sender.js";
 
 /** @import { Session } from "../../canvass/types.js" */
 
@@ -52,6 +54,7 @@ export const header = (session, isEnded, ask) => html`<header>${IS_DEMO ? demoBa
   <button class="quiet" id="menu-button" aria-controls="menu" aria-expanded="false">${t("menu.title")}</button>
   <div id="menu" class="card">
     <p>${t("menu.phone", { code: phoneCode(session.subject) })}</p>
+    ${status.access === "closed" || isProposing() ? nothing : proposalButton(ask)}
     ${nextLanguage && html`<button lang=${nextLanguage.code} @click=${switchLanguage}>${nextLanguage.name}</button>`}
     <button @click=${() => ask(describeCode)}>${t("menu.other_device")}</button>
     <button @click=${() => ask(signOut)}>${t("menu.sign_out")}</button>

@@ -137,7 +137,9 @@ function doors(area, { unit }) {
       (floor) => report(() => day.saveDoors(floor, "no_answer")),
     );
   const hasDoor = area.mode === "tally" || day.stairwell.selectedDoor(area);
+  const isFinished = area.door_count && area.doors >= area.door_count;
   return html`<div class="card">${areaProgress(area)} ${area.mode === "visits" ? entrance() : nothing}</div>
+    ${isFinished ? proposalButton(ask) : nothing}
     <div class="row others">
       <button class="quiet" @click=${switchPlace}>${t("area.elsewhere")}</button>
       <button class="quiet" @click=${() => isDone(area) && ask(() => day.endArea(area))}>${t("area.done")}</button>

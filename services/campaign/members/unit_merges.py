@@ -11,10 +11,9 @@ from infra.domain.organisation.units import UnitMergeData
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity, publish_activity
-from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.workplaces import Workplace
-from services.campaign.proposals.models import Proposal, lock_proposals
-from services.campaign.proposals.outcomes import release_proposals
+from services.campaign.proposals.models import Proposal
+from services.campaign.proposals.outcomes import hand_over_proposals
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:
@@ -34,10 +33,6 @@ def hand_over(session: Session, merge: UnitMergeData) -> None:
             else:
                 activity.unit, activity.areas, activity.campaign_id = merge.into, [], None
                 publish_activity(session, activity)
-    lock_proposals(session)
-    # A closed unit cannot open its drafts, so their proposals would never get an outcome.
-    drafts = select(Consultation).where(Consultation.unit == merge.code, Consultation.is_draft)
-    for draft in session.scalars(drafts).all():
-        release_proposals(session, draft)
+    hand_over_proposals(session, merge.code, merge.into)
     for column in (Proposal.unit, Proposal.to_unit):
         session.execute(update(Proposal).where(column == merge.code).values({column: merge.into}))

@@ -1,15 +1,18 @@
 """Keeps secret which member wrote a proposal.
 
-The member's id is encrypted. A blind index, which is a keyed hash of that id, finds a member's own
-proposals.
+The member's id is encrypted. A blind index, which is a keyed hash, finds a member's own proposals.
+Each member has a few numbered slots in each week, and the index is made from the slot. No two
+proposals therefore have the same index, and the database does not show which share an author.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from datetime import date
+from time import sleep
 from typing import TypedDict
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from cryptography.fernet import InvalidToken
-from sqlalchemy import ColumnElement, select, update
+from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
 from infra.errors import Unavailable
@@ -17,24 +20,58 @@ from infra.security.encryption import Cipher
 from services.campaign.known_members import own_ids, resolve_member_ids, with_merged_ids
 from services.campaign.proposals.models import Proposal, lock_proposals
 
+SLOTS_PER_WEEK = 10
+"""How many proposals a member can send in a week."""
+
+NOBODY = UUID(int=0)
+"""Replaces an erased author. An empty column would show which proposals erased members wrote."""
+
 
 class AuthorData(TypedDict):
     member_id: str
+    slot: str
 
 
-def set_author(cipher: Cipher, proposal: Proposal, member_id: UUID) -> None:
-    proposal.author = cipher.encrypt_undated(AuthorData(member_id=str(member_id)))
-    proposal.author_index = cipher.derive(f"author {member_id}")
+def _slots(member_id: UUID, week: date) -> list[str]:
+    """Return the names of a member's slots in a week. They all have the same length."""
+    prefix = f"author {member_id} {week}"
+    return [f"{prefix} {number:02}" for number in range(SLOTS_PER_WEEK)]
 
 
-def is_written_by(cipher: Cipher, member_ids: Collection[UUID]) -> ColumnElement[bool]:
-    indexes = [index for each in member_ids for index in cipher.derive_all(f"author {each}")]
-    return Proposal.author_index.in_(indexes)
+def set_author(session: Session, cipher: Cipher, proposal: Proposal, member_id: UUID) -> bool:
+    """Give a new proposal its author. Return False if the member has used up that week's slots.
+
+    The caller must hold the lock for proposals.
+    """
+    for slot in _slots(member_id, proposal.week):
+        is_taken = exists().where(Proposal.author_index.in_(cipher.derive_all(slot)))
+        if not session.scalar(select(is_taken)):
+            _write(cipher, proposal, AuthorData(member_id=str(member_id), slot=slot))
+            return True
+    return False
 
 
-def _read_author(cipher: Cipher, encrypted: bytes) -> UUID:
+def is_written_by(
+    session: Session, cipher: Cipher, member_ids: Collection[UUID]
+) -> ColumnElement[bool]:
+    weeks = session.scalars(select(Proposal.week).distinct()).all()
+    slots = [slot for each in member_ids for week in weeks for slot in _slots(each, week)]
+    return Proposal.author_index.in_([index for each in slots for index in cipher.derive_all(each)])
+
+
+def read_author(cipher: Cipher, encrypted: bytes | None) -> UUID:
+    """Return the id in a proposal's `author`, or NOBODY if the proposal has no author."""
+    return UUID(_read(cipher, encrypted)["member_id"]) if encrypted else NOBODY
+
+
+def _write(cipher: Cipher, proposal: Proposal, data: AuthorData) -> None:
+    proposal.author = cipher.encrypt_undated(data)
+    proposal.author_index = cipher.derive(data["slot"])
+
+
+def _read(cipher: Cipher, encrypted: bytes) -> AuthorData:
     try:
-        return UUID(cipher.decrypt_as(AuthorData, encrypted)["member_id"])
+        return cipher.decrypt_as(AuthorData, encrypted)
     except InvalidToken:
         raise Unavailable(
             "No data key decrypts a proposal's author. Add its key to SAMTAL_DATA_KEY."
@@ -46,8 +83,7 @@ def find_authors(session: Session, cipher: Cipher, ids: Collection[UUID]) -> dic
     query = select(Proposal.id, Proposal.author).where(Proposal.id.in_(ids))
     authors = {}
     for proposal_id, encrypted in session.execute(query).all():
-        if encrypted is not None:
-            author_id = _read_author(cipher, encrypted)
+        if (author_id := read_author(cipher, encrypted)) != NOBODY:
             current_id = resolve_member_ids(session, [author_id])[author_id]
             if current_id is not None and author_id in own_ids(session, current_id):
                 authors[str(proposal_id)] = current_id
@@ -56,17 +92,29 @@ def find_authors(session: Session, cipher: Cipher, ids: Collection[UUID]) -> dic
 
 def erase_authors(session: Session, cipher: Cipher, member_ids: Collection[UUID]) -> None:
     """Remove erased members' ids. The texts stay, since a vanishing text would name its author."""
-    lock_proposals(session)
-    theirs = update(Proposal).where(is_written_by(cipher, with_merged_ids(session, member_ids)))
-    session.execute(theirs.values(author=None, author_index=None))
+    erased_ids = with_merged_ids(session, member_ids)
+    # Thousands can be erased at once, and trying all their slots would be slower than decrypting.
+    for proposal_id, encrypted in _lock_authors(session):
+        if read_author(cipher, encrypted) in erased_ids:
+            proposal = session.get_one(Proposal, proposal_id)
+            unused_slot = _slots(uuid4(), proposal.week)[0]
+            _write(cipher, proposal, AuthorData(member_id=str(NOBODY), slot=unused_slot))
 
 
 def rotate_authors(session: Session, cipher: Cipher) -> int:
     """Encrypt and index the authors with the newest key. Return how many rows changed."""
-    lock_proposals(session)
     count = 0
-    for proposal in session.scalars(select(Proposal).where(Proposal.author.is_not(None))).all():
-        if proposal.author and not cipher.is_current(proposal.author):
-            set_author(cipher, proposal, _read_author(cipher, proposal.author))
+    for proposal_id, encrypted in _lock_authors(session):
+        if not cipher.is_current(encrypted):
+            _write(cipher, session.get_one(Proposal, proposal_id), _read(cipher, encrypted))
             count += 1
     return count
+
+
+def _lock_authors(session: Session) -> Iterator[tuple[UUID, bytes]]:
+    """Lock the proposals, and yield the id and encrypted author of each that a member wrote."""
+    lock_proposals(session)
+    for proposal_id, encrypted in session.execute(select(Proposal.id, Proposal.author)).all():
+        if encrypted is not None:
+            yield proposal_id, encrypted
+            sleep(0)  # Lets other requests run.

@@ -167,6 +167,12 @@ class ProposalEntrypoints(Service):
                 outcomes.announce_opened(session)
         return False
 
+    @job(3600, at_start=False)
+    def pass_up_from_closed_units(self) -> bool:
+        with self.database.transaction() as session:
+            outcomes.pass_up_from_closed_units(session, self.units.tree(session))
+        return False
+
     @job(3600)
     def delete_expired_proposals(self) -> bool:
         with self.database.transaction() as session:

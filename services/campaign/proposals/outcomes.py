@@ -17,6 +17,7 @@ from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
 from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
+from services.campaign.consultations.board_answers import owing_unit
 from services.campaign.consultations.drafts import add_statement
 from services.campaign.consultations.models import Consultation, Statement
 from services.campaign.proposals import schemas
@@ -114,6 +115,25 @@ def release_proposals(session: Session, consultation: Consultation) -> None:
         consultation.statements = [
             each for each in consultation.statements if each.origin == "board"
         ]
+
+
+def hand_over_proposals(session: Session, closed_unit: str, to_unit: str) -> None:
+    """Give another unit the proposals for which a closed unit still owed an outcome."""
+    lock_proposals(session)
+    # A closed unit cannot open its drafts.
+    drafts = select(Consultation).where(Consultation.unit == closed_unit, Consultation.is_draft)
+    for draft in session.scalars(drafts).all():
+        release_proposals(session, draft)
+    waiting = update(Proposal).where(Proposal.to_unit == closed_unit, Proposal.is_waiting())
+    session.execute(waiting.values(to_unit=to_unit))
+
+
+def pass_up_from_closed_units(session: Session, tree: Tree) -> None:
+    """Give the proposals of units that closed without a merge to the nearest open unit above."""
+    unhandled = select(Proposal.to_unit).where(Proposal.handled_on.is_(None)).distinct()
+    for unit in session.scalars(unhandled).all():
+        if (above := owing_unit(tree, unit)) != unit:
+            hand_over_proposals(session, unit, above)
 
 
 def find_newly_opened(session: Session) -> Sequence[Proposal]:

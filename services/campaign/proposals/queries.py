@@ -45,7 +45,7 @@ def list_proposals(session: Session, tree: Tree, query: ProposalsQuery) -> Page[
 def list_own(
     session: Session, tree: Tree, cipher: Cipher, member_id: UUID, query: Paging
 ) -> Page[ProposalResponse]:
-    own = select(Proposal).where(is_written_by(cipher, own_ids(session, member_id)))
+    own = select(Proposal).where(is_written_by(session, cipher, own_ids(session, member_id)))
     return _describe(session, tree, page(session, own, _ORDER, query), None)
 
 
@@ -59,7 +59,7 @@ def summarise_inboxes(session: Session, units: Collection[str]) -> dict[str, Gro
 def export_own(session: Session, cipher: Cipher, member_ids: Collection[UUID]) -> Rows:
     """Return a member's proposals for the export that the member makes, and never an officer."""
     query = select(Proposal.week, Proposal.topic, Proposal.text, Proposal.unit, Proposal.answer)
-    query = query.where(is_written_by(cipher, member_ids)).order_by(*_ORDER)
+    query = query.where(is_written_by(session, cipher, member_ids)).order_by(*_ORDER)
     return [{str(key): row[key] for key in row} for row in session.execute(query).mappings()]
 
 

@@ -1,5 +1,6 @@
 """Receives proposals from members, meetings and the doors, and deletes them."""
 
+from collections.abc import Callable
 from datetime import date
 from operator import attrgetter
 from uuid import UUID
@@ -8,7 +9,7 @@ from sqlalchemy import delete, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.database.idempotent_create import create_one
+from infra.database.idempotent_create import ID_IN_USE, create_one
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
@@ -17,7 +18,12 @@ from infra.security.encryption import Cipher
 from services.campaign.activities.models import Activity
 from services.campaign.campaigns.topics import known_topics
 from services.campaign.known_members import SignedInMember, own_ids
-from services.campaign.proposals.authors import is_written_by, set_author
+from services.campaign.proposals.authors import (
+    SLOTS_PER_WEEK,
+    is_written_by,
+    read_author,
+    set_author,
+)
 from services.campaign.proposals.events import ProposalReceived
 from services.campaign.proposals.models import Proposal, lock_proposals, this_week
 from services.campaign.proposals.schemas import (
@@ -26,12 +32,12 @@ from services.campaign.proposals.schemas import (
     derive_proposal_id,
 )
 
-MAX_PER_WEEK = {"member": 10, "meeting": 500, "doors": 500}
-"""How many proposals a member can send in a week, and a unit's meetings or volunteers together."""
+MAX_PER_WEEK = 500
+"""How many proposals a unit can get in a week from its meetings, and as many from the doors."""
 
 DELETE_BATCH_SIZE = 500
 
-_request_values = attrgetter("source", "unit", "topic", "text", "meeting_on", "author_index")
+_request_values = attrgetter("source", "unit", "topic", "text", "meeting_on")
 
 
 def receive_from_member(
@@ -44,8 +50,15 @@ def receive_from_member(
     unit = member.require_confirmed_unit()
     branches = (code for code in tree.path(unit) if tree.check_known(code).kind == "branch")
     proposal = _build(request, "member", next(branches, unit))
-    set_author(cipher, proposal, member.id)
-    return _store(session, tree, proposal)
+
+    def take_slot(session: Session, proposal: Proposal) -> None:
+        if not set_author(session, cipher, proposal, member.id):
+            raise _too_many(SLOTS_PER_WEEK)
+
+    stored, is_new = _store(session, tree, proposal, take_slot)
+    if read_author(cipher, stored.author) != member.id:
+        raise Conflict("id_in_use", ID_IN_USE)
+    return stored, is_new
 
 
 def receive_from_meeting(
@@ -85,12 +98,35 @@ def _build(
     )
 
 
-def _store(session: Session, tree: Tree, proposal: Proposal) -> tuple[Proposal, bool]:
+def _check_unit_limit(session: Session, proposal: Proposal) -> None:
+    alike = {name: getattr(proposal, name) for name in ("unit", "week", "source")}
+    if (session.scalar(select(func.count(Proposal.id)).filter_by(**alike)) or 0) >= MAX_PER_WEEK:
+        raise _too_many(MAX_PER_WEEK)
+
+
+def _too_many(limit: int) -> Conflict:
+    return Conflict("too_many_proposals", f"The limit is {limit} a week. Send it next week.")
+
+
+def _store(
+    session: Session,
+    tree: Tree,
+    proposal: Proposal,
+    admit: Callable[[Session, Proposal], None] = _check_unit_limit,
+) -> tuple[Proposal, bool]:
+    """Store a proposal once. `admit` is called for a new one, and raises if it is over a limit."""
+
+    def check() -> None:
+        tree.check_active_on(proposal.unit, clock.today())
+        if not known_topics(session, [proposal.topic]):
+            raise invalid("topic", "There is no such topic. `GET /topics` lists them.")
+        admit(session, proposal)
+
     lock_proposals(session)
     stored, is_new = create_one(
         session,
         proposal,
-        check=lambda: _check(session, tree, proposal),
+        check=check,
         is_replay=lambda stored: _request_values(stored) == _request_values(proposal),
     )
     if is_new:
@@ -98,20 +134,10 @@ def _store(session: Session, tree: Tree, proposal: Proposal) -> tuple[Proposal, 
     return stored, is_new
 
 
-def _check(session: Session, tree: Tree, proposal: Proposal) -> None:
-    tree.check_active_on(proposal.unit, clock.today())
-    if not known_topics(session, [proposal.topic]):
-        raise invalid("topic", "There is no such topic. `GET /topics` lists them.")
-    alike = {name: getattr(proposal, name) for name in ("unit", "week", "source", "author_index")}
-    count = session.scalar(select(func.count(Proposal.id)).filter_by(**alike)) or 0
-    if count >= (limit := MAX_PER_WEEK[proposal.source]):
-        raise Conflict("too_many_proposals", f"The limit is {limit} a week. Send it next week.")
-
-
 def delete_own(session: Session, cipher: Cipher, member_id: UUID, proposal_id: UUID) -> None:
     """Delete a member's own proposal. Raises Conflict if it is in a consultation."""
     lock_proposals(session)
-    is_own = is_written_by(cipher, own_ids(session, member_id))
+    is_own = is_written_by(session, cipher, own_ids(session, member_id))
     proposal = session.scalar(select(Proposal).where(Proposal.id == proposal_id, is_own))
     if proposal is None:
         raise NotFound("You have no such proposal. Choose one from your list.")

@@ -1,11 +1,11 @@
 """Deletes old messages and their deliveries."""
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.retention import RETENTION
-from services.mail.messages.deliveries import Delivery
+from services.mail.messages.deliveries import SENDING, Delivery
 from services.mail.messages.models import Message
 
 BATCH_SIZE = 500
@@ -15,7 +15,12 @@ def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
     """Delete up to `limit` old deliveries or messages. Returns whether any were deleted."""
     is_old = Message.created_at < clock.now() - RETENTION.mail
     is_code = Message.kind.in_(("sign_in_code", "joining", "signature_code"))
-    is_old |= is_code & (Message.created_at < clock.now() - RETENTION.forms)
+    # An author of several proposals gets one mail, so the deliveries hint at who shares an author.
+    is_unsent = exists().where(
+        Delivery.message_id == Message.id, Delivery.state.in_(("waiting", SENDING))
+    )
+    has_told_authors = (Message.kind == "proposal_outcome") & ~is_unsent
+    is_old |= (is_code | has_told_authors) & (Message.created_at < clock.now() - RETENTION.forms)
     oldest = select(Message.id).where(is_old).order_by(Message.created_at).limit(limit)
     message_ids = session.scalars(oldest).all()
     deliveries = select(Delivery.id).where(Delivery.message_id.in_(message_ids)).limit(limit)

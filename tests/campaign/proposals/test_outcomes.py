@@ -1,5 +1,6 @@
 """The outcomes that officers give proposals, and the link to consultations."""
 
+from dataclasses import replace
 from datetime import timedelta
 from uuid import UUID, uuid4
 
@@ -7,6 +8,7 @@ import pytest
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database import Database
 from infra.domain.organisation.units import UnitMergeData, load_tree
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, Invalid
@@ -15,9 +17,11 @@ from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.schemas import ConsultationRequest, OpenConsultationRequest
 from services.campaign.members.unit_merges import hand_over
 from services.campaign.proposals import outcomes, queries, schemas, submissions
+from services.campaign.proposals.authors import erase_authors
 from tests.campaign.factories.organisation import ANNA
 from tests.campaign.factories.outbox import published_data
 from tests.campaign.factories.proposals import CIPHER, hear, listed, officer, own, propose
+from tests.support.concurrency import during
 
 
 def answer(session: Session, *ids: UUID, by: str = "1280", is_declined: bool = False) -> int:
@@ -194,3 +198,33 @@ def test_merged_unit_hands_over_its_proposals_also_from_drafts(session: Session)
     include(session, new_draft(session, "1281"), hear(session, unit="1281"))
     hand_over(session, UnitMergeData(code="1281", into="1280", merged_on=clock.today()))
     assert [each.unit for each in listed(session)] == ["1280"] * 2
+
+
+def test_unit_above_gets_the_proposals_of_a_closed_unit(session: Session, tree: Tree) -> None:
+    ours, waiting, drafted = hear(session), hear(session, unit="1281"), hear(session, unit="1281")
+    include(session, new_draft(session, "1281"), drafted)
+
+    without_1281 = Tree(replace(node, open=node.code != "1281") for node in tree)
+    outcomes.pass_up_from_closed_units(session, without_1281)
+
+    assert {each.id for each in listed(session, "skane")} == {waiting, drafted}
+    assert [each.id for each in listed(session)] == [ours]
+
+
+def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database) -> None:
+    with postgresql.transaction() as session:
+        proposal_id, draft_id = propose(session), new_draft(session).id
+
+    late = during(
+        postgresql,
+        lambda one: pass_up(one, proposal_id, to="skane"),
+        lambda two: include(two, two.get_one(Consultation, draft_id), proposal_id),
+    )
+
+    assert isinstance(late.exception(), Forbidden)
+    with postgresql.transaction() as session:
+        assert session.get_one(Consultation, draft_id).statements == []
+        assert [(each.status, each.to_unit) for each in own(session)] == [("waiting", "skane")]
+        erase_authors(session, CIPHER, [ANNA])
+        outcomes.pass_up_from_closed_units(session, load_tree(session))
+        assert (own(session), len(listed(session, "skane"))) == ([], 1)

@@ -20,7 +20,13 @@ from services.campaign.activities.led_activities.use_cases import get_accepted
 from services.campaign.known_members import FormerMember, SignedInMember
 from services.campaign.members.changes import merge_members
 from services.campaign.proposals import submissions
-from services.campaign.proposals.authors import find_authors, rotate_authors
+from services.campaign.proposals.authors import (
+    NOBODY,
+    erase_authors,
+    find_authors,
+    read_author,
+    rotate_authors,
+)
 from services.campaign.proposals.models import Proposal
 from services.campaign.proposals.queries import list_proposals
 from services.campaign.proposals.schemas import ProposalRequest, ProposalsQuery
@@ -57,6 +63,29 @@ def test_stored_row_has_no_author_and_no_time(session: Session, tree: Tree) -> N
     assert Fernet(DATA_KEY).extract_timestamp(row.author) == 0
 
 
+def test_stored_rows_do_not_show_a_shared_or_an_erased_author(session: Session) -> None:
+    for author in (ANNA, ANNA, BO, BO):
+        propose(session, author=author)
+    erase_authors(session, CIPHER, [BO])
+    rotate_authors(session, Cipher([Fernet.generate_key().decode(), DATA_KEY]))
+
+    for column in (Proposal.author, Proposal.author_index):
+        values = set(session.scalars(select(column)))
+        assert (len(values), len({len(each) for each in values})) == (4, 1)
+
+
+def test_member_finds_proposals_from_earlier_weeks(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first, deleted, third = (propose(session) for _ in range(3))
+    submissions.delete_own(session, CIPHER, ANNA, deleted)
+    later = clock.now() + timedelta(weeks=30)
+    monkeypatch.setattr(clock, "now", lambda: later)
+
+    ids = {first, third, propose(session)}
+    assert {each.id for each in own(session)} == ids
+
+
 def test_inbox_can_be_limited_to_a_topic(session: Session, tree: Tree) -> None:
     hear(session)
     asked = (ProposalsQuery(unit="1280", topic=topic) for topic in ("skola", "vård"))
@@ -79,9 +108,10 @@ def test_unconfirmed_member_and_unknown_topic_are_refused(session: Session, tree
         submit(session, tree, ANNA, replace(REQUEST, topic="okänt"))
 
 
-def test_weekly_limit_is_each_members_own(session: Session) -> None:
-    for _ in range(10):
+def test_weekly_limit_is_each_members_own(session: Session, tree: Tree) -> None:
+    for _ in range(9):
         propose(session)
+    assert [submit(session, tree, ANNA, REQUEST) for _ in range(2)] == [True, False]
     with pytest.raises(Conflict):
         propose(session)
 
@@ -133,7 +163,10 @@ def test_erasure_removes_only_the_author(
                 session, [Mock(data=Mock(member_id=ANNA, into_id=BO, revision=0))]
             )
 
-    assert set(session.execute(select(Proposal.author, Proposal.author_index))) == {(None, None)}
+    assert {read_author(CIPHER, each) for each in session.scalars(select(Proposal.author))} == {
+        NOBODY
+    }
+    assert (own(session), own(session, BO)) == ([], [])
     assert (listed(session), find_authors(session, CIPHER, ids)) == (before, {})
 
 

@@ -5,6 +5,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.retention import RETENTION
 from services.mail.choices.preferences import read_choices
 from services.mail.choices.unsubscribe_links import unsubscribe
 from services.mail.messages.deliveries import Delivery
@@ -28,3 +29,17 @@ def test_retention_deletes_messages_in_batches_and_keeps_choices(session: Sessio
     assert session.scalars(select(Message.id)).all() == [recent.id]
     assert session.scalars(select(Delivery.id)).all() == [kept.id]
     assert not read_choices(session, person_id)["mailings"]
+
+
+def test_mail_to_authors_of_proposals_is_deleted_a_day_after_it_was_sent(session: Session) -> None:
+    created_at = clock.now() - RETENTION.forms - timedelta(minutes=1)
+    sent, unsent = (
+        stored_message(session, kind="proposal_outcome", created_at=created_at) for _ in range(2)
+    )
+    stored_delivery(session, sent, uuid4(), state="sent")
+    stored_delivery(session, unsent, uuid4(), state="waiting")
+
+    while delete_old_messages(session):
+        pass
+
+    assert session.scalars(select(Message.id)).all() == [unsent.id]

@@ -26,7 +26,23 @@ nav:
           - sv/funktionarer.md
           - sv/aret.md
       - Reference:
-          - rules.md
+          - Rules and limits:
+              - rules/index.md
+              - rules/signing-in.md
+              - rules/roles.md
+              - rules/units.md
+              - rules/public-pages.md
+              - rules/joining.md
+              - rules/welcome.md
+              - rules/register.md
+              - rules/activities.md
+              - rules/door-knocking.md
+              - rules/consultations.md
+              - rules/training.md
+              - rules/mail.md
+              - rules/targets.md
+              - rules/this-week.md
+              - rules/personal-data.md
           - goals.md
           - screens.md
       - Explanation:

@@ -1,4 +1,4 @@
-"""Verification codes that are sent by e-mail. See "Mailed codes" in docs/rules.md."""
+"""Verification codes that are sent by e-mail. See "Mailed codes" in docs/rules/signing-in.md."""
 
 import hmac
 import re

@@ -11,7 +11,9 @@ RUN_ELSEWHERE = {
     "docker compose down --volumes",  # tests/containers/test_restarts.py
     "docker compose stop gateway",  # tests/containers/test_second_year.py
     "samtal begin-epoch",  # tests/deploy/test_restore.py
+    "samtal connection change",  # tests/samtal/integrations/test_connection.py
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
+    "samtal token",  # tests/deploy/test_tutorial.py
 }
 
 

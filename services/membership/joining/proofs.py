@@ -1,4 +1,4 @@
-"""Proofs that a browser has confirmed an e-mail address. See "Mailed codes" in docs/rules.md.
+"""Proofs that a browser has confirmed an e-mail address. See docs/rules/signing-in.md.
 
 A proof is returned only to the request that used up a mailed code or link, and the public forms
 accept it in place of a new code. It is a signed expiry time, so nothing is stored, and it reveals

@@ -21,9 +21,33 @@ nav:
           - first-day.md
       - How-to guides:
           - officers.md
+          - officers/welcome.md
+          - officers/activities.md
+          - officers/canvass.md
+          - officers/public-pages.md
+          - officers/mailings.md
+          - officers/consultations.md
+          - officers/courses.md
+          - officers/fees.md
+          - officers/register.md
+          - officers/board.md
+          - officers/goals.md
+          - officers/head-office.md
           - year.md
       - På svenska:
           - sv/funktionarer.md
+          - sv/funktionarer/valkomna.md
+          - sv/funktionarer/moten.md
+          - sv/funktionarer/dorrknackning.md
+          - sv/funktionarer/offentliga-sidor.md
+          - sv/funktionarer/utskick.md
+          - sv/funktionarer/radslag.md
+          - sv/funktionarer/kurser.md
+          - sv/funktionarer/avgifter.md
+          - sv/funktionarer/registret.md
+          - sv/funktionarer/styrelsen.md
+          - sv/funktionarer/mal.md
+          - sv/funktionarer/partikansliet.md
           - sv/aret.md
       - Reference:
           - Rules and limits:

@@ -9138,8 +9138,8 @@ components:
     campaign.board_answer_published.v1:
       title: campaign.board_answer_published.v1
       description: The unit's board has answered a consultation's result. The event does not include the
-        text. Those who were asked are the members of `units` who were confirmed at `opened_at`. `on_time`
-        is true if the answer came within the programme's period.
+        text. Those who were asked were confirmed at `opened_at`, and have been members of `units` at
+        some time since. `on_time` is true if the answer came within the programme's period.
       x-subject: consultation/{consultation_id}
       type: object
       properties:

@@ -251,7 +251,7 @@ class JoiningEntrypoints(EntrypointsBase):
         )
 
     @route("POST", "/joining/preview", None, max_body=MAX_BODY)
-    def preview_joining_form(self, vault: Vault, body: proofs.PreviewRequest) -> JoiningPreview:
+    def preview_joining_form(self, vault: Vault, body: proofs.MailedLinkRequest) -> JoiningPreview:
         """Show what the link in a mail with a code for joining would confirm, without doing so."""
         with self.database.transaction() as session:
             preview = forms.preview_form(session, self.unit_tree(session), vault, body)

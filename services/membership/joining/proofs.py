@@ -43,7 +43,7 @@ class FormResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class PreviewRequest:
+class MailedLinkRequest:
     """The two values in the fragment of a mailed link, `#code=…&form=…`."""
 
     form_id: UUID

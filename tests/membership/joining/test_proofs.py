@@ -18,7 +18,7 @@ from services.membership.joining.petitions import signing
 from services.membership.joining.petitions.schemas import SignatureCodeRequest
 from services.membership.joining.proofs import (
     ConfirmedPerson,
-    PreviewRequest,
+    MailedLinkRequest,
     create_proof,
     is_valid_proof,
 )
@@ -178,7 +178,7 @@ def test_petition_link_signs_only_its_own_form_in_any_browser(
     drive = Drive(session, vault)
     (token, code), (other_token, other_code) = drive.submit(), drive.submit(name="Bo Öberg")
     form_id = drive.rows()[0].id
-    preview = signing.preview_form(session, vault, PreviewRequest(form_id=form_id, code=code))
+    preview = signing.preview_form(session, vault, MailedLinkRequest(form_id=form_id, code=code))
     assert preview
     assert (preview.name, preview.email, drive.names()) == (ASA["name"], EMAIL, [])
     assert not drive.confirm(uuid4().hex, other_code, form_id)
@@ -193,7 +193,7 @@ def test_petition_link_signs_only_its_own_form_in_any_browser(
 
 def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault) -> None:
     form, other = Form(session, vault), Form(session, vault, name="Bo Öberg")
-    link = PreviewRequest(form_id=form.row.id, code=form.code)
+    link = MailedLinkRequest(form_id=form.row.id, code=form.code)
     preview = forms.preview_form(session, form.tree, vault, link)
     assert preview
     assert (preview.name, preview.unit, members(session)) == (ASA["name"], "1280", [])
@@ -210,7 +210,7 @@ def test_joining_link_confirms_only_its_own_form(session: Session, vault: Vault)
 @pytest.mark.parametrize("guesses", [4, 5])
 def test_previews_share_the_five_attempts(session: Session, vault: Vault, guesses: int) -> None:
     form = Form(session, vault)
-    wrong = PreviewRequest(form_id=form.row.id, code=other_than(form.code))
+    wrong = MailedLinkRequest(form_id=form.row.id, code=other_than(form.code))
     for _ in range(guesses):
         assert forms.preview_form(session, form.tree, vault, wrong) is None
     status = form.confirm(token=uuid4().hex, form_id=form.row.id)

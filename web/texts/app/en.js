@@ -389,7 +389,7 @@ export default {
   "consultations.dash": "A dash means that there are so few answers that a vote could be worked out.",
   "consultations.mail_hint": "Mail cannot be taken back.",
   "consultations.none_local":
-    "No unit below you has asked a question yet. They do that themselves, under Mailings and Consultations.",
+    "No unit below you has asked a question yet. They do that themselves, under Consultations.",
   "consultations.open_until": "Open until {day}",
   "consultations.turnout_share": "Turnout",
   "consultations.unanswered": "Waiting for the board’s answer",

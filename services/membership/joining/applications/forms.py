@@ -32,7 +32,7 @@ from services.membership.joining.applications.schemas import (
     JoiningRequest,
 )
 from services.membership.joining.petitions.models import Signature
-from services.membership.joining.proofs import AcceptedCode, PreviewRequest, create_proof
+from services.membership.joining.proofs import AcceptedCode, MailedLinkRequest, create_proof
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.attempts import mailbox_of
 from services.membership.member_details.formats import check_minimum_age
@@ -256,7 +256,7 @@ def try_joining_code(
 
 
 def preview_form(
-    session: Session, tree: Tree, vault: Vault, link: PreviewRequest
+    session: Session, tree: Tree, vault: Vault, link: MailedLinkRequest
 ) -> JoiningPreview | None:
     """Return what a mailed link would confirm, or None. Commit, so that a wrong guess counts."""
     form = try_link(session, Application, link.form_id, link.code, vault.index, where=AWAITS_CODE)

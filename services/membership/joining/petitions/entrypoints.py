@@ -20,7 +20,7 @@ from services.membership.joining.petitions import schemas, signers, signing, use
 from services.membership.joining.petitions.models import Petition, Signature
 from services.membership.joining.petitions.schemas import NoContent, PetitionResponse
 from services.membership.joining.petitions.use_cases import describe_petition
-from services.membership.joining.proofs import ConfirmationResponse, FormResponse, PreviewRequest
+from services.membership.joining.proofs import ConfirmationResponse, FormResponse, MailedLinkRequest
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.permissions import NAMES_SCOPE, RequiredPurpose
 from services.membership.member_details.queries import get_own_member
@@ -178,7 +178,7 @@ class PetitionEntrypoints(EntrypointsBase):
         return FormResponse(is_confirmed=signing.sign_petition(session, tree, vault, body, address))
 
     @route("POST", "/signatures/preview", None, max_body=MAX_BODY)
-    def preview_signature(self, vault: Vault, body: PreviewRequest) -> schemas.SignaturePreview:
+    def preview_signature(self, vault: Vault, body: MailedLinkRequest) -> schemas.SignaturePreview:
         """Show what the link in a mail with a code for a petition would sign, without signing."""
         with self.database.transaction() as session:
             preview = signing.preview_form(session, vault, body)

@@ -37,7 +37,7 @@ from services.membership.joining.petitions.schemas import (
 )
 from services.membership.joining.proofs import (
     AcceptedCode,
-    PreviewRequest,
+    MailedLinkRequest,
     create_proof,
     is_valid_proof,
 )
@@ -180,7 +180,9 @@ def try_signature_code(
     return AcceptedCode(form.id, create_proof(vault, name, email))
 
 
-def preview_form(session: Session, vault: Vault, link: PreviewRequest) -> SignaturePreview | None:
+def preview_form(
+    session: Session, vault: Vault, link: MailedLinkRequest
+) -> SignaturePreview | None:
     """Return what a mailed link would sign, or None. Commit, so that a wrong guess counts."""
     form = try_link(session, Signature, link.form_id, link.code, vault.index, where=AWAITS_CODE)
     if form is None:

@@ -70,7 +70,7 @@ export default function proposals({ unit, query }) {
   const table = new Table({
     label: t(`proposals.list.${view}`),
     key: ({ id }) => id,
-    ...(isInbox && { selectAs: nameOf }),
+    ...(isInbox && { selectAs: (/** @type {Proposal} */ proposal) => nameOf(proposal) }),
     empty: empty(t(`proposals.none.${view}`)),
     columns: [
       { label: t("proposals.text"), cell: (proposal) => describe(proposal, isInbox) },

@@ -44,7 +44,7 @@ YEARLY, ONCE, OF_TWO = "planning.open_activity", "organise.delegate_roles", "org
 SOURCE_BY_PREFIX = {
     "obligation": "training",
     "course": "training",
-    "policy": "campaign",
+    "proposal": "campaign",
     "year": "campaign",
 }
 """Maps an event name's first word to its source service. The default is membership."""

@@ -120,7 +120,7 @@ def test_registrar_neither_shapes_the_organisation_nor_names_recipients(
     paths = {(route.method, PATH_VARIABLE.sub("1280", route.url)) for route in changing}
     shaping = [each for each in paths if "/commitments" not in each[1]]
 
-    assert len(shaping) == 5
+    assert len(shaping) == 8
     for method, path in shaping:
         assert (
             "membership:appoint" in body_with_status(membership, token, method, path, {})["detail"]

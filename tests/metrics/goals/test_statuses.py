@@ -1,12 +1,15 @@
 """Tests that each goal status change is published once, even with several replicas."""
 
-from datetime import date
+from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any, cast
+from unittest.mock import Mock
 
 import orjson
+import pytest
 from sqlalchemy import func, select
 
+from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import Units
 from infra.domain.tree import Node, Tree
@@ -15,6 +18,7 @@ from services.metrics.goals.lag import LagSummary
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.statuses import (
     GoalStatus,
+    LastCheck,
     StatusChange,
     find_changes,
     publish_changes,
@@ -166,7 +170,7 @@ def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> Non
     """Statuses would be wrong while a new installation is still reading old events."""
     deliver(Metrics(database), registered("1001"))
     service = cast("Any", MetricsService())
-    service.database, service.units = database, Units()
+    service.database, service.units, service.last_check = database, Units(), LastCheck()
     row_counts = []
     for current in (False, True):
         service.lag_watch = SimpleNamespace(lag=LagSummary(current=current))
@@ -175,6 +179,27 @@ def test_statuses_are_not_recorded_while_counters_lag(database: Database) -> Non
             row_counts.append(session.scalar(select(func.count()).select_from(GoalStatus)))
     assert row_counts[0] == 0
     assert row_counts[1]
+
+
+def test_statuses_are_recomputed_only_after_a_write_or_a_new_day(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    deliver(Metrics(database), registered("1001"))
+    service = cast("Any", MetricsService())
+    service.database, service.units, service.last_check = database, Units(), LastCheck()
+    service.lag_watch = SimpleNamespace(lag=LagSummary(current=True))
+
+    def is_recomputed() -> bool:
+        service._publish_statuses = Mock()
+        service.watch_statuses()
+        return bool(service._publish_statuses.called)
+
+    assert [is_recomputed(), is_recomputed()] == [True, False]
+    deliver(Metrics(database), registered("1002"))
+    assert [is_recomputed(), is_recomputed()] == [True, False]
+    tomorrow = clock.today() + timedelta(days=1)
+    monkeypatch.setattr(clock, "today", lambda: tomorrow)
+    assert [is_recomputed(), is_recomputed()] == [True, False]
 
 
 def test_job_that_was_down_over_new_year_closes_the_old_year_once(database: Database) -> None:

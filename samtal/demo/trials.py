@@ -13,6 +13,7 @@ from samtal.demo.facts import Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
 from services.membership.welcome.trials.models import Trial
+from services.membership.welcome.trials.random_assignments import WELCOME_PERIOD
 from services.membership.welcome.trials.schemas import Group
 
 FOLLOWED_DAYS = 90
@@ -45,23 +46,27 @@ RUNNING = {
     ],
     "outcome": "took_task",
     "days": 60,
+    "hoped_points": 5,
 }
 
 
 @dataclass(frozen=True, slots=True)
-class FinishedTrial(Request):
-    """Writes a finished A/B test straight to the database, because the API cannot backdate one."""
+class BackdatedTrial(Request):
+    """Writes an A/B test straight to the database, because the API cannot backdate one.
+
+    A trial without `ends_on` is still enrolling.
+    """
 
     started_on: date = date.min
-    ends_on: date = date.min
+    ends_on: date | None = None
     groups: tuple[Group, ...] = ()
 
     def __call__(self, client: Client) -> None:
         trial = Trial(
             **{**self.body, "id": UUID(str(self.body["id"]))},
             started_at=clock.start_of(self.started_on),
-            status="finished",
-            enrolled=self.body["size"],
+            status="finished" if self.ends_on else "enrolling",
+            enrolled=sum(group.enrolled for group in self.groups),
             ends_on=self.ends_on,
             groups=[asdict(group) for group in self.groups],
         )
@@ -77,7 +82,7 @@ def trials(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     enrolled = sorted(joiners, key=lambda each: each.joined_on)[-MAX_SIZE:]
     steps: list[Request] = []
     if len(enrolled) >= MIN_SIZE:
-        finished = FinishedTrial(
+        finished = BackdatedTrial(
             "membership",
             "/trials",
             {"id": plan.id("trial", "finished"), "size": len(enrolled), **FINISHED},
@@ -87,7 +92,10 @@ def trials(plan: Plan, members: list[Member]) -> Iterator[Fact]:
         )
         steps.append(finished)
     running = {"id": plan.id("trial", "running"), "size": max(100, plan.scaled(2188)), **RUNNING}
-    yield Fact(plan.started_on, [*steps, Request("membership", "/trials", running)])
+    # The service enrols everybody who joined within the welcome period, so the trial began then.
+    began = plan.started_on - WELCOME_PERIOD
+    steps.append(BackdatedTrial("membership", "/trials", running, started_on=began))
+    yield Fact(plan.started_on, steps)
 
 
 def _group(plan: Plan, members: list[Member], attending_share: float) -> Group:

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from infra import clock
 from infra.domain.tree import ROOT
 from samtal.demo import annual_plan, people
+from samtal.demo.conversations import canvass_day, earlier_canvass_day
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Plan, is_holiday
@@ -35,6 +36,7 @@ class Activity(NamedTuple):
 
 DECISION_MEETING = "decision_meeting"
 DOORS = Subject("door_knocking", "Dörrknackning", "Samling på torget", 8, 1)
+DOOR_EVENING = DOORS._replace(members=10)
 CIRCLE = Subject("study_circle", "Studiecirkel: skolan", "Föreningslokalen", 7, 0)
 COFFEE = Subject("social", "Fika för nya medlemmar", "Föreningslokalen", 8, 3)
 EVENINGS = (
@@ -101,6 +103,11 @@ def generate(plan: Plan) -> list[Activity]:
         activities.append(
             Activity(plan.id("new year", year), plan.branches[1], date(year, 1, 1), COFFEE)
         )
+    # The visits in the demo branch's areas were made on these evenings.
+    evenings = (earlier_canvass_day(plan), canvass_day(plan))
+    activities += [
+        Activity(plan.id("canvass", day), plan.demo, day, DOOR_EVENING) for day in evenings
+    ]
     # A branch with a programme officer always has something in its calendar.
     for number, branch in enumerate(plan.branches[1:]):
         if "programme_officer" in branch.profile.roles:

@@ -50,8 +50,13 @@ CAMPAIGN_DAYS = 60
 
 
 def canvass_day(plan: Plan) -> date:
-    """Return the day of the demo's canvass, which is over at whatever hour the demo first runs."""
+    """Return the day of the latest canvass, which is over at whatever hour the demo first runs."""
     return plan.working_day(-1)
+
+
+def earlier_canvass_day(plan: Plan) -> date:
+    """Return the day of the canvass before it. An assignment can be backdated by only a week."""
+    return plan.working_day(-4)
 
 
 def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:

@@ -1,14 +1,19 @@
-"""The demo's election districts, its door-knocking areas and the visits of its latest canvass."""
+"""The demo's election districts, its door-knocking areas and the visits of its two canvasses."""
 
 from collections.abc import Iterator
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from pathlib import Path
 from typing import Any
 
 import orjson
 
 from infra import clock
-from samtal.demo.conversations import canvass_day, count_conversations, draw_topics
+from samtal.demo.conversations import (
+    canvass_day,
+    count_conversations,
+    draw_topics,
+    earlier_canvass_day,
+)
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Branch, Plan
 
@@ -28,12 +33,24 @@ STREETS = (
 )
 """The doors of each area in BORDERS, as (street, entrances, visited doors)."""
 
+VILLAGES = {
+    "Svängsta nordöst": ("Utkastvägen", 2, 24),
+    "Svängsta sydväst": ("Modellvägen", 1, 20),
+    "Mörrum östra": ("Kulissgatan", 1, 20),
+    "Mörrum västra": ("Attrappgatan", 2, 27),
+    "Froarp": ("Sagovägen", 3, 14),
+    "Horsaryd": ("Låtsasvägen", 2, 22),
+    "Vägga": ("Påhittsgatan", 1, 20),
+    "Hällaryd": ("Fantasivägen", 3, 0),
+}
+"""The election districts outside the town centre that have one area each, with doors as above."""
+
 CAPITAL, AREAS_IN_CAPITAL = "0180", ("Norra kvarteren", "Östra kvarteren")
 """A branch whose areas have no borders, and the names of those areas."""
 
 FLOORS, DOORS_PER_FLOOR = 5, 4
 OUTCOMES = {"no_answer": 11, "declined": 5, "return_later": 3, "conversation": 9}
-CANVASS_START, TIME_PER_DOOR = time(17, 30), timedelta(minutes=3)
+CANVASS_START, TIME_PER_DOOR = time(18), timedelta(seconds=150)
 ASSIGNED_FOR = timedelta(days=21, hours=3)
 
 
@@ -42,11 +59,15 @@ def areas(plan: Plan) -> Iterator[Fact]:
     borders = orjson.loads(BORDERS.read_bytes())
     yield _districts(plan, borders["districts"])
     for area, street in zip(borders["areas"], STREETS, strict=True):
-        yield _area(plan, plan.demo, area, *street)
+        yield _area(plan, plan.demo, area, street, canvass_day(plan))
+    codes = {district["name"]: district["code"] for district in borders["districts"]}
+    for name, street in VILLAGES.items():
+        area = {"name": name, "district": codes[name]}
+        yield _area(plan, plan.demo, area, street, earlier_canvass_day(plan))
     for branch in plan.branches:
         for name, street in zip(AREAS_IN_CAPITAL, STREETS, strict=False):
             if branch.code == CAPITAL:
-                yield _area(plan, branch, {"name": name}, *street)
+                yield _area(plan, branch, {"name": name}, street, canvass_day(plan))
 
 
 def _districts(plan: Plan, districts: list[dict[str, Any]]) -> Fact:
@@ -68,8 +89,9 @@ def _districts(plan: Plan, districts: list[dict[str, Any]]) -> Fact:
 
 
 def _area(
-    plan: Plan, branch: Branch, area: dict[str, Any], street: str, entrances: int, visited: int
+    plan: Plan, branch: Branch, area: dict[str, Any], doors: tuple[str, int, int], day: date
 ) -> Fact:
+    street, entrances, visited = doors
     area_id, rng = plan.id("area", area["name"]), plan.random("area", area["name"])
     body = {
         **area,
@@ -82,7 +104,7 @@ def _area(
         "campaign_id": plan.id("campaign"),
         "mode": "visits",
     }
-    start = datetime.combine(canvass_day(plan), CANVASS_START, clock.TIME_ZONE)
+    start = datetime.combine(day, CANVASS_START, clock.TIME_ZONE)
     assignment = {
         "id": plan.id("assignment", area_id),
         "assignee": plan.id("volunteer", area_id),
@@ -107,7 +129,7 @@ def _area(
         steps.append(Request("campaign", "/visits/batch", {"items": visits}))
     if visited == entrances * FLOORS * DOORS_PER_FLOOR:
         steps.append(Request("campaign", f"/areas/{area_id}/release", {"reason": "done"}))
-    counts = count_conversations(start.date(), branch.path, "door", outcomes.count("conversation"))
+    counts = count_conversations(day, branch.path, "door", outcomes.count("conversation"))
     return Fact(plan.started_on, steps, counts)
 
 

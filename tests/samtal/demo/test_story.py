@@ -160,6 +160,18 @@ def test_canvass_and_evenings_are_at_plausible_times(today: date) -> None:
     assert campaign["starts_on"] < min(visits).date() < today < campaign["ends_on"]
 
 
+@on_any_day
+def test_canvasses_are_in_the_calendar_and_cover_half_the_map(today: date) -> None:
+    own = [each for each in bodies(today, "/activities") if each["unit"] == DEMO_BRANCH]
+    planned = {each["starts_at"][:10] for each in own if each["kind"] == "door_knocking"}
+    assert {
+        batch["items"][0]["visited_at"][:10] for batch in bodies(today, "/visits/batch")
+    } <= planned
+    (borders,) = bodies(today, "/election-districts")
+    worked = {area["district"] for area in bodies(today, "/areas") if "district" in area}
+    assert len(worked) > len(borders["districts"]) / 2
+
+
 def test_roles_to_try_are_filled_in_first_stages() -> None:
     first = [fact for stage in story.stages(plan_of(SUMMER, 0.0005))[:3] for fact in stage.facts]
     roles = {(r.body["role"], r.body["unit"]) for r in requests_of(first) if "role" in r.body}

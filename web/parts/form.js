@@ -29,6 +29,7 @@ export class Form {
   /** An error that belongs to no field. @type {Content} */
   #problem = null;
   #isBusy = false;
+  #wasSubmitted = false;
   /** Whether an attempt got no response. It may have been saved. */
   #wasUnanswered = false;
 
@@ -55,6 +56,8 @@ export class Form {
   #summary() {
     const { errors, declared } = this.#fields;
     if (!errors.size && !this.#problem) return nothing;
+    // An error that is found while the form is filled in stands at its field, so it only needs to be announced.
+    if (!this.#wasSubmitted) return html`<p class="ds-sr-only" role="alert">${[...errors.values()].join(" ")}</p>`;
     const entries = [...errors].map(([name, error]) => {
       const id = this.#fields.idOf(name);
       const focus = (/** @type {Event} */ event) => {
@@ -77,6 +80,7 @@ export class Form {
     if (this.#isBusy) return;
     const form = /** @type {HTMLFormElement} */ (event.target);
     this.#isBusy = true;
+    this.#wasSubmitted = true;
     try {
       checkFields(form);
       this.#showError(null);

@@ -7,8 +7,8 @@ export const PATH_STEPS = /** @type {const} */ ([
   "prospects",
   "joined",
   "welcomed",
-  "educated",
   "attended",
+  "educated",
   "took_task",
 ]).filter(
   (step) =>

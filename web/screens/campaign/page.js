@@ -101,7 +101,7 @@ const statusCell = (area) =>
 /** @param {Area} area */
 function doorsCell({ doors_left, door_count, entrances }) {
   if (door_count)
-    return html`${formatNumber(doors_left ?? 0)} <span class="soft">${t("doors.of", { count: door_count })}</span>`;
+    return html`<span class="nowrap">${formatNumber(doors_left ?? 0)} <span class="soft">${t("doors.of", { count: door_count })}</span></span>`;
   return html`<span class="soft">${entrances.length ? t("doors.at_addresses", { count: entrances.length }) : t("doors.unknown")}</span>`;
 }
 

@@ -64,6 +64,7 @@ export default function consultations({ unit, query }) {
       {
         label: t("consultations.status"),
         cell: (each) => statusTag(each.board_answer ? { status: "answered" } : each),
+        onPhone: "unlabelled",
       },
     ],
   });

@@ -51,6 +51,8 @@ function view(questions) {
   // A member whose answer came too late must read that where they sent it.
   const open = questions.filter(({ id, status }) => status === "open" || answerings.get(id)?.isLate());
   const closed = questions.filter(({ status }) => status === "closed");
+  // Statements come first. The order does not depend on the answers, so that no card moves when it is answered.
+  open.sort((a, b) => Number(b.kind === "statements") - Number(a.kind === "statements"));
   const first = open.find((each) => each.kind === "statements" && !each.has_answered);
   return [
     open.map((question) => openCard(question, question === first)),

@@ -36,8 +36,8 @@ function quietText(unit, { things, branches }) {
   const quiet = things.find(({ kind }) => kind === "support_branches")?.branches ?? [];
   const own = branches.filter(({ parent, members }) => parent === unit && members);
   const count = own.filter((branch) => quiet.includes(branch.unit)).length;
-  if (count) return t("overview.why.quiet_branches", { count, all: own.length });
-  return quiet.includes(unit) && t("overview.why.quiet");
+  if (count && own.length > 1) return t("overview.why.quiet_branches", { count, all: own.length });
+  return (count > 0 || quiet.includes(unit)) && t("overview.why.quiet");
 }
 
 /** Returns why a unit needs support, the most serious reason first. @type {(result: Ranked, signs: Signs) => string[]} */

@@ -63,7 +63,7 @@ class Leftovers:
                 page.goto(address)
                 wait_until_drawn(page)
                 self.read_page(page)
-                for alert in page.locator("main [role=alert]").all_inner_texts():
+                for alert in page.locator("main [role=alert]:visible").all_inner_texts():
                     if alert.strip():
                         self.places.setdefault(f"[alert] {alert}", address)
                 waiting += page.evaluate(READ_LINKS)

@@ -213,7 +213,7 @@ def use_public_form(site: Site, person: Person) -> str:
 
 
 def sign_petition(site: Site, person: Person) -> list[str]:
-    """Sign, read the list, and mail the outcome. Returns the form's token and the link's."""
+    """Sign, read the list, and mail the outcome. Returns the secrets that the signer holds."""
     wording = dict.fromkeys(("title", "text", "recipient"), "Bussen")
     body = {"unit": site.unit, **wording, "last_day": str(clock.today() + timedelta(days=1))}
     petition_id = site.tell("POST", "membership", "/petitions", body).json()["id"]
@@ -223,12 +223,17 @@ def sign_petition(site: Site, person: Person) -> list[str]:
     for wrong, status in (({"email": person.name}, 422), ({}, 200)):
         assert site.tell("POST", "membership", "/signatures", form | wrong).status_code == status
     code = signature_code_sent_to(site.system, person.email)
-    assert site.tell("POST", "membership", "/signatures/confirm", {"token": token, "code": code}).ok
+    # Only the first confirmation returns the signer's own details, for the browser's next form.
+    confirmation = ("POST", "membership", "/signatures/confirm", {"token": token, "code": code})
+    confirmed = site.ask(*confirmation).json()["confirmed"]
+    assert (confirmed["name"], confirmed["email"]) == (person.name, person.email)
+    assert site.tell(*confirmation).ok
     assert site.tell("GET", "membership", path).json()["online"] == 1
     assert person.name in site.ask("GET", "membership", f"{path}/signatures", **WHY).text
     assert site.tell("POST", "membership", f"{path}/close", {}).ok
     assert site.tell("POST", "membership", f"{path}/outcome", {"outcome": "Den blir kvar."}).ok
-    return [token, signature_link_sent_to(site.system, person.email).partition("#s=")[2]]
+    link_token = signature_link_sent_to(site.system, person.email).partition("#s=")[2]
+    return [token, link_token, confirmed["proof"]]
 
 
 def search_and_report(site: Site, person: Person, member_id: str) -> None:

@@ -87,12 +87,10 @@ x-after-secrets: &after-secrets
 
 # Patient, since `docker compose up` gives up when one container is unhealthy for a moment.
 # On a busy machine a start takes minutes. The start period ends at the first success.
-# After that, checks are rare, because starting a process in each container is most of an idle server's work.
 x-health: &health
-  interval: 30s
+  interval: 5s
   timeout: 20s
-  retries: 4
-  start_interval: 3s
+  retries: 10
   start_period: 10m
 
 services:

@@ -385,8 +385,7 @@ export default {
   "consultations.closed_on": "Avslutat {day}",
   "consultations.dash": "Ett streck betyder att svaren är så få att någons röst skulle gå att räkna ut.",
   "consultations.mail_hint": "Mejl kan inte tas tillbaka.",
-  "consultations.none_local":
-    "Ingen enhet under er har ställt någon fråga än. De gör det själva, under Rådslag.",
+  "consultations.none_local": "Ingen enhet under er har ställt någon fråga än. De gör det själva, under Rådslag.",
   "consultations.open_until": "Pågår till {day}",
   "consultations.turnout_share": "Deltagande",
   "consultations.unanswered": "Väntar på styrelsens svar",

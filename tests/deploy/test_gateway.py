@@ -57,7 +57,8 @@ def test_link_tokens_and_anonymous_requests_are_not_logged(tmp_path: Path) -> No
             answer = requests.post(f"{url}/membership/panel/answers", b"x" * size, timeout=60)
             assert answer.status_code == status
         requests.post(f"{url}/membership/me/harassment-reports", b"{}", timeout=60)
-        for path in ("consultations/1/answers", "me/consultation-answers"):
+        answers = ("consultations/1/answers", "me/consultation-answers")
+        for path in (*answers, "me/proposals", "door-proposals"):
             requests.post(f"{url}/campaign/{path}", b"{}", timeout=60)
         requests.get(f"{url}/metrics/goals", timeout=60)
         eventually(lambda: "metrics" in log.read_text(), "the last request is logged")

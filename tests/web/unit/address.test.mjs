@@ -25,7 +25,7 @@ test("findRoute takes only a UUID as an id", () => {
 
 test("findRoute ignores what a mail program adds", () => {
   for (const ending of ["/", ").", "%20", "&utm_source=mail"]) {
-    assert.deepEqual(findRoute(ROUTES, `/Mot-oss/1280${ending}`).path, { unit: "1280" });
+    assert.deepEqual(findRoute(ROUTES, `/Link/1280${ending}`).path, { unit: "1280" });
   }
 });
 

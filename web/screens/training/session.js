@@ -86,7 +86,7 @@ function moreButtons(session) {
       { path: { session_id: id } },
       t("courses.calendar_file"),
     );
-    return { done: t("goals.downloaded") };
+    return { done: t("members.exported") };
   };
   return [
     button(t("courses.change"), () => changeSession(session), { icon: "pencil" }),

@@ -149,12 +149,12 @@ def petition(plan: Plan) -> Iterator[Fact]:
     """Yield the demo branch's petition. Most signatures are on paper, so few e-mails are sent."""
     petition_id, day = plan.id("petition"), plan.started_on
     body = {"id": petition_id, "unit": plan.demo.code, **PETITION, "last_day": plan.day(90)}
-    update_path = f"/petitions/{petition_id}/updates/{plan.id('petition update')}"
+    update = {"id": plan.id("petition update"), "text": PETITION_UPDATE}
     steps: list[Step] = [
         Request("membership", "/petitions", body),
         Request("membership", f"/petitions/{petition_id}", {"paper": PAPER_SIGNATURES}, "PATCH"),
         partial(_sign, petition_id),
-        Request("membership", update_path, {"text": PETITION_UPDATE}, "PUT"),
+        Request("membership", f"/petitions/{petition_id}/updates", update),
     ]
     count = Count("signatures", day, plan.demo.path, PAPER_SIGNATURES + len(SIGNERS))
     yield Fact(day, steps, [count])

@@ -105,8 +105,8 @@ def test_branch_shows_open_petitions_and_one_card_for_a_series(embedded: System)
 def test_petition_shows_progress_links_and_updates(embedded: System) -> None:
     petition = start_petition(embedded, "Bussen", "Se https://example.org/buss.")
     ok(embedded.call("PATCH", "membership", f"/petitions/{petition}", {"paper": 412}))
-    update = f"/petitions/{petition}/updates/{uuid4()}"
-    ok(embedded.call("PUT", "membership", update, {"text": "Regionen har svarat."}))
+    update = f"/petitions/{petition}/updates"
+    ok(embedded.call("POST", "membership", update, {"text": "Regionen har svarat."}))
     page = fetch(embedded, f"/upprop/{petition}", **{"Accept-Language": "en-GB"}).text
     for expected in ("88 to go", 'href="https://example.org/buss"', "Regionen har svarat."):
         assert expected in page

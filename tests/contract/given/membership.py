@@ -42,6 +42,7 @@ UNKNOWN_MEMBER = b"Medlemsnr;Betald till\nfinns-inte-1;2030-12-31\n"
 
 class MembershipFactory(Factory):
     service = "membership"
+    update_id: str
 
     def set_up(self) -> None:
         export = self.api.operation("membership GET /members/{member_id}/export")

@@ -67,10 +67,18 @@ def closed_petition(given: Given) -> str:
     return str(given.membership.write("POST", path, {})["id"])
 
 
+def _updated_petition(given: Given) -> str:
+    """Create a petition with an update, and return its id. Sets `update_id`."""
+    path = f"/petitions/{petition(given)}/updates"
+    updated = given.membership.write("POST", path, {"text": "Regionen har svarat."})
+    given.membership.update_id = updated["updates"][0]["id"]
+    return str(updated["id"])
+
+
 IN_PATHS: PathValues = {
     "petition_id": petition,
     "signature_id": _signature,
-    "update_id": lambda _: uuid4(),
+    "update_id": lambda given: given.membership.update_id,
 }
 
 EXAMPLES = {
@@ -84,10 +92,12 @@ EXAMPLES = {
         path={"petition_id": closed_petition},
         conflict={"outcome": "Bussen dras in."},
     ),
-    "membership PUT /petitions/{petition_id}/updates/{update_id}": Example(
-        lambda _: {"text": "Regionen har svarat."}, replay="harmless"
+    "membership POST /petitions/{petition_id}/updates": Example(
+        lambda _: {"id": str(uuid4()), "text": "Regionen har svarat."}, replay="harmless"
     ),
-    "membership DELETE /petitions/{petition_id}/updates/{update_id}": Example(replay="harmless"),
+    "membership DELETE /petitions/{petition_id}/updates/{update_id}": Example(
+        path={"petition_id": _updated_petition}, replay="differs"
+    ),
     "membership GET /petitions/{petition_id}/signatures": Example(
         path={"petition_id": lambda given: sign(given)["petition_id"]},
         extra_scope="membership:names",

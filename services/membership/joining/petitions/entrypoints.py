@@ -30,7 +30,7 @@ ORGANISE = "membership:organise"
 
 MAX_BODY = 2000
 
-UPDATE_URL = "/petitions/<uuid:petition_id>/updates/<uuid:update_id>"
+UPDATES_URL = "/petitions/<uuid:petition_id>/updates"
 
 
 class PetitionEntrypoints(EntrypointsBase):
@@ -90,24 +90,19 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.write_outcome(session, tree, petition, body.outcome)
         return describe_petition(session, tree, petition)
 
-    @route("PUT", UPDATE_URL, ORGANISE, checks_itself=("update_id",))
+    @route("POST", UPDATES_URL, ORGANISE)
     def write_petition_update(
-        self,
-        session: Session,
-        tree: Tree,
-        petition: Petition,
-        update_id: UUID,
-        body: schemas.PetitionUpdateRequest,
+        self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionUpdateRequest
     ) -> PetitionResponse:
-        """Publish a dated update on a petition's page, under an id that the caller chooses."""
-        use_cases.write_update(petition, update_id, body.text)
+        """Publish a dated update on a petition's page."""
+        use_cases.write_update(petition, body.id, body.text)
         return describe_petition(session, tree, petition)
 
-    @route("DELETE", UPDATE_URL, ORGANISE, checks_itself=("update_id",))
+    @route("DELETE", f"{UPDATES_URL}/<uuid:update_id>", ORGANISE, checks_itself=("update_id",))
     def delete_petition_update(
         self, session: Session, tree: Tree, petition: Petition, update_id: UUID
     ) -> PetitionResponse:
-        """Remove an update from a petition's page, if it exists."""
+        """Remove an update from a petition's page."""
         use_cases.delete_update(petition, update_id)
         return describe_petition(session, tree, petition)
 

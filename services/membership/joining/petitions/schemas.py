@@ -49,6 +49,9 @@ class OutcomeRequest:
 
 @dataclass(frozen=True, kw_only=True)
 class PetitionUpdateRequest:
+    """A new update. If the petition already has one with this `id`, its text is replaced."""
+
+    id: NewId = field(default_factory=new_id)
     text: UpdateText
 
 

@@ -13,7 +13,7 @@ from infra.database.idempotent_create import create_one, matches_request
 from infra.domain.correspondence.recipients import MAX_IDS
 from infra.domain.pictures import find_pictures
 from infra.domain.tree import KINDS, Tree, check_open_unit
-from infra.errors import Conflict, invalid
+from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.validation.schema import from_attributes, load, provided_fields
 from services.membership.joining.petitions.models import (
@@ -123,7 +123,11 @@ def write_update(petition: Petition, update_id: UUID, text: str) -> None:
 
 
 def delete_update(petition: Petition, update_id: UUID) -> None:
-    petition.updates = [each for each in petition.updates if each["id"] != str(update_id)]
+    """Remove one of the petition's updates, or raise NotFound."""
+    kept = [each for each in petition.updates if each["id"] != str(update_id)]
+    if len(kept) == len(petition.updates):
+        raise NotFound("The petition has no such update.")
+    petition.updates = kept
 
 
 def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionResponse]:

@@ -1,7 +1,7 @@
 /** A petition's dated updates, which tell visitors what has happened since its wording was fixed. */
 
 /** @import { Petition } from "./forms.js" */
-import { put, remove } from "../../../api/client.js";
+import { post, remove } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { openForm } from "../../../parts/form.js";
 import { html } from "../../../parts/html.js";
@@ -12,16 +12,16 @@ import { formatDay } from "../../../texts/formats.js";
 
 /** @param {string} petition_id */
 function writeUpdate(petition_id) {
-  const path = { petition_id, update_id: newId() };
+  const id = newId();
   const options = { maxLength: 2000, rows: 5, hint: t("petitions.links_hint"), invalid: t("petitions.update_invalid") };
   return openForm({
     title: t("petitions.update_new"),
     submit: t("petitions.publish"),
     fields: (fields) => fields.textarea("text", t("petitions.update_text"), options),
     save: async (values) => {
-      await put("/membership/petitions/{petition_id}/updates/{update_id}", {
-        path,
-        body: { text: values.text("text") },
+      await post("/membership/petitions/{petition_id}/updates", {
+        path: { petition_id },
+        body: { id, text: values.text("text") },
       });
       return { done: t("petitions.update_published") };
     },

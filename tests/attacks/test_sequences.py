@@ -346,7 +346,7 @@ def test_rules_hold_over_one_sequence_of_every_step(embedded: System, cast: Cast
     for step in steps:
         step()
         branch.no_right_is_gained()
-        branch.support_stays_secret()
+        branch.author_stays_secret()
         branch.trial_enrols_once_and_shows_no_outcome()
         branch.no_leader_outside_is_named()
         branch.each_way_in_is_audited_and_mailed()

@@ -181,7 +181,8 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
             "confirm_departure",
         ),
         "campaign:activities": ("plan_activity", "plan"),
-        "campaign:write": ("knock", "talk", "answer_consultation", "handle_proposals"),
+        "campaign:write": ("knock", "talk"),
+        "membership:organise": ("answer_consultation", "handle_proposals"),
         "membership:write": ("end_lapses",),
         "metrics:targets": ("support_branches", "set_targets", "freeze_report"),
     }

@@ -29,9 +29,16 @@ MARK_BATCH_SIZE = 2000
 SETTLE_BATCH_SIZE = 200
 
 
-def _rows_of(upload: Import) -> ColumnElement[bool]:
-    """SQL condition: the row belongs to this import."""
-    return (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
+def _has_row(upload: Import, *only: ColumnElement[bool]) -> ColumnElement[bool]:
+    """SQL condition: a row of this import has matched the member, and meets the conditions `only`.
+
+    It is written so that both databases look the member up in an index. PostgreSQL would turn
+    EXISTS into a join, and compare every member with every row while its statistics lack the new
+    import. With `=` for the import's id, SQLite would read all of the import's rows.
+    """
+    is_own = (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
+    rows = select(func.count()).where(ImportRow.member_id == Member.id, is_own, *only)
+    return rows.scalar_subquery() > 0
 
 
 def is_absent(upload: Import) -> ColumnElement[bool]:
@@ -49,8 +56,7 @@ def is_absent(upload: Import) -> ColumnElement[bool]:
         .join(rejected, other.id == rejected.c.member_id)
         .where(other.merged_into.is_not(None)),
     )
-    has_row = exists().where(ImportRow.member_id == Member.id, _rows_of(upload))
-    return ~has_row & Member.id.not_in(named)
+    return ~_has_row(upload) & Member.id.not_in(named)
 
 
 def _is_expected(upload: Import) -> ColumnElement[bool]:
@@ -101,9 +107,7 @@ class Comparison:
         was_missing = Member.missing_since.is_not(None)
         marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
         if "paid_until" in fields:
-            is_in_file = exists().where(
-                ImportRow.member_id == Member.id, _rows_of(upload), ImportRow.status != "rejected"
-            )
+            is_in_file = _has_row(upload, ImportRow.status != "rejected")
             has_gap = Member.member_number_index.is_(None) | Member.paid_until.is_(None)
             marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
         if "paid_until" in fields or upload.is_complete:

@@ -9,15 +9,17 @@ from sqlalchemy import text, true
 from sqlalchemy.orm import Session
 
 from infra.database import Database
+from infra.domain.tree import ROOT, Tree
 from infra.events import dead_letters, outbox
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY
 from services.membership.importing.chunks import next_rows
+from services.membership.importing.comparison import count_absent
 from services.membership.importing.models import Import
 from tests.servers import PostgresServer
 from tests.support.databases import copied
-from tests.support.query_cost import rows_read
+from tests.support.query_cost import rows_processed, rows_read
 
 pytestmark = pytest.mark.long
 
@@ -104,6 +106,29 @@ def test_retries_read_few_dead_letters(filled: Filled) -> None:
     database = filled("training", [], [rows])
     assert rows_read(database, partial(dead_letters.due, subscription="training")) < MAX_ROWS_READ
     assert rows_read(database, partial(dead_letters.lock_due, letter_id=ID)) < MAX_ROWS_READ
+
+
+@pytest.mark.parametrize("analysed_after", range(4))
+def test_comparing_a_second_file_reads_few_rows_for_each_member(
+    filled: Filled, analysed_after: int
+) -> None:
+    size = 3000
+    series = f"FROM generate_series(1, {size}) n"
+    members = f"""
+        INSERT INTO member (id, unit, joined_unit, status, joined_on, source, interests,
+            competences, personal, member_number_index)
+        SELECT {NUMBERED_ID}, '1082', '1082', 'member', now(), 'import', '[]', '[]', '', int4send(n)
+        {series}"""
+    second_file = f"""
+        INSERT INTO import_row
+            (import_id, attempt, position, number, status, content, member_id, member_number_index)
+        SELECT '{ID}', 1, n, n, CASE WHEN mod(n, 2) = 0 THEN 'unchanged' ELSE 'rejected' END, '',
+            {NUMBERED_ID}, int4send(n)
+        {series}"""
+    steps = [IMPORT_ROWS.format(UUID(int=1)) + series, members, second_file]
+    database = filled("membership", steps[:analysed_after], steps[analysed_after:])
+    count = partial(count_absent, tree=Tree([]), upload=Import(id=ID, attempt=1, unit=ROOT))
+    assert size <= rows_processed(database, count) < 30 * size
 
 
 @pytest.mark.parametrize("earlier", [[], [IMPORT_ROWS.format(UUID(int=1)) + SERIES]], ids=len)

@@ -61,7 +61,8 @@ def values(field: Schema) -> list[Any]:
             return [*field["examples"], *("x" * length for length in lengths)]
         case {"items": item}:
             items, max_items = values(item), field.get("maxItems", 3)
-            return [items[: min(2, max_items)], items[:max_items], items[:1] * max_items, []]
+            shortest, longest = items[:1] * field.get("minItems", 0), items[:1] * max_items
+            return [items[: min(2, max_items)], items[:max_items], longest, shortest]
     return [{name: values(each)[0] for name, each in field["properties"].items()}]
 
 

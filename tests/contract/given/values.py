@@ -105,6 +105,13 @@ INSTEAD: dict[str, Any] = {
     "lessons": LESSONS,
     "files": [{"name": "dagordning.txt", "content": "SGVq"}],
     "send_at": f"{TOMORROW}T12:00:00Z",
+    "proof": "A" * 32,
+    "form_id": str(uuid4()),
+    "rejoins": True,
+    "hoped_points": 10,
+    "statements": ["Fler bussar.", "Fler tåg.", "Fler cykelvägar."],
+    "ballot": [{"statement_id": str(uuid4()), "answer": "agree"}],
+    "units": ["1280"],
 }
 """Valid values for the optional request fields that are left out of `EXAMPLES`.
 

@@ -9,7 +9,7 @@ from infra.domain.tree import ROOT
 from samtal.demo.facts import BatchItem, Count, Fact, Request
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
-from samtal.demo.roles import HeldRole
+from samtal.demo.roles import HeldRole, last_day_of_terms
 from services.training.courses.catalogue import first_course_id
 from services.training.courses.models import INTRODUCTION_ID
 
@@ -71,15 +71,18 @@ def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator
                 yield Fact(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
             elif member.left_on is not None:
                 yield Fact(member.left_on, [], [due._replace(change=-1)])
+    expired_on = last_day_of_terms(plan) + timedelta(days=1)
     # A member with several roles counts once, in the unit of the role that started first.
     latest_first = sorted(roles, key=lambda each: (each.started_on, each.id_in(plan)), reverse=True)
     for held_role in {each.member.id: each for each in latest_first if each.is_elected}.values():
         due = Count(f"{LEADERS}.due", held_role.started_on, held_role.path)
         yield Fact(held_role.started_on, [], [due])
+        yield Fact(expired_on, [], [Count(due.name, expired_on, due.path, -1)])
         if held_role.started_on < plan.first_day and held_role.member.branch.profile.knocks_doors:
             day = plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
             count = Count(f"{LEADERS}.on_time", day, held_role.path)
             yield Fact(day, [_offer(plan, held_role.member, LEADERS, day)], [count])
+            yield Fact(expired_on, [], [Count(count.name, expired_on, count.path, -1)])
 
 
 def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:

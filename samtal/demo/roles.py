@@ -94,6 +94,11 @@ def _of_active(plan: Plan, branch: Branch, active: list[Member]) -> Iterator[Hel
             yield HeldRole(member, "welcome_officer", member.path, annual_meeting)
 
 
+def last_day_of_terms(plan: Plan) -> date:
+    """Return the day on which all elected terms end. Electing new boards is left to the visitor."""
+    return date(plan.started_on.year + (plan.started_on.month > 2), 3, 31)
+
+
 def appointment(plan: Plan, held_role: HeldRole) -> Fact:
     member, role, path, day, title = held_role
     body = {
@@ -106,7 +111,7 @@ def appointment(plan: Plan, held_role: HeldRole) -> Fact:
     if title:
         body |= {"title": title, "sphere": ELECTED_IN_DEMO[title]}
     if held_role.is_elected:
-        body["mandate_until"] = date(plan.started_on.year + (plan.started_on.month > 2), 3, 31)
+        body["mandate_until"] = last_day_of_terms(plan)
     counts = [Count(name, day, path) for name in COUNTS_OF_ROLE.get(role, ())]
     if role == "welcome_officer" and path[0] in ASSOCIATIONS:
         counts = []  # The goal leaves associations out.

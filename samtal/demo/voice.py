@@ -1,13 +1,14 @@
 """What members and their party tell each other: consultations, nominations and mailings."""
 
 from collections.abc import Iterator, Mapping
-from functools import partial
+from functools import cache, partial
+from http import HTTPStatus
 from uuid import UUID, uuid4
 
 from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
-from samtal.client import TOKEN_LIFE_SECONDS, Client
+from samtal.client import TOKEN_LIFE_SECONDS, Client, Refused
 from samtal.demo.activities import Activity
 from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.members import Member
@@ -92,14 +93,20 @@ def answer_as(
         member_id, "campaign:answer", ROOT, TOKEN_LIFE_SECONDS, resource=consultation_id
     )
     path, headers = f"/consultations/{consultation_id}", {"Authorization": f"Bearer {token}"}
-    question = client.call("campaign", "GET", f"{path}/question", None, headers)
-    if question["status"] != "open" or question["has_answered"]:
-        return
     body: dict[str, object] = {"option": choice}
     if not isinstance(choice, int):
-        ids = {each["text"]: each["id"] for each in question["statements"]}
+        ids = _read_statement_ids(client, path)
         body = {"ballot": [{"statement_id": ids[text], "answer": choice[text]} for text in choice]}
-    client.call("campaign", "POST", f"{path}/answers", body, headers)
+    try:
+        client.post("campaign", f"{path}/answers", body, headers)
+    except Refused as refusal:
+        if refusal.status != HTTPStatus.CONFLICT:
+            raise
+
+
+@cache
+def _read_statement_ids(client: Client, path: str) -> dict[str, str]:
+    return {each["text"]: each["id"] for each in client.get("campaign", path)["statements"]}
 
 
 def nominations(plan: Plan, members: list[Member]) -> Iterator[Fact]:

@@ -192,6 +192,16 @@ def test_later_run_adds_facts_and_changes_none() -> None:
     assert max(fact.on for fact in facts_of(later)) > date(2028, 2, 20)
 
 
+def test_leaders_are_no_longer_expected_to_count_once_their_terms_have_expired() -> None:
+    def due_on(today: date) -> float | None:
+        facts = facts_of(replace(plan_of(SUMMER, 0.004), today=today))
+        expected = Expected(count for fact in facts for count in fact.counts)
+        return expected.value("leader_education.due", "SE", 2027)
+
+    assert due_on(date(2027, 3, 31))
+    assert due_on(date(2027, 4, 1)) == 0
+
+
 def test_full_scale_has_the_programmes_figures() -> None:
     plan = plan_of(YEAR_END, 1)
     assert (len(plan.branches), sum(each.size for each in plan.branches)) == (290, 95_000)

@@ -9,7 +9,7 @@ from datetime import date, datetime
 from typing import NamedTuple, TypeVar
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, delete, exists, func, select
+from sqlalchemy import ColumnElement, String, bindparam, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -230,11 +230,6 @@ def store_confirmations(session: Session, times: Iterable[tuple[UUID, datetime |
     insert_ignore(session, MemberConfirmation, rows, "member_id")
 
 
-def confirmation_time(session: Session, member_id: UUID) -> datetime | None:
-    latest = select(func.max(MemberConfirmation.confirmed_at))
-    return session.scalar(latest.where(MemberConfirmation.member_id == member_id))
-
-
 def store_imposed_addresses(session: Session, times: Iterable[tuple[UUID, datetime]]) -> None:
     rows = [{"member_id": member_id, "changed_at": at} for member_id, at in set(times)]
     insert_ignore(session, ImposedAddress, rows, "member_id")
@@ -281,8 +276,25 @@ def resolve_known_members(
     return current_ids
 
 
-class SignedInMember(NamedTuple):
-    """The member who is calling. `unit` is None until their `member_joined` event has arrived."""
+_STANDING = select(
+    select(MemberUnit.unit)
+    .where(MemberUnit.member_id == bindparam("id"))
+    .order_by(MemberUnit.revision.desc(), MemberUnit.since.desc(), MemberUnit.event_id.desc())
+    .limit(1)
+    .scalar_subquery(),
+    select(func.max(MemberConfirmation.confirmed_at))
+    .where(MemberConfirmation.member_id == bindparam("id"))
+    .scalar_subquery(),
+    exists().where(
+        MemberDeparture.member_id == bindparam("id"),
+        MemberDeparture.left_on > MemberDeparture.rejoined_after,
+    ),
+)
+"""A member's latest unit, the time of their confirmation, and whether they have left."""
+
+
+class CurrentMember(NamedTuple):
+    """A member who has not left. `unit` is None until their `member_joined` event has arrived."""
 
     id: UUID
     unit: str | None
@@ -309,15 +321,22 @@ class SignedInMember(NamedTuple):
         return tree.path(self.unit) if self.unit and self.confirmed_at else ()
 
 
-def signed_in_member(session: Session, caller: Caller) -> SignedInMember:
-    """Return the member who is calling. Raises Forbidden unless they are a current member."""
-    member_id = caller.require_person().member_id
+def find_current_member(session: Session, member_id: UUID) -> CurrentMember | None:
+    """Return the member that the id leads to after merges, or None if they left or were erased."""
     current_id = resolve_member_ids(session, [member_id])[member_id]
-    if current_id is None or has_left(session, current_id):
+    if current_id is None:
+        return None
+    unit, confirmed_at, is_former = session.execute(_STANDING, {"id": current_id}).one()
+    return None if is_former else CurrentMember(current_id, unit, confirmed_at)
+
+
+def signed_in_member(session: Session, caller: Caller) -> CurrentMember:
+    """Return the member who is calling. Raises Forbidden unless they are a current member."""
+    member = find_current_member(session, caller.require_person().member_id)
+    if member is None:
         raise based_on_copy(
             Forbidden(
                 "You have left the party. Join again to use these pages.", code="membership_ended"
             )
         )
-    unit = units_of_members(session, [current_id]).get(current_id)
-    return SignedInMember(current_id, unit, confirmation_time(session, current_id))
+    return member

@@ -23,10 +23,7 @@ from services.campaign.activities.models import Activity
 from services.campaign.campaigns.topics import check_topics
 from services.campaign.fields import MAX_TOPIC_LENGTH
 from services.campaign.known_members import (
-    confirmation_time,
-    has_left,
-    resolve_member_ids,
-    units_of_members,
+    find_current_member,
 )
 
 MAX_TOPICS = 200
@@ -108,10 +105,8 @@ def check_leader(session: Session, tree: Tree, activity: Activity) -> None:
 
 def _confirmed_unit(session: Session, member_id: UUID) -> str | None:
     """Return the unit of a current, confirmed member who has not been merged into another."""
-    is_current = resolve_member_ids(session, [member_id])[member_id] == member_id
-    if not is_current or has_left(session, member_id) or not confirmation_time(session, member_id):
-        return None
-    return units_of_members(session, [member_id]).get(member_id)
+    member = find_current_member(session, member_id)
+    return member.unit if member and member.id == member_id and member.confirmed_at else None
 
 
 def announce_request(session: Session, activity: Activity) -> None:

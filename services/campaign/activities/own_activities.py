@@ -24,7 +24,7 @@ from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.schemas import Organiser
 from services.campaign.activities.signups import SIGNUP_STATUSES, SignupRequest, free_places
-from services.campaign.known_members import SignedInMember
+from services.campaign.known_members import CurrentMember
 
 NO_ACTIVITY = "There is no such activity for you. Choose one from your list."
 
@@ -87,7 +87,7 @@ class OwnActivity:
 
 
 def sign_up(
-    session: Session, tree: Tree, member: SignedInMember, request: OwnSignupRequest
+    session: Session, tree: Tree, member: CurrentMember, request: OwnSignupRequest
 ) -> Signup:
     """Sign a member up for a public activity, or for an activity of their own units. Idempotent."""
     units = tree.path(member.require_unit())
@@ -129,7 +129,7 @@ def _find_signup(session: Session, activity: Activity, member_id: UUID) -> Signu
 
 
 def cancel_signup(
-    session: Session, member: SignedInMember, signup_id: UUID, *, series: bool = False
+    session: Session, member: CurrentMember, signup_id: UUID, *, series: bool = False
 ) -> Signup:
     own = select(Signup.activity_id).filter_by(id=signup_id, member_id=member.id)
     activity_id = session.scalar(own)
@@ -153,7 +153,7 @@ def is_own(member_id: UUID) -> ColumnElement[bool]:
 
 
 def list_activities(
-    session: Session, tree: Tree, member: SignedInMember, query: Paging
+    session: Session, tree: Tree, member: CurrentMember, query: Paging
 ) -> Page[OwnActivity]:
     """Return the upcoming activities that a member can attend or has signed up for.
 
@@ -191,7 +191,7 @@ def list_activities(
 
 
 def _describe(
-    session: Session, tree: Tree, member: SignedInMember, activity: Activity, signup: Signup | None
+    session: Session, tree: Tree, member: CurrentMember, activity: Activity, signup: Signup | None
 ) -> OwnActivity:
     organiser = tree.get(activity.unit) if activity.unit != member.unit else None
     has_seat = signup is not None and signup.status == "signed_up"

@@ -16,7 +16,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra.database import Base, insert_ignore
 from infra.errors import Conflict, Unavailable, invalid
 from infra.security.encryption import Cipher
-from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.models import MIN_ANSWERS, Consultation, Statement
 from services.campaign.consultations.opinion_groups import AGREE, DISAGREE, PASS, Sums
 from services.campaign.consultations.schemas import StatementAnswer
 from services.campaign.known_members import with_merged_ids
@@ -95,19 +95,23 @@ def add_option(
     session.flush()
 
 
-def read_ballot(consultation: Consultation, answers: Sequence[StatementAnswer]) -> list[int | None]:
+def read_ballot(
+    session: Session, consultation_id: UUID, answers: Sequence[StatementAnswer]
+) -> list[int | None]:
     """Return a ballot's value for each statement, with None for those that it does not answer.
 
     Raises Invalid if a statement is unknown or repeated, or if too few are answered.
     """
+    query = select(Statement.id).where(Statement.consultation_id == consultation_id)
+    statement_ids = session.scalars(query.order_by(Statement.position)).all()
     values = {each.statement_id: VALUES[each.answer] for each in answers}
     if len(values) < len(answers):
         raise invalid("ballot", "A statement is repeated. Answer each statement once.")
-    if values.keys() - {each.id for each in consultation.statements}:
+    if values.keys() - set(statement_ids):
         raise invalid("ballot", "A statement is unknown. Answer only those of this consultation.")
-    if len(values) < consultation.min_answers:
-        raise invalid("ballot", f"Answer at least {consultation.min_answers} statements.")
-    return [values.get(each.id) for each in consultation.statements]
+    if len(values) < (needed := min(MIN_ANSWERS, len(statement_ids))):
+        raise invalid("ballot", f"Answer at least {needed} statements.")
+    return [values.get(each) for each in statement_ids]
 
 
 def add_ballot(

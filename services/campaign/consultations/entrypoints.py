@@ -181,7 +181,7 @@ class ConsultationEntrypoints(Service):
         Requires the token from the member's personal link.
         """
         member_id = self._member_with_link()
-        current_id = use_cases.resolve_respondent(session, member_id)
+        current_id = use_cases.resolve_respondent(session, member_id).id
         return show_question(session, tree, consultation, current_id)
 
     @route(

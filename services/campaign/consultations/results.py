@@ -29,7 +29,7 @@ from services.campaign.consultations.schemas import (
     UnitResult,
 )
 from services.campaign.consultations.suppression import units_to_show
-from services.campaign.known_members import SignedInMember, has_imposed_address
+from services.campaign.known_members import CurrentMember, has_imposed_address
 
 VISIBLE_AFTER_ANSWER = timedelta(days=30)
 """How long members see a result after the board's answer, or after that answer was due."""
@@ -193,7 +193,7 @@ def _statements_table(results: ResultsResponse) -> list[Sequence[Any]]:
 
 
 def list_own_questions(
-    session: Session, tree: Tree, member: SignedInMember
+    session: Session, tree: Tree, member: CurrentMember
 ) -> list[OwnQuestionResponse]:
     """Return the open and recently answered consultations for a member, latest closing first."""
     now = clock.now()

@@ -1,15 +1,14 @@
 from datetime import UTC, datetime
 from uuid import UUID
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
-from infra.database.queries import get_row
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, Forbidden, based_on_copy, invalid
+from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid, unknown_member
 from infra.events import outbox
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import (
@@ -32,12 +31,10 @@ from services.campaign.consultations.schemas import (
     OpenConsultationRequest,
 )
 from services.campaign.known_members import (
-    confirmation_time,
+    CurrentMember,
+    find_current_member,
     has_imposed_address,
-    has_left,
     lock_merges,
-    resolve_known_members,
-    units_of_members,
 )
 
 FORMER_MEMBER = "The owner of this link is no longer a member."
@@ -197,29 +194,31 @@ def answer_consultation(
     how the member voted by trying each option.
     """
     lock_merges(session)
-    consultation = get_row(session, Consultation, consultation_id)
     # The shared lock delays the close until this answer is committed.
-    query = select(Consultation).filter_by(id=consultation_id).with_for_update(read=True)
-    session.scalars(query.execution_options(populate_existing=True)).one()
-    current_id = resolve_respondent(session, member_id)
-    unit = _check_respondent(session, tree, consultation, member_id, current_id)
+    consultation = session.get(
+        Consultation, consultation_id, with_for_update={"read": True}, populate_existing=True
+    )
+    if consultation is None:
+        raise NotFound("There is no such consultation.")
+    member = resolve_respondent(session, member_id)
+    unit = _check_respondent(session, tree, consultation, member_id, member)
     if consultation.options:
         if answer.ballot is not None:
             raise invalid("ballot", "The consultation has no statements. Send only `option`.")
         if answer.option is None or answer.option >= len(consultation.options):
             raise invalid("option", "There is no such option.")
-        add_respondent(session, consultation.id, current_id)
+        add_respondent(session, consultation.id, member.id)
         add_option(session, cipher, consultation, unit, answer.option)
     else:
         if answer.option is not None:
             raise invalid("option", "The consultation has no options. Send only `ballot`.")
-        ballot = read_ballot(consultation, answer.ballot or [])
-        add_respondent(session, consultation.id, current_id)
+        ballot = read_ballot(session, consultation.id, answer.ballot or [])
+        add_respondent(session, consultation.id, member.id)
         add_ballot(session, cipher, consultation, ballot)
 
 
 def _check_respondent(
-    session: Session, tree: Tree, consultation: Consultation, member_id: UUID, current_id: UUID
+    session: Session, tree: Tree, consultation: Consultation, member_id: UUID, member: CurrentMember
 ) -> str:
     """Raise unless the member may answer now, and return the member's unit."""
     if consultation.status != "open":
@@ -227,21 +226,21 @@ def _check_respondent(
             "consultation_not_open",
             f"The consultation is {consultation.status}, and accepts no answers.",
         )
-    if not consultation.admits(confirmation_time(session, current_id)):
+    if not consultation.admits(member.confirmed_at):
         raise based_on_copy(
             Forbidden(
                 "The consultation asks only those who were confirmed when it opened.",
                 code="not_asked",
             )
         )
-    unit = units_of_members(session, [current_id]).get(current_id, ROOT)
+    unit = member.unit or ROOT
     tree.check_active_on(unit, clock.today())
     if not consultation.asks(tree, unit):
         raise based_on_copy(
             Forbidden("The consultation does not ask the members of your unit.", code="not_asked")
         )
     # Check both ids, because a token that was issued before a merge still names the duplicate.
-    if has_imposed_address(session, {member_id, current_id}, consultation.opening):
+    if has_imposed_address(session, {member_id, member.id}, consultation.opening):
         raise Forbidden(
             "Somebody else changed your e-mail address, or how you sign in, after the consultation "
             "opened. You cannot answer this one, but you can answer the next.",
@@ -250,9 +249,11 @@ def _check_respondent(
     return unit
 
 
-def resolve_respondent(session: Session, member_id: UUID) -> UUID:
-    """Return the member's id after merges. Raises Forbidden for a former member."""
-    current_id = resolve_known_members(session, {"member_id": member_id})[member_id]
-    if current_id is None or has_left(session, current_id):
+def resolve_respondent(session: Session, member_id: UUID) -> CurrentMember:
+    """Return the member after merges. Raises Forbidden if they have left, or Invalid if unknown."""
+    member = find_current_member(session, member_id)
+    if member is None:
         raise based_on_copy(Forbidden(FORMER_MEMBER, code="membership_ended"))
-    return current_id
+    if member.id == member_id and member.unit is None:
+        raise unknown_member("member_id")
+    return member

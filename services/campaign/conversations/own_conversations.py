@@ -23,7 +23,7 @@ from services.campaign.conversations.queries import NEWEST_FIRST
 from services.campaign.conversations.schemas import ConversationRequest
 from services.campaign.conversations.use_cases import log_conversations
 from services.campaign.fields import FIRST_DAY, Topics
-from services.campaign.known_members import SignedInMember
+from services.campaign.known_members import CurrentMember
 
 MAX_PER_DAY = 100
 OPEN_DAYS = 14
@@ -60,7 +60,7 @@ class OwnVoidRequest:
 
 
 def log_conversation(
-    session: Session, tree: Tree, member: SignedInMember, request: OwnConversationRequest
+    session: Session, tree: Tree, member: CurrentMember, request: OwnConversationRequest
 ) -> tuple[OwnConversation, bool]:
     """Log a conversation report in the member's unit, enforcing the limits for members."""
     report = ConversationRequest(
@@ -95,7 +95,7 @@ def _check_limits(session: Session, report: ConversationRequest) -> None:
 
 
 def get_voidable_report(
-    session: Session, member: SignedInMember, conversation_id: UUID
+    session: Session, member: CurrentMember, conversation_id: UUID
 ) -> Conversation:
     """Return the member's conversation report. Raises Conflict if it is too old to be voided."""
     conversation = session.get(Conversation, conversation_id)
@@ -110,7 +110,7 @@ def get_voidable_report(
 
 
 def list_conversations(
-    session: Session, member: SignedInMember, query: Paging
+    session: Session, member: CurrentMember, query: Paging
 ) -> Page[OwnConversation]:
     statement = select(Conversation).filter_by(logged_by=str(member.id), voided_at=None)
     reports = page(session, statement, NEWEST_FIRST, query)

@@ -17,7 +17,7 @@ from infra.events import outbox
 from infra.security.encryption import Cipher
 from services.campaign.activities.models import Activity
 from services.campaign.campaigns.topics import known_topics
-from services.campaign.known_members import SignedInMember, own_ids
+from services.campaign.known_members import CurrentMember, own_ids
 from services.campaign.proposals.authors import (
     SLOTS_PER_WEEK,
     is_written_by,
@@ -41,7 +41,7 @@ _request_values = attrgetter("source", "unit", "topic", "text", "meeting_on")
 
 
 def receive_from_member(
-    session: Session, tree: Tree, cipher: Cipher, member: SignedInMember, request: ProposalRequest
+    session: Session, tree: Tree, cipher: Cipher, member: CurrentMember, request: ProposalRequest
 ) -> tuple[Proposal, bool]:
     """Store a confirmed member's proposal for their branch. Return it, and whether it is new.
 

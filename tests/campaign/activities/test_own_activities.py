@@ -17,7 +17,7 @@ from services.campaign.activities import own_activities
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.own_activities import OwnActivity, OwnSignupRequest
 from services.campaign.annual_plans.own_calendars import MemberCalendar, list_own_activities
-from services.campaign.known_members import SignedInMember, signed_in_member
+from services.campaign.known_members import CurrentMember, signed_in_member
 from services.campaign.members.changes import erase_members, merge_members
 from tests.campaign.factories.activities import NOW, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
@@ -28,7 +28,7 @@ CLOSED: dict[str, Any] = {"open": False, "closed_reason": "Bara medlemmar"}
 LINK = "https://mote.example.se/skolan"
 
 
-def member(session: Session, member_id: UUID) -> SignedInMember:
+def member(session: Session, member_id: UUID) -> CurrentMember:
     person = Person(member_id, uuid4())
     return signed_in_member(
         session, Caller(str(member_id), frozenset({"me"}), NO_UNIT, 0, person=person)

@@ -34,7 +34,7 @@ from services.campaign.consultations.schemas import (
     StatementAnswer,
 )
 from services.campaign.consultations.use_cases import open_draft
-from services.campaign.known_members import SignedInMember
+from services.campaign.known_members import CurrentMember
 from tests.campaign.factories.consultations import (
     CIPHER,
     HOUR,
@@ -65,7 +65,7 @@ def listed(session: Session, tree: Tree, unit: str, **filters: Any) -> list[Cons
 
 
 def own_questions(session: Session, tree: Tree) -> list[Any]:
-    return list_own_questions(session, tree, SignedInMember(next_member(), "0001", NOW - 9 * HOUR))
+    return list_own_questions(session, tree, CurrentMember(next_member(), "0001", NOW - 9 * HOUR))
 
 
 def closed(session: Session, tree: Tree, **changes: Any) -> Consultation:

@@ -17,19 +17,19 @@ from services.campaign.conversations.own_conversations import (
     OwnConversationRequest,
 )
 from services.campaign.conversations.use_cases import void_conversation
-from services.campaign.known_members import SignedInMember
+from services.campaign.known_members import CurrentMember
 from tests.campaign.factories import organisation
 
 TODAY = date(2026, 6, 1)
 ANNA, BO = (
-    SignedInMember(each, "1280", organisation.CONFIRMED_AT)
+    CurrentMember(each, "1280", organisation.CONFIRMED_AT)
     for each in (organisation.ANNA, organisation.BO)
 )
 
 pytestmark = pytest.mark.frozen(today=TODAY)
 
 
-def report(session: Session, member: SignedInMember = ANNA, **changes: Any) -> OwnConversation:
+def report(session: Session, member: CurrentMember = ANNA, **changes: Any) -> OwnConversation:
     request = OwnConversationRequest(**{"arena": "own_network", "held_on": TODAY, **changes})
     return own_conversations.log_conversation(session, units.load_tree(session), member, request)[0]
 

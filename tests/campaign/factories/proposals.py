@@ -8,7 +8,7 @@ from infra.domain.organisation.units import load_tree
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.validation.query_strings import Paging
-from services.campaign.known_members import SignedInMember
+from services.campaign.known_members import CurrentMember
 from services.campaign.proposals import queries, submissions
 from services.campaign.proposals.schemas import (
     DoorProposalRequest,
@@ -28,7 +28,7 @@ def officer(unit: str = "1280") -> Caller:
 
 def propose(session: Session, text: str = "Mindre klasser.", author: UUID = ANNA) -> UUID:
     """Store a proposal from a member of a club in branch 1280, and return its id."""
-    member = SignedInMember(author, "1280-rosengard", CONFIRMED_AT)
+    member = CurrentMember(author, "1280-rosengard", CONFIRMED_AT)
     request = ProposalRequest(topic="skola", text=text)
     return submissions.receive_from_member(session, load_tree(session), CIPHER, member, request)[
         0

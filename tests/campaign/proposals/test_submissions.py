@@ -17,7 +17,7 @@ from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from infra.ids import new_id
 from infra.security.encryption import Cipher
 from services.campaign.activities.led_activities.use_cases import get_accepted
-from services.campaign.known_members import FormerMember, SignedInMember
+from services.campaign.known_members import CurrentMember, FormerMember
 from services.campaign.members.changes import merge_members
 from services.campaign.proposals import submissions
 from services.campaign.proposals.authors import (
@@ -41,7 +41,7 @@ REQUEST = ProposalRequest(retry_id=new_id(), topic="skola", text="Mindre klasser
 
 
 def submit(session: Session, tree: Tree, member_id: UUID, request: ProposalRequest) -> bool:
-    member = SignedInMember(member_id, "1280", CONFIRMED_AT)
+    member = CurrentMember(member_id, "1280", CONFIRMED_AT)
     return submissions.receive_from_member(session, tree, CIPHER, member, request)[1]
 
 
@@ -101,7 +101,7 @@ def test_only_the_author_can_repeat_a_request(session: Session, tree: Tree) -> N
 
 
 def test_unconfirmed_member_and_unknown_topic_are_refused(session: Session, tree: Tree) -> None:
-    unconfirmed = SignedInMember(ANNA, "1280", None)
+    unconfirmed = CurrentMember(ANNA, "1280", None)
     with pytest.raises(Forbidden):
         submissions.receive_from_member(session, tree, CIPHER, unconfirmed, REQUEST)
     with pytest.raises(Invalid):

@@ -338,7 +338,6 @@ def upgrade() -> None:
         sa.Column("revision", sa.Integer, nullable=False, server_default="0"),
     )
     op.create_index("former_member_by_survivor", "former_member", ["into_id"])
-    op.create_index("former_member_by_other", "former_member", ["into_id"])
     op.create_table(
         "topic_count",
         sa.Column("topic_group", sa.Uuid, primary_key=True),

@@ -319,7 +319,7 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     assert call(embedded, f"{path}/attendance") == came | {"prospects": []}
     click(page, "Utvärdera")
     field(page, "5 – Mycket bra").check()
-    page.get_by_label("Det fungerade").fill("Fikat.")
+    page.get_by_label("Det här fungerade").fill("Fikat.")
     save(page, "Utvärderingen är sparad")
     expect(page.get_by_text("Fikat.")).to_be_visible()
     assert stored() == ["held", 1, 11, 5]

@@ -204,7 +204,7 @@ def expect_new_party(page: Page) -> None:
     open_place(page, "Styrelse")
     open_tab(page, "Enheter")
     expect(row_of(page, "Enheter", "Gotland")).to_contain_text("Inte igång")
-    expect(page.get_by_text("Tyst i över 90 dagar")).to_have_count(0)
+    expect(page.get_by_text("Inaktiv i över 90 dagar")).to_have_count(0)
 
 
 def set_targets(page: Page) -> None:

@@ -175,7 +175,7 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     page.wait_for_url("/consultations/proposals")
     expect(menu.locator("[aria-current]")).to_contain_text("Rådslag")
     page.get_by_role("link", name="Hjälp", exact=True).click()
-    expect(page.locator("h1")).to_have_text("Ansvarig för verksamhetsprogram")
+    expect(page.locator("h1")).to_have_text("Verksamhetsansvarig")
 
 
 def test_role_with_one_later_tab_gets_its_name(page: Page, embedded: System) -> None:

@@ -55,7 +55,7 @@ def test_fourth_form_says_the_limit_and_first_code_works_elsewhere(
         page.get_by_role("button", name="få en ny kod").click()
     page.reload()
     send_details(page, "Siv Sen", address)
-    expect(page.get_by_text("så vi skickade inget nytt")).to_be_visible()
+    expect(page.get_by_text("så vi skickade ingen ny")).to_be_visible()
     code = joining_code_sent_to(embedded, address)
 
     with new_page(browser, embedded) as phone:

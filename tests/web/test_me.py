@@ -191,5 +191,5 @@ def test_head_office_edits_the_introduction(page: Page, embedded: System) -> Non
     parts = page.locator(".article :is(h2, p, li)")
     expect(parts).to_have_text(["Hej <b>", "Första raden", "ett", "två", "Slut"])
     page.go_back()
-    press(page, "Använd den första texten")
+    press(page, "Använd standardtexten")
     expect(page.get_by_label("Svenska")).to_have_value(re.compile("^# Vad vi vill"))

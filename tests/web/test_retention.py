@@ -69,7 +69,7 @@ def test_curves_and_templates_reach_the_frozen_period_report(page: Page, system:
     page.goto("/goals/lessons")
     page.get_by_text("Visa som tabell").click()
     expect(page.get_by_role("row", name="Genom en värvare")).to_contain_text("80 %")
-    expect(page.get_by_text("Bara ett försök visar vad som orsakar vad.")).to_be_visible()
+    expect(page.get_by_text("Det kan bara ett försök med lottning visa.")).to_be_visible()
     check(page)
     page.get_by_label("Dela upp").select_option("unit")
     page.wait_for_url("**by=unit*")

@@ -46,7 +46,9 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
     expect(dialog.locator(".ds-alert").first).to_contain_text(f"av {chair.name}. Fråga medlemmen")
     check(page)
     click(dialog, "Utse")
-    expect(row_of(page, OWN, member.name)).to_contain_text("För att logga in behövs en egen adress")
+    expect(row_of(page, OWN, member.name)).to_contain_text(
+        "För att logga in behövs en egen e-postadress"
+    )
 
     own = "siv.parsson@example.org"
     click(row_of(page, OWN, member.name), "Bjud in")

@@ -125,7 +125,7 @@ def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: S
     sign_in(page, embedded, "secretary", DISTRICT, home=BRANCH_BELOW)
     page.goto("/mailings/new")
     page.get_by_label("Mottagare i").select_option("holders")
-    page.get_by_label("Post", exact=True).select_option("treasurer")
+    page.get_by_label("Uppdrag", exact=True).select_option("treasurer")
     expect(page.locator(".audience")).to_contain_text("1 medlem får mejlet")
     check(page)
     page.get_by_label("Ämne").fill("Till kassörerna")

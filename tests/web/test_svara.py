@@ -133,7 +133,7 @@ def test_link_that_cannot_be_answered_says_why(page: Page, embedded: System) -> 
     assert embedded.call("POST", "membership", f"/members/{asked.member_id}/leave", left).ok
     eventually(lambda: asked.read()["status"] == 403, "the link ends")
     page.reload()
-    expect(page.get_by_text("Adressen eller medlemskapet har ändrats")).to_be_visible()
+    expect(page.get_by_text("e-postadress eller ditt medlemskap har ändrats")).to_be_visible()
 
 
 def test_member_answers_panel_once(page: Page, embedded: System) -> None:

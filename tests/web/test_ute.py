@@ -179,7 +179,7 @@ def test_full_phone_says_so_and_sends_from_memory(phone: Phone) -> None:
     )
     phone.page.evaluate(f"() => {{ {full} }}")
     phone.tap(2)
-    expect(phone.page.get_by_text("Telefonen är full")).to_be_visible()
+    expect(phone.page.get_by_text("Telefonens minne är fullt")).to_be_visible()
     phone.proxy.heal()
     phone.wait_until_sent()
     assert phone.moved() == 2

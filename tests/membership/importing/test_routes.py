@@ -41,7 +41,7 @@ def test_sample_file_is_previewed_and_applied(membership: Client) -> None:
     stored = membership.with_purpose(f"/imports/../members/{amir['member_id']}").json()["personal"]
     assert (stored["street"], stored["language"]) == ("Provvägen 2", "en")
     roles, finding = membership.with_purpose(f"/imports/{import_id}/findings").json()["findings"]
-    assert (roles["answer"], finding["title"]) == ("add", "1 e-postadress är ingen adress")
+    assert (roles["answer"], finding["title"]) == ("add", "1 e-postadress är ogiltig")
 
 
 def test_import_is_hidden_from_units_above(membership: Client) -> None:

@@ -35,27 +35,27 @@ export default {
   "addresses.list_hint": "In walking order, without names. For example:",
   "addresses.example.house": "a house",
   "addresses.example.even": "3 floors, 2 doors on each",
-  "addresses.example.uneven": "floors that differ",
+  "addresses.example.uneven": "3 floors, with 1, 3 and 2 doors",
   "addresses.example.flat": "a flat",
   "addresses.missing":
     "Without addresses, the volunteer sees only the area's name and border. With a list, you can also divide the area.",
-  "addresses.name_hint": "Several areas are numbered.",
+  "addresses.name_hint": "If the list becomes several areas, they are numbered.",
   "addresses.no_door_by_door": "Without numbers of doors, the volunteers see only the addresses.",
   "addresses.partly_by_door":
     "Addresses with an unknown number of doors get areas of their own, where the volunteers see only the addresses.",
   "addresses.no_tags": "No row has a street and a house number. Check which columns are chosen for them.",
   "addresses.none": "Write at least one address.",
   "addresses.none_inside":
-    "None of the file's addresses ({count}) lies within the border. Get a file for the right place, in degrees, or type the addresses.",
+    "None of the file's addresses ({count}) lies within the border. Get a file for the right place, with longitude and latitude, or type the addresses.",
   "addresses.preview": "Entrances: {entrances}. Doors: {doors}. Areas: {areas}.",
   "addresses.preview_unknown": "Addresses: {entrances}. Doors: unknown. Areas: {areas}.",
   "addresses.search": "Search OpenStreetMap for the addresses.",
-  "addresses.size": "Most doors per area",
-  "addresses.size_addresses": "Most addresses in an area",
+  "addresses.size": "Maximum doors per area",
+  "addresses.size_addresses": "Maximum addresses per area",
   "addresses.size_hint":
     "For addresses whose doors are unknown. One canvass is enough for about 40 houses or 4 blocks of flats.",
   "addresses.size_voters":
-    "The electorate here is {count}. The suggestion assumes that the list has all their addresses, and that one canvass is enough for about {voters}.",
+    "The electorate here is {count}. The suggestion assumes that the list has all their addresses, and that one canvass is enough for about {voters} voters.",
   "addresses.streetless": {
     one: "{count} house number in the file has no street, and is not in the list.",
     other: "{count} house numbers in the file have no street, and are not in the list.",
@@ -92,7 +92,7 @@ export default {
     "{Association.the}'s roles end, and nobody can belong to it any more. Its history is kept. This cannot be undone.",
   "associations.close_title": "Close down {name}?",
   "associations.closed": "{Association.the} is closed down.",
-  "associations.created": "{Association.the} is created. Move members to it from their own pages.",
+  "associations.created": "{Association.the} is created. Move members to it from each member's page in the register.",
   "associations.members": {
     one: "{Association.the} has {count} member.",
     other: "{Association.the} has {count} members.",
@@ -127,20 +127,20 @@ export default {
   "calls.empty.done": "People who got a call or an offer in the last 30 days appear here.",
   "calls.about.leaving": "Ask the keeper of the register to end the membership. The row then disappears.",
   "calls.about.fees":
-    "More fees may have run out. This list leaves out those who are on another call list, were just called or take no calls.",
+    "Other members may also have an unpaid fee. This list leaves out those who are on another call list, were just called or have asked not to be called.",
   "calls.about.offers":
-    "Other new members who are owed an offer of training, except those who were just called or take no calls.",
+    "Other new members who are owed an offer of training, except those who were just called or have asked not to be called.",
   "calls.about.prospects": "They asked to be contacted, and have neither joined nor declined.",
   "calls.about.newcomers": "They joined recently, and nobody has talked to them yet. The newest comes first.",
   "calls.about.done": "These people need no call right now. Open a row to undo or add something.",
   "calls.public_page": "Show the public page",
-  "calls.logged": "Each time a name is shown here, it is noted with the person.",
+  "calls.logged": "Each time a name is shown here, Samtal logs who saw it.",
   "calls.search": "Search",
   "calls.search_label": "Name, phone or e-mail",
   "calls.search_clear": "Show the list again",
   "calls.search_short": "Type at least two letters, or the whole number or e-mail address.",
-  "calls.search_none": "Nobody in {unit} fits. Try the start of the name.",
-  "calls.search_more": "More people fit than are shown. Type more of the name.",
+  "calls.search_none": "Nobody in {unit} matches your search. Try the start of the name.",
+  "calls.search_more": "More people match than are shown. Type more of the name.",
   "calls.hits": "Results",
   "calls.name": "Name",
   "calls.unnamed": "No name",
@@ -203,7 +203,8 @@ export default {
   "calls.late": "{step} (late)",
   "calls.tasks": "Task",
   "calls.offered": "I offered {training}",
-  "calls.withdraw_offer": "The member no longer counts as offered, not even by an invitation. This cannot be undone.",
+  "calls.withdraw_offer":
+    "The member no longer counts as having been offered the training, even if an invitation was sent. This cannot be undone.",
   "calls.offer_made": "{training} offered",
   "calls.task": "First task",
   "calls.task_hint": "For example: hand out leaflets",
@@ -230,7 +231,8 @@ export default {
   "calls.remove": "Remove",
   "calls.spam": "Clear spam",
   "calls.spam_one": "Discard as spam",
-  "calls.spam_about": "These people wrote on the public page, and nobody has called them. Select what is spam.",
+  "calls.spam_about":
+    "These people filled in the form on the public page, and nobody has called them. Select what is spam.",
   "calls.spam_empty": "Nothing new has come from the public page.",
   "calls.spam_selected": { one: "Discard {count} selected", other: "Discard {count} selected" },
   "calls.spam_question": "Discard {count} as spam?",
@@ -297,7 +299,8 @@ export default {
   "campaigns.never": "None yet",
   "campaigns.choose_areas": "Choose areas",
   "campaigns.all_areas": "All {count} areas",
-  "campaigns.areas_hint": "Conversations in these areas count towards the campaign, from their next hand-out.",
+  "campaigns.areas_hint":
+    "Conversations in these areas count towards the campaign, from the next time that each area is handed out.",
   "campaigns.no_areas": "You have no areas yet. Create them under Doors.",
   "campaigns.in_other": "Belongs to another campaign",
   "campaigns.areas_saved": "The campaign’s areas are saved.",
@@ -320,7 +323,7 @@ export default {
     "When the conference has begun, record here which {district.other} and {branch.other} take part.",
   "conference.plan": "Plan the conference",
   "conference.record": "Record attendance",
-  "conference.record_about": "{names} will count as taking part in the goals. This cannot be undone.",
+  "conference.record_about": "{names} will count towards the goal for conference attendance. This cannot be undone.",
   "conference.record_title": { one: "Record {count} unit as present?", other: "Record {count} units as present?" },
   "conference.recorded": "The attendance is recorded.",
   "conference.tick": "Tick the units that took part.",
@@ -366,7 +369,7 @@ export default {
   "consultations.question": "Question",
   "consultations.reason": "Reason, which the members can read",
   "consultations.secret":
-    "The ballot is secret. The result is shown after the last day, where at least five have answered.",
+    "The ballot is secret. The result is shown after the last day, for units in which at least five have answered.",
   "consultations.see_mail": "See the mailing",
   "consultations.send_answer": "Send the answer",
   "consultations.share": "{share} of today’s {count} members in {unit}",
@@ -402,8 +405,9 @@ export default {
 
   "courses.kind": "Kind of education",
   "courses.kind_hint": "The kind decides which goal the course counts for. It cannot be changed.",
-  "courses.took_part": "Took it, all years",
-  "courses.nobody_owed": "Nobody is owed this education yet. Members are once they join or are elected.",
+  "courses.took_part": "Completed, all years",
+  "courses.nobody_owed":
+    "Nobody needs an offer of this education yet. Members are added when they join or are elected.",
   "courses.nearest": "Free seats near you",
   "courses.none_near": "No session nearby has free seats. Plan one of your own.",
   "courses.stage.owed": "Waiting",
@@ -458,7 +462,7 @@ export default {
   "courses.last_day": "Last day, if the course is longer",
   "courses.too_long": "A session lasts at most 400 days. Divide it.",
   "courses.ends_early": "It ends before it starts. Choose a later time or last day.",
-  "courses.mode": "Form",
+  "courses.mode": "Format",
   "courses.mode.physical": "In person",
   "courses.mode.remote": "Online",
   "courses.mode.hybrid": "In person and online",
@@ -468,7 +472,7 @@ export default {
   "courses.link_invalid": "Enter a link that starts with https://.",
   "courses.seats": "Number of seats",
   "courses.seats_hint": "When they are taken, others join a waiting list.",
-  "courses.too_few_seats": "More members already have a seat. Withdraw some first.",
+  "courses.too_few_seats": "More members than that already have a seat. Withdraw some first.",
   "courses.open_hint": "Members of other units may enrol",
   "courses.open_to": "Open to",
   "courses.open_to_all": "All members",
@@ -535,7 +539,7 @@ export default {
   "courses.add_to_plan": "Add to the plan",
   "courses.no_plan": "The plan is empty. Add a course, and how many times to hold it.",
   "courses.planned_times": "Number of times",
-  "courses.times_hint": "During the whole term. 0 takes the course out of the plan.",
+  "courses.times_hint": "For all the years of the plan together. Enter 0 to take the course out of the plan.",
   "courses.of_unit_below": "The course belongs to a unit below. Choose your own, or {party.the}'s.",
   "courses.decided_by": "Decided by",
   "courses.by_unit": "Member education by unit",
@@ -544,7 +548,7 @@ export default {
   "courses.only_remote": "Online only",
   "courses.no_session": "Nothing planned",
   "courses.not_imported":
-    "Those who came with a file are here only if their membership or role was then at most six months old. Invite the others from Members.",
+    "Imported members are listed only if their membership or role was at most six months old at the import. You can invite the others under Members.",
   "courses.own.enrol": "Enrol",
   "courses.own.name_shown": "The organiser sees your name once you have a seat.",
   "courses.own.queue": "Join the waiting list",
@@ -577,7 +581,7 @@ export default {
     "Possible votes estimate how many votes you could gain if those who stayed at home in the last election voted like their neighbours. If 400 people did not vote and {party} got 30% of the votes, there are 120 possible votes.",
   "districts.without_areas": "Districts that already have areas are not suggested.",
   "districts.bad_borders":
-    "The districts cannot be imported. Use the file as it was published, with borders in {projection} or degrees.",
+    "The districts cannot be imported. Use the file as it was published, with borders in {projection} or in longitude and latitude.",
   "districts.bad_results": "The file's figures do not add up. Use the file with numbers of votes, as it was published.",
   "districts.begin": "Where to begin",
   "districts.category": "The row's party or category",
@@ -627,7 +631,7 @@ export default {
   "districts.read_results": "Import results",
   "districts.refused": "The border of {count} of them was unusable.",
   "districts.replaces":
-    "The file replaces the districts. If it has other districts, the results go too. Your areas stay.",
+    "The file replaces the districts. If it has other districts, the election results are deleted too. Your areas are kept.",
   "districts.results_hint":
     "The Excel or CSV file with final results by election district, of the same election as the borders.",
   "districts.results_read": {
@@ -638,7 +642,7 @@ export default {
   "districts.source": "Source: {source}",
   "districts.suggested": "Suggested",
   "districts.suggestion": "About {count} possible votes",
-  "districts.unplaced": "{count} votes belong to no district, so turnout is a little too low.",
+  "districts.unplaced": "{count} votes belong to no district, so the turnout shown is a little too low.",
   "districts.without_addresses": "Make an area without addresses",
   "districts.too_large": "The file is larger than {limit} MB. Download the file for your county.",
 
@@ -666,7 +670,7 @@ export default {
   "doors.conversations": "Conversations",
   "doors.count_first": "First enter floors and doors for every address.",
   "doors.totals_about":
-    "Doors left are those of the current round. All of this year's conversations, elsewhere too, are under Goals.",
+    "“Doors left” covers the current round, which is one pass through an area. Goals shows all of this year's conversations, including those held elsewhere.",
   "doors.totals": "All areas, since the start",
   "doors.round_conversations": "Conversations this round",
   "doors.at_doors": "Conversations at doors",
@@ -708,7 +712,7 @@ export default {
   "doors.invalid_border":
     "Draw a border with at least three corners that does not cross itself, or continue without a map.",
   "doors.invalid_text": "Write it without a phone number, e-mail address or personal number.",
-  "doors.invalid_until": "Choose a time within a day.",
+  "doors.invalid_until": "Choose a time within the next 24 hours.",
   "doors.is_free": "{name} is free.",
   "doors.joined": "Joined",
   "doors.keyboard":
@@ -732,7 +736,8 @@ export default {
   "doors.name_hint": "For example Town centre 2",
   "doors.new_area": "New area",
   "doors.new_code": "Show a new code",
-  "doors.new_code_about": "The previous code cannot be shown again, but it still works. The new one lasts as long.",
+  "doors.new_code_about":
+    "The previous code cannot be shown again, but it still works. The new one expires at the same time.",
   "doors.next_round": "Begin the next round",
   "doors.next_round_about":
     "All doors are then visited again. The figures of round {round} stay, but it cannot be reopened.",
@@ -754,7 +759,7 @@ export default {
   "doors.phones": "Phones in the canvass",
   "doors.remove_entrance": "Remove the last entrance",
   "doors.reopen": "Hand out again",
-  "doors.reopen_about.tally": "The next volunteer cannot see which doors they are, so say where the last one stopped.",
+  "doors.reopen_about.tally": "The next volunteer cannot see which doors are left, so say where the last one stopped.",
   "doors.reopen_about.visits": "The next volunteer continues where the last one stopped.",
   "doors.reopen_title": "Hand out {name} again?",
   "doors.result": "Result",
@@ -767,7 +772,7 @@ export default {
   "doors.show_code": "Show the code",
   "doors.start": "Start the canvass",
   "doors.start_about":
-    "You get a code to show. Everybody who scans it gets an area of their own, and can report until the canvass ends.",
+    "You get a QR code to show. Everybody who scans it gets an area of their own, and can report until the canvass ends.",
   "doors.start_over": "Draw again",
   "doors.status": "Status",
   "doors.status.assigned": "Handed out",
@@ -784,8 +789,8 @@ export default {
   "doors.to_knock": "{count} to knock on",
   "doors.too_many_doors": "An area can have at most 100 entrances and 1,000 doors. Split it.",
   "doors.totals_uncounted": {
-    one: "Doors left leave out {count} area whose doors are unknown.",
-    other: "Doors left leave out {count} areas whose doors are unknown.",
+    one: "“Doors left” does not include {count} area with an unknown number of doors.",
+    other: "“Doors left” does not include {count} areas with an unknown number of doors.",
   },
   "doors.uncounted": "Unknown number of doors",
   "doors.unknown": "Unknown",
@@ -837,13 +842,13 @@ export default {
   "duplicates.birth_date": "Date of birth",
   "duplicates.compare": "Compare",
   "duplicates.consequence":
-    "{name} gets the other record's roles, courses, calls and interests, and the details that are missing. What is struck out is dropped. You can undo this for 30 days. Both addresses get a message.",
+    "{name} gets the other record's roles, courses, calls and interests, and the details that are missing. What is struck out is dropped. You can undo this for 30 days. Both e-mail addresses get a message.",
   "duplicates.details": "Details",
   "duplicates.dismiss": "Not the same person",
   "duplicates.dismissed": "They are two people, and are no longer listed as duplicates.",
   "duplicates.email": "E-mail",
   "duplicates.ends_membership":
-    "The record that you keep has left {party.the}, so the person is not a member afterwards, and their roles end.",
+    "The record that you keep says that the person has left {party.the}, so the person is not a member afterwards, and their roles end.",
   "duplicates.erased": "Erased member",
   "duplicates.expelled": "Expelled",
   "duplicates.gone": "One of them has already been merged or erased.",
@@ -860,17 +865,17 @@ export default {
   "duplicates.name_and_birth_date": "Name and date of birth",
   "duplicates.name_and_branch": "Name and {branch.one}",
   "duplicates.none":
-    "No possible duplicates. Members appear here if they share a number, an e-mail address, a telephone, or both name and date of birth.",
+    "No possible duplicates. Members appear here if they share an identifying number, an e-mail address, a telephone, or both name and date of birth.",
   "duplicates.none_expelled": "No member resembles an expelled member.",
   "duplicates.other_numbers": "They have different personal numbers, so they are probably two people.",
   "duplicates.paid_until": "Paid until",
   "fees.confirms":
-    "This person joined by themselves. A payment confirms the membership, unless the {role.register} must first compare it with an earlier one. That cannot be undone.",
+    "This person joined through the public form. A payment confirms the membership, unless the {role.register} must first compare it with an earlier one. That cannot be undone.",
   "fees.day": "A new payment lasts until",
   "fees.empty.lapsed": "No membership has lapsed.",
   "fees.empty.lapsed_officers": "No officer’s membership has lapsed.",
   "fees.empty.missing": "Nobody is missing. This list follows the fee system’s latest complete file.",
-  "fees.empty.never_paid": "Nobody is known to have never paid.",
+  "fees.empty.never_paid": "As far as Samtal knows, no member’s first payment is missing.",
   "fees.empty.paid": "No payment is recorded yet. Record one from the other lists.",
   "fees.empty.unknown": "Everybody’s fee is known.",
   "fees.empty.unpaid": "Nobody’s fee has run out.",
@@ -916,9 +921,9 @@ export default {
     "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {role.register} can also download contact details and departures. The {role.leadership} and the members see that you exported it.",
   "fees.system.import": "Import this month’s member file",
   "fees.system.lacks": {
-    one: "Do you use a fee system? It lacks one new or changed member. Download the file under “More options”. This stays until an imported file has the change.",
+    one: "Do you use a fee system? It lacks one new or changed member. Download the file under “More options”. This notice is shown until an imported file has the change.",
     other:
-      "Do you use a fee system? It lacks {count} new or changed members. Download the file under “More options”. They count until an imported file has them.",
+      "Do you use a fee system? It lacks {count} new or changed members. Download the file under “More options”. This notice is shown until an imported file has the changes.",
   },
   "fees.system.lacks_nothing": "The fee system has all new members and changes.",
   "fees.unconfirmed": "Unconfirmed",
@@ -970,7 +975,7 @@ export default {
   "duplicates.rejoins":
     "The former member rejoins with the new contact details, and whoever reads that e-mail address can sign in. Anybody can type another person's name, so first check by the former telephone number or postal address.",
   "duplicates.same_record": "This is the same record twice. Choose another member.",
-  "duplicates.shared": "Share",
+  "duplicates.shared": "In common",
   "duplicates.stale": "Somebody changed the details while you compared, so nothing was merged. Read them again.",
   "duplicates.status": "Membership",
   "duplicates.unlisted": "They are no longer listed as possible duplicates.",
@@ -1009,7 +1014,7 @@ export default {
   "first_day.chairs.action": "Appoint the {role.leadership}",
   "first_day.branch_chairs": "Appoint the {role.leadership} of {branch.a}",
   "first_day.branch_chairs.about":
-    "They get an invitation, and then appoint their officers. Invite those who came with a file.",
+    "They get an invitation, and then appoint their officers. If their role was imported from a file, you need to invite them yourself.",
   "first_day.branch_chairs.action": "Appoint the {role.leadership}",
   "first_day.targets": "Set the year's targets",
   "first_day.targets.about": "Until then, the programme's figures apply.",
@@ -1024,7 +1029,7 @@ export default {
   "first_day.contact.about": "The replies to your mail then reach you.",
   "first_day.contact.action": "Set the address",
   "first_day.recipients": "Name who receives harassment reports",
-  "first_day.recipients.about": "Members can report nothing until {party.the} has two recipients.",
+  "first_day.recipients.about": "Members cannot report harassment until {party.the} has two recipients.",
   "first_day.recipients.action": "Name recipients",
   "first_day.members": "Add the members",
   "first_day.members.about": "Import them from a file, unless head office does it for you.",
@@ -1033,7 +1038,7 @@ export default {
   "first_day.officers.about": "Still vacant: {roles}. One person can hold several roles.",
   "first_day.officers.action": "Appoint officers",
   "first_day.invitations": "Invite those who cannot sign in",
-  "first_day.invitations.about": "Their role came with a file, or their invitation has expired.",
+  "first_day.invitations.about": "Their role was imported from a file, or their invitation has expired.",
   "first_day.invitations.action": "To the board",
   "first_day.activity": "Plan the first activity",
   "first_day.activity.about": "New members and prospects need something to come to.",
@@ -1101,7 +1106,7 @@ export default {
   "goals.nothing_below": "There are no units to divide it among.",
   "goals.not_measured":
     "Samtal counts no members or activity for this unit. What is done locally counts in each {branch.one}.",
-  "goals.none_due": "A member counts in the year of their deadline.",
+  "goals.none_due": "A member is counted in the year in which their offer is due.",
   "goals.none_behind": "No unit is behind.",
   "goals.of_target": "target {target}",
   "goals.called_on_time": "Called in time",
@@ -1114,8 +1119,8 @@ export default {
   "goals.pause": "Pause the updates",
   "goals.paused": "The updates are paused.",
   "goals.progress": "Progress",
-  "goals.rate_needed": "Needed a day",
-  "goals.real_change": "{points} points, a real change",
+  "goals.rate_needed": "Needed per day",
+  "goals.real_change": "{points} percentage points, a real change",
   "goals.without_members": "Without members, and not shown",
   "goals.remainder": "Directly in {unit}",
   "goals.resume": "Resume the updates",
@@ -1128,7 +1133,7 @@ export default {
   "goals.unit": "Unit",
   "goals.value": "Result",
   "goals.waves": "Waves",
-  "goals.within_error": "{points} points, within the margin of error",
+  "goals.within_error": "{points} percentage points, within the margin of error",
   "goals.state.met": "Met",
   "goals.state.on_pace": "On pace",
   "goals.state.behind": "Behind",
@@ -1200,11 +1205,11 @@ export default {
     "Different volunteers and members who reported their own conversations this year. Officers’ reports do not count. Recounted every ten minutes.",
   "goals.meaning.workplaces_reached": "Different workplaces with conversations this year. Recounted every ten minutes.",
   "goals.meaning.young_recruited":
-    "Young people who joined this year. The number follows with some delay, so that it tells nothing of single members.",
+    "Young people who joined this year. The number is updated with a delay, so that it reveals nothing about individual members.",
   "goals.meaning.union_active_recruited":
-    "Union members who joined this year. The number follows with some delay, so that it tells nothing of single members.",
+    "Union members who joined this year. The number is updated with a delay, so that it reveals nothing about individual members.",
   "goals.meaning.union_officials_recruited":
-    "Union officials who joined this year. The number follows with some delay, so that it tells nothing of single members.",
+    "Union officials who joined this year. The number is updated with a delay, so that it reveals nothing about individual members.",
   "goals.meaning.age_unknown_recruited":
     "This year's new members whose age is unknown. Some of them may be young. Fewer than five are not shown.",
   "goals.meaning.union_unknown_recruited":
@@ -1239,12 +1244,12 @@ export default {
     "Have you or somebody else been badly treated in {party.the}? Only two named people can read your report.",
   "harassment.card": "Harassment",
   "harassment.closed":
-    "Earlier reports are closed to you, since you were given a new invitation or address. Ask the other recipient to open them.",
+    "Earlier reports are closed to you, since you were given a new invitation or e-mail address. Ask the other recipient to restore your access.",
   "harassment.danger": "Call 112 in an emergency.",
   "harassment.gone": "These two no longer receive reports. Choose others.",
   "harassment.is_final": "The report cannot be changed or taken back, and you cannot read it here afterwards.",
   "harassment.locked":
-    "Reports open with the passkey from your invitation as a recipient. If you lack it, ask {party.the}'s {role.leadership} for a new invitation.",
+    "To read reports, sign in with the passkey that you created when you were invited as a recipient. If you do not have it, ask {party.the}'s {role.leadership} for a new invitation.",
   "harassment.nobody":
     "{Party.the} has not named any recipients of reports yet. Turn to somebody in {party.the} whom you trust.",
   "harassment.none": "You have received no reports. Recipients get an e-mail at 09:00 if there are new ones.",
@@ -1261,11 +1266,11 @@ export default {
   "harassment.text_hint":
     "Your name is not stored. If you want to be contacted, write who you are and how to reach you.",
   "harassment.to": "Who is to read the report?",
-  "harassment.to_hint": "Choose people whom it does not concern.",
+  "harassment.to_hint": "Choose people who are not involved in what happened.",
   "harassment.two": "{first} and {second}",
   "harassment.waiting": "{name} needs your agreement",
   "harassment.waiting_about":
-    "The account was given a new invitation or address, so earlier reports are closed to it. Call or meet the person first, and check that they can sign in themselves.",
+    "The account was given a new invitation or e-mail address, so earlier reports are closed to it. Call or meet the person first, and check that they can sign in themselves.",
 
   "history.title": "History",
   "history.none": "Activities, courses, calls and mailings appear here when they have happened.",
@@ -1301,7 +1306,7 @@ export default {
   "import.fees_only.about":
     "Your file changes only fees, and fills in missing member numbers. It adds nobody and ends no membership.",
   "import.fees_only.columns":
-    "Two columns are enough: the member number, and the day or year that is paid. A new member also needs their name, or the Samtal ID from the download.",
+    "Two columns are enough: the member number, and the day or year until which the fee is paid. A new member also needs their name, or the Samtal ID from the download.",
   "import.lacks":
     "The file lacks {missing} of the {members} members. They stay members. New members whom the fee system does not have yet do not count as missing.",
   "import.lacks_many": "If it should have everybody, save it again from the fee system.",
@@ -1439,7 +1444,7 @@ export default {
   "import.rejection.done": "These rows were not imported",
   "import.show_rows": "Show the rows",
   "import.opens_roles":
-    "Members use single sign-on, so the file’s roles give their rights at once, without an invitation. Check the holders first.",
+    "Members use single sign-on, so the file’s roles grant access at once, without an invitation. Check the holders first.",
   "import.quoted": "“{text}”",
   "import.and_more": "{list} and {count} more",
   "import.row_count": { one: "1 row", other: "{count} rows" },
@@ -1476,7 +1481,7 @@ export default {
   "import.person": "Person",
   "import.row": "Row",
   "import.details": "In the file",
-  "import.nameless": "The file has no name",
+  "import.nameless": "No name in the file",
   "import.no_rows": "The file has no such rows.",
   "import.done": "The file is imported",
   "import.stopped": "The import was stopped",
@@ -1522,7 +1527,7 @@ export default {
   "import.field.role_started_on": "Role since",
   "import.field.prospect_id": "Id as a prospect",
   "import.wrong_year":
-    "The file seems to be for another year. Many fees are older than Samtal’s, or years ahead. Check that it is the right file.",
+    "The file seems to be for another year. Many of its “paid until” dates are earlier than those in Samtal, or years ahead. Check that it is the right file.",
   "import.year_checked": "I have checked the year, and it is the right file",
   "import.field.union.organisation": "Trade union",
 
@@ -1535,14 +1540,14 @@ export default {
   "invite.any_time": "At any time",
   "invite.text": "Your own words",
   "invite.about":
-    "The invitation is emailed to those who have an address and have not turned off invitations. It cannot be taken back.",
+    "The invitation is emailed to those who have an e-mail address and have not turned off invitations. It cannot be taken back.",
   "invite.send": { one: "Invite {count} member", other: "Invite {count} members" },
   "invite.done": "The invitation is on its way.",
   "invite.not_members": "One of those selected is no longer a member here. Select only current members.",
   "invite.over": "It is over or cancelled. Choose another one.",
 
   "join.rule.approval": "When the {role.register} has approved",
-  "join.rule.approval_hint": "Everybody waits under Applications, and counts from the day of approval.",
+  "join.rule.approval_hint": "Everybody waits under Applications, and is a member from the day of approval.",
   "join.rule.at_once": "At once, when the code is confirmed",
   "join.rule.at_once_hint":
     "Former members, and people who share an e-mail address with somebody in the register, still wait for approval.",
@@ -1551,7 +1556,7 @@ export default {
   "join.rule.open": "Open the form",
   "join.rule.payment": "Payment page",
   "join.rule.payment_hint": "The fee system's page, to which new members are led.",
-  "join.rule.payment_invalid": "Enter an address that begins with https://.",
+  "join.rule.payment_invalid": "Enter a web address that begins with https://.",
   "join.rule.question": "When does somebody become a member?",
   "join.rule.title": "Joining on the web",
 
@@ -1572,19 +1577,19 @@ export default {
   "log.kind.member_merged": "A record in {unit} was merged with another. It now belongs to {name}.",
   "log.kind.merge_voided": "A merge was undone for {name} in {unit}.",
   "log.kind.member_pseudonymised": "A member in {unit} was pseudonymised, and got a code name.",
-  "log.kind.number_changed": "The number that signs in {name} in {unit} was entered or changed.",
+  "log.kind.number_changed": "The number that identifies {name} in {unit} for single sign-on was entered or changed.",
   "log.kind.passkey_registered": "{name} created a passkey for {unit}.",
-  "log.kind.passkeys_reset": "{name} got a new invitation to {unit}, and the old passkeys ended.",
+  "log.kind.passkeys_reset": "{name} got a new invitation to {unit}, and the old passkeys were revoked.",
   "log.kind.role_ended": "{name} stopped being {role} in {unit}.",
   "log.kind.role_renewed": "{name} got a new term as {role} in {unit}.",
   "log.kind.role_resumed": "{name} got back the role of {role} in {unit}.",
   "log.kind.role_started": "{name} was appointed {role} in {unit}.",
-  "log.kind.role_voided": "{name} was struck as {role} in {unit}, since the role was a mistake.",
+  "log.kind.role_voided": "{name} was removed as {role} in {unit}, since the role was a mistake.",
   "log.kind.prospect_erased": "The data about a prospect in {unit} was erased.",
   "log.kind.prospect_exported": "The data about a prospect in {unit} was exported.",
   "log.kind.reading_limit_passed": "{name} read the details of more than 500 people in one day, in {unit}.",
   "log.kind.recipient_named": "{name} was named to receive reports of harassment in {unit}.",
-  "log.kind.setup_link_issued": "{name} got a link to {unit} from the operator of Samtal.",
+  "log.kind.setup_link_issued": "{name} got a sign-in link for {unit} from the operator of Samtal.",
   "log.kind.signature_removed": "A signature was removed from a petition in {unit}.",
   "log.look_into": "Ask why",
   "log.member": "a member",
@@ -1617,9 +1622,10 @@ export default {
   "leaders.any": "All",
   "leaders.any_topic": "any subject",
   "leaders.find": "Find an elected representative",
-  "leaders.hint": "The leader is asked by e-mail, and can then see the names of those who sign up, and tick them.",
+  "leaders.hint":
+    "The leader is asked by e-mail, and can then see the names of those who sign up, and record who came.",
   "leaders.invalid":
-    "Choose a confirmed member of the unit, or an elected representative who has offered. Somebody who has just joined by themselves is confirmed on their page under Members. You can save without a leader for now.",
+    "Choose a confirmed member of the unit, or an elected representative who has offered. Somebody who has just joined through the public form can be confirmed on their page under Members. You can save without a leader for now.",
   "leaders.invalid_partners": "Write at most 20 names of at most 100 characters, without contact details.",
   "leaders.leader": "Leader",
   "leaders.more": "There are more. Choose {district.a} or a subject.",
@@ -1658,7 +1664,7 @@ export default {
   "leading.not_yours_about": "It may have another leader. The page closes a week after the activity.",
   "leading.offer": "Offer to lead activities",
   "leading.offer_about":
-    "As an elected representative, you can lead activities anywhere in {party.the}. Everybody with a role then sees your name and subjects. You answer each request by itself.",
+    "As an elected representative, you can lead activities anywhere in {party.the}. Everybody with a role then sees your name and subjects. You can accept or decline each request.",
   "leading.offer_saved": "Your offer is saved.",
   "leading.offer_title": "Lead activities",
   "leading.offer_withdrawn": "The offer is withdrawn.",
@@ -1726,7 +1732,7 @@ export default {
   "letters.window": "The envelope's window",
   "letters.window.left": "On the left",
   "letters.window.right": "On the right",
-  "mailings.about.bounced": "The message came back. Call and ask for a new address.",
+  "mailings.about.bounced": "The message came back. Call and ask for a new e-mail address.",
   "mailings.about.failed": "The message could not be sent, and Samtal does not try again.",
   "mailings.about.sent": "The mail server accepted the message. Samtal does not see who reads it.",
   "mailings.about.suppressed": "These members do not get the message.",
@@ -1865,7 +1871,8 @@ export default {
   "mailings.scheduled_about": "It will be sent on {when}, to those who are on the list then.",
   "mailings.send_at": "Send later",
   "mailings.send_at_hint": "Leave empty to send now. Until that time, you can cancel under Mailings.",
-  "mailings.send_at_invalid": "Choose a time in the next six months. An invitation must come before the start.",
+  "mailings.send_at_invalid":
+    "Choose a time in the next six months. An invitation must be sent before the activity or course starts.",
   "mailings.subject": "Subject",
   "mailings.subject_invalid": "Write the subject on one line, with at most 200 characters.",
   "mailings.test": "Send me a test",
@@ -1885,7 +1892,7 @@ export default {
   "me.visibility.shows_phone": "Show my telephone number",
   "me.visibility.shows_name": "Show my name",
   "me.visibility.about":
-    "This applies to your mentor and your mentees. If you are {role.welcome} or {role.leadership}, it also applies to that unit's members. If you lead an activity, the organiser and its members see what you show, and always your name.",
+    "Your mentor and your mentees see what you choose to show. If you are {role.welcome} or {role.leadership}, that unit's members see it too. If you lead an activity, the organiser and its members see what you show, and always your name.",
   "me.visibility.title": "What you show to other members",
   "me.all_guides": "All guides",
   "me.ask": "Ask",
@@ -1922,7 +1929,7 @@ export default {
   "me.contacts.both":
     "A mentor and a mentee can reach each other once both show a telephone number or an e-mail address.",
   "me.contacts.none": "No contact is entered yet. Come to an activity, and you will find us.",
-  "me.contacts.no_way": "Nobody shows a phone number or an address here yet.",
+  "me.contacts.no_way": "Nobody shows a phone number or an e-mail address here yet.",
   "me.contacts.come": "Come to an activity to see us.",
   "me.contacts.mentee": "Your mentee",
   "me.contacts.mentor": "Your mentor",
@@ -1942,7 +1949,7 @@ export default {
   "me.end_title": "Sign out the other browser?",
   "me.export": "Your data",
   "me.export_about":
-    "Everything that {party.the} stores about you, as a file. Proposals, grades and sign-ins are left out for 30 days after a merge of duplicates.",
+    "Everything that {party.the} stores about you, as a file. If you were registered twice and the records were merged in the last 30 days, your proposals, course ratings and sign-ins are left out.",
   "me.first_fee": "Your fee",
   "me.hand_back": "Hand back",
   "me.hand_back_about": "The task becomes open, so that somebody else can take it.",
@@ -1983,7 +1990,7 @@ export default {
   "me.no_passkeys": "You have no passkey. With one, you sign in with your fingerprint, face or screen lock.",
   "me.no_readers": "Nobody has read your details.",
   "me.no_tasks": "No task is open right now. Let us ask you, and we will get in touch when there is one.",
-  "me.one_passkey": "With a passkey on another device, you still get in if you lose the first.",
+  "me.one_passkey": "Add a passkey on a second device, so that you can still sign in if you lose the first.",
   "me.open_tasks": { one: "One open task", other: "{count} open tasks" },
   "me.own_guides": "Guides for you",
   "me.passkey_about": "Created {created} · used {used}",
@@ -2040,7 +2047,7 @@ export default {
 
   "meet.poster": "Code for a poster",
   "meet.poster_about":
-    "The code leads to your public page, where anybody can sign up for an activity or join. Save the picture, and put it on posters and leaflets.",
+    "The QR code leads to your public page, where anybody can sign up for an activity or join. Save the picture, and put it on posters and leaflets.",
 
   "activities.add_first": "Search by name to tick the members who came. Next time they are already listed.",
   "activities.add_member": "Add a member",
@@ -2051,7 +2058,7 @@ export default {
   "activities.audience": "Open to",
   "activities.calendar": "Show in your calendar app",
   "activities.calendar_about":
-    "Add an address to your calendar program, and it follows the open activities and the annual plan.",
+    "Add a web address from Samtal to your calendar app. The app then shows the open activities and the annual plan, and keeps them up to date.",
   "activities.calendar_address": "Address from {time}",
   "activities.calendar_create": "Create an address",
   "activities.calendar_created": "The address was created.",
@@ -2060,9 +2067,9 @@ export default {
   "activities.calendar_revoke_about": "Calendars that use the address stop updating. It cannot be turned on again.",
   "activities.calendar_revoked": "The address is turned off.",
   "activities.came": "Came",
-  "activities.call_board": "Call the board",
+  "activities.call_board": "Invite the board",
   "activities.call_board_about":
-    "The notice goes to everybody who is listed under The board, also to those elected without rights. Nobody else sees it.",
+    "The notice goes to everybody who is listed under The board, including those whose role gives no access to Samtal. Nobody else sees it.",
   "activities.cancel": "Call off",
   "activities.cancel_signup": "Cancel sign-up",
   "activities.cancel_signup_about":
@@ -2120,7 +2127,7 @@ export default {
   "activities.invite": "Invite",
   "activities.is_signed_up": "{name} is signed up.",
   "activities.is_waiting": "The activity is full. {name} is on the waiting list.",
-  "activities.keeps_own": "A date that was moved, or has its own place, keeps that.",
+  "activities.keeps_own": "An activity in the series that was moved, or given its own place, keeps that change.",
   "activities.kind": "Type of activity",
   "activities.kind_about": "The whole {party.one} gets this kind, and it cannot be removed.",
   "activities.kind_added": "The kind is added.",
@@ -2178,7 +2185,7 @@ export default {
   "activities.send_notice": "Send notice",
   "activities.series_of": "Dates of the series ({count})",
   "activities.share": "Invite guests",
-  "activities.share_about": "Anybody can sign up with the code or the link.",
+  "activities.share_about": "Anybody can sign up with the QR code or the link.",
   "activities.show_all": "Show all",
   "activities.show_below": "Include the units below",
   "activities.show_own": "Only our own",
@@ -2200,7 +2207,7 @@ export default {
   "activities.template.advice": "Advice for others",
   "activities.template.change": "Change the template",
   "activities.template.links": "Links",
-  "activities.template.links_hint": "One on each line: first a name, then the address.",
+  "activities.template.links_hint": "One on each line: first a name, then the web address.",
   "activities.template.name": "Name",
   "activities.template.new": "New template",
   "activities.template.no_material": "The template has no material.",
@@ -2264,13 +2271,13 @@ export default {
   "members.none.all": "There are no members yet. The {role.register} can import the register or add a member.",
   "members.none.new": "Nobody has joined in the last six months. Those who join appear here.",
   "members.none.never_came":
-    "This list has the members who have not been ticked off at any activity. Veterans from another register are left out, since that is unknown.",
+    "This list has the members who have not been ticked off at any activity. Members who were imported more than six months after joining are left out, because their earlier attendance is unknown.",
   "members.none.unpaid": "Nobody’s fee has run out. The dates come from the fee system, with the import.",
   "members.none.wants_task": "Nobody has said that they want a task. Ask when you call.",
   "members.none.has_task": "Nobody has a task right now. Those who get one appear here.",
   "members.none.no_email": "No member lacks an email address.",
   "members.none.unconfirmed":
-    "This lists those who joined by themselves and are not yet confirmed. There are none now.",
+    "This lists those who joined through the public form and are not yet confirmed. There are none now.",
   "members.none.left": "Nobody has left. Those whose membership ends appear here.",
   "members.none_filtered": "Nobody on the list fits the filters.",
   "members.clear_filters": "Clear the filters",
@@ -2316,7 +2323,7 @@ export default {
   "members.exported": "The file is downloaded.",
   "members.file": "members",
   "members.officials_none":
-    "No union office is recorded. Members state theirs on their own pages, or you do on their page.",
+    "No union office is recorded. Members can enter a union office under My details, or you can enter it on the member's page.",
   "members.officials_about":
     "Only those whose office is recorded are listed, so there may be more. They can see that you have read the list.",
   "members.to_import": "Import a file",
@@ -2401,7 +2408,7 @@ export default {
   "nominees.match_title": "Who is {name}?",
   "nominees.match_yes": "Yes, show the details",
   "nominees.matched": "The nomination is tied to {name}.",
-  "nominees.own": "Your own nomination. Somebody else must find the person.",
+  "nominees.own": "Your own nomination. Somebody else must find the person in the register.",
 
   "overview.all_activities": "All activities",
   "overview.coming": "Coming up",
@@ -2433,7 +2440,7 @@ export default {
   "overview.step.took_task": "Took a task",
   "overview.support.branch": "{Branch.other} that need support",
   "overview.support.district": "{District.other} that need support",
-  "overview.topics_about": "Conversations since {day}. Today's reports count tomorrow.",
+  "overview.topics_about": "Conversations since {day}. Today's reports are included from tomorrow.",
   "overview.week.activities": { one: "{count} activity", other: "{count} activities" },
   "overview.week.conversations": { one: "{count} conversation", other: "{count} conversations" },
   "overview.week.recruited": { one: "{count} joined", other: "{count} joined" },
@@ -2448,14 +2455,14 @@ export default {
   "own_calendar.end_title": "Stop the subscription?",
   "own_calendar.ended": "The subscription has stopped.",
   "own_calendar.once":
-    "Or paste the address into your calendar. It is shown only now. Don't share it: it tells where you will be.",
+    "Or paste the address into your calendar. It is shown only now. Don't share it: anybody who has it can see where you will be.",
   "own_calendar.open": "Open in the calendar",
   "own_calendar.about":
-    "The activities and courses that you have signed up for show in your phone's calendar, also when they move.",
+    "The activities and courses that you have signed up for show in your phone's calendar, and are updated if they are rescheduled.",
   "own_calendar.renew": "Get a new address",
   "own_calendar.renew_about": "The old address stops working in all calendars. Add the new one instead.",
   "own_calendar.renew_title": "Get a new address?",
-  "own_calendar.since": "Your address is from {day}.",
+  "own_calendar.since": "Your calendar address was created on {day}.",
   "own_calendar.title": "In your own calendar",
 
   "own_conversations.arena.door": "At the door",
@@ -2537,16 +2544,16 @@ export default {
   "panel.counting": "The answers are being counted. The result appears here in a moment.",
   "panel.draw": "Draw and invite",
   "panel.draw_about":
-    "The sample follows the size of each {district.one}, and is drawn among members whom mail reaches. Nobody sees who was drawn. The invitation is mailed once the wave is open, and cannot be taken back.",
+    "Members who can be reached by e-mail are drawn at random, in proportion to the size of each {district.one}. Nobody sees who was drawn. The invitation is mailed once the wave is open, and cannot be taken back.",
   "panel.draw_more": "Invite more",
   "panel.drawn": { one: "{count} member was drawn.", other: "{count} members were drawn." },
-  "panel.drawn_few": "Drawn: {count}. Mail reaches no more members.",
+  "panel.drawn_few": "Drawn: {count}. No other members can be reached by e-mail.",
   "panel.few": "Fewer than ten answered, so the wave has no result.",
   "panel.invited": "Invited",
   "panel.name": "Name",
   "panel.new": "New wave",
   "panel.nobody": "Nobody is invited yet. Choose Draw and invite to pick members at random.",
-  "panel.none": "No waves yet. Choose New wave to plan the first.",
+  "panel.none": "No waves yet. A wave is one run of the survey. Choose New wave to plan the first.",
   "panel.opens_on": "First day",
   "panel.plan": "Plan the wave",
   "panel.plan_about":
@@ -2559,7 +2566,8 @@ export default {
   "panel.secret": "The result is shown when the wave has closed, if at least ten have answered.",
   "panel.share": "{share} of {count} invited",
   "panel.size": "Number of members",
-  "panel.size_hint": "1,000 answers give a margin of error of about 3 points. Not everybody answers, so invite more.",
+  "panel.size_hint":
+    "1,000 answers give a margin of error of about 3 percentage points. Not everybody answers, so invite more.",
   "panel.size_invalid": "That is more than the wave may have. Invite fewer.",
   "panel.wave": "Wave",
 
@@ -2602,12 +2610,13 @@ export default {
   "retention.by.unit": "By unit",
   "retention.all": "All",
   "retention.group": "Group",
-  "retention.members": "Members, about",
+  "retention.members": "Members (approx.)",
   "retention.months": "{count} mo",
   "retention.years": "{count} yr",
   "retention.after": "Still members after {time}",
   "retention.about": "The share who are still members, by time since they joined. Counted until {day}.",
-  "retention.no_cause": "The groups differ in more ways than this. Only a trial shows what causes what.",
+  "retention.no_cause":
+    "The groups also differ in other ways, so the chart does not show why members stay. Only a trial with random assignment can show that.",
   "retention.some": "The chart shows {shown} of {count} groups. The table has them all.",
   "retention.none":
     "There is too little to go on yet. A curve needs at least 20 new members who have been followed since they joined, and must not reveal individuals. With few new members, that can take a couple of years.",
@@ -2617,7 +2626,7 @@ export default {
     "Nothing after {day} counts yet, because some expired fees have neither been paid nor lapsed.",
   "retention.fees_recorded": "A fee was last recorded on {day}.",
   "retention.counting.method":
-    "The curves are Kaplan-Meier estimates. Fees often expire at New Year, so after an import the curves cover whole years since that import. A lapsed member counts as having left on their last paid day. Members without a joining day do not count. A death or a move is not leaving. Somebody who rejoins starts again from zero.",
+    "The curves are Kaplan-Meier estimates. Fees often expire at New Year, so after an import the curves cover whole years since that import. A lapsed member counts as having left on their last paid day. Members without a joining day do not count. A death or a move does not count as leaving. Somebody who rejoins starts again from zero.",
   "retention.counting.privacy":
     "A point is left out if fewer than 20 were followed, if one to four have left since the previous point, or if that could otherwise be worked out.",
   "usage.title": "How it has gone",
@@ -2631,7 +2640,8 @@ export default {
   "usage.none": "No activity has been held with a template yet. Choose one when you plan your next activity.",
   "lessons.title": "What works?",
   "lessons.topics": "What people bring up",
-  "lessons.topics_about": "Conversations in {year} in which the topic came up. Today's reports count tomorrow.",
+  "lessons.topics_about":
+    "Conversations in {year} in which the topic came up. Today's reports are included from tomorrow.",
   "lessons.all_topics": "All topics",
 
   "person.home_search": "Write the name of the {branch.one} or local unit.",
@@ -2651,9 +2661,9 @@ export default {
     "This move needs an officer above both units, and there is none. Ask the operator of Samtal to appoint one.",
   "person.prospect_in": "Prospect in {unit} since {day}",
   "person.hidden": "You cannot see this person",
-  "person.hidden_about": "The person belongs to another unit, or is shown only to their own.",
+  "person.hidden_about": "The person belongs to another unit, or is shown only to the officers of their own unit.",
   "person.gone": "The person is not in the register",
-  "person.gone_about": "The details have been erased, or the address is wrong.",
+  "person.gone_about": "The details have been erased, or the link is wrong.",
   "person.merged": "Merged into another record",
   "person.merged_about": "This was a duplicate. The other record now has the details.",
   "person.has_joined": "The person has joined",
@@ -2690,7 +2700,7 @@ export default {
   "petitions.list_to": "To {recipient}, {day}",
   "petitions.new": "New petition",
   "petitions.new_about": "The page opens at once. The texts can be changed until somebody has signed.",
-  "petitions.none": "No petitions yet. Write a demand, and you get a page to share and a poster with a code.",
+  "petitions.none": "No petitions yet. Write a demand, and you get a page to share and a poster with a QR code.",
   "petitions.online": "Online",
   "petitions.open": "Open",
   "petitions.outcome": "What came of it",
@@ -2707,7 +2717,8 @@ export default {
   "petitions.publish": "Publish",
   "petitions.published": "The petition is published. Share the link, or print the poster.",
   "petitions.recipient": "The list is handed to",
-  "petitions.recipient_hint": "Such as the council's transport committee. Everybody who signs is told.",
+  "petitions.recipient_hint":
+    "Such as the council's transport committee. Everybody who signs is told who gets their name.",
   "petitions.remove": "Remove",
   "petitions.remove_about": "The signature is deleted, and no longer counts. This cannot be undone.",
   "petitions.remove_title": "Remove {name}?",
@@ -2754,7 +2765,7 @@ export default {
   "person.postal_code_invalid": "Enter a postcode of at most 12 characters.",
   "person.city": "Town",
   "person.country": "Country",
-  "person.email_hint": "The old address is told about a change.",
+  "person.email_hint": "If you change it, a notice is sent to the old address.",
   "person.language": "Language",
   "person.personal_number": "Personal number",
   "person.personal_number_invalid": "Enter the whole number. It must agree with its check digit and the date of birth.",
@@ -2792,10 +2803,12 @@ export default {
   "person.choose_interests": "Choose interests",
   "person.choose_competences": "Choose competences",
   "person.saved": "The change is saved.",
-  "person.taken": "Another member already has these details. If it is the same person, merge them under Manage.",
+  "person.taken":
+    "Another member already has these details. If it is the same person, merge them under “More options”.",
   "person.since": "since {day}",
   "person.appoint": "Appoint",
-  "person.no_held_roles": "No roles yet. The {role.leadership} appoints, and a call can give a first task.",
+  "person.no_held_roles":
+    "No roles yet. The {role.leadership} appoints members to roles, and you can agree on a first task during a call.",
   "person.held_roles": "Roles and tasks",
   "person.courses": "Courses",
   "person.no_courses": "No courses yet. They appear here when the member has enrolled.",
@@ -2810,7 +2823,7 @@ export default {
   "person.source.union": "Through a union",
   "person.source.import": "From another register",
   "person.move": "Move",
-  "person.about.move": "To another local unit. A move between {branch.other} takes somebody above both",
+  "person.about.move": "To another local unit. A move between {branch.other} needs an officer of a unit above both",
   "person.home": "Search for {branch.a} or local unit",
   "person.home_none": "Nothing matches in {unit}.",
   "person.move_to": "Move {name} to {unit}",
@@ -2852,7 +2865,7 @@ export default {
     "Confirm only if you know who {name} is. The member then sees closed activities and can answer new consultations. This cannot be undone.",
   "person.confirmed": "The member is confirmed.",
   "person.unconfirmed":
-    "Joined by themselves and is not confirmed. Sees only open activities and courses, and gets no mailings. A payment or a welcome call also confirms.",
+    "Joined through the public form and is not confirmed. Sees only open activities and courses, and gets no mailings. A payment or an answered welcome call also confirms the member.",
   "person.bounced":
     "Mail to this person has come back several times, so we have stopped sending it. Ask whether the address is right.",
   "person.opt_out": "Record an opt-out",
@@ -2882,14 +2895,14 @@ export default {
   "person.correct": "Correct the membership",
   "person.about.correct": "A wrong day, source or reason",
   "person.pseudonymise": "Protected personal details",
-  "person.about.pseudonymise": "Pseudonymise the person, and count them under a code name",
+  "person.about.pseudonymise": "Erase the person's details, and count the membership under a code name",
   "person.pseudonymise_title": "Pseudonymise {name}?",
   "person.pseudonymise_consequence":
     "First write down the contact details and the fee, and keep them safe outside Samtal. The person's details are then erased, and their seats and roles are freed. They stay a member under a code name, but get no mail and cannot sign in. The logs show an officer's role, but no name. This cannot be undone.",
   "person.pseudonymise_now": "Pseudonymise",
   "person.pseudonymised": "The person now counts as {name}. Note the code name with their details.",
   "person.has_code_name":
-    "This code name counts for a member with protected personal details. Samtal does not know who it is. {Branch.the} handles contact, notices and the fee outside Samtal.",
+    "This code name stands for a member with protected personal details. Samtal does not know who it is. {Branch.the} handles contact, notices and the fee outside Samtal.",
   "person.joined_in_year": "{unit}, joined in {year}",
   "person.merge": "Merge with a duplicate",
   "person.about.merge": "The person is in the register twice",
@@ -2913,12 +2926,12 @@ export default {
   "phones.free_areas": "Free the areas",
   "phones.last_used": "Last used",
   "phones.lost":
-    "Lost phone? Withdraw its access here. It cannot reach anything any more, and what it had stored is deleted.",
+    "Lost phone? Withdraw its access here. The phone can then no longer use Samtal, and what Samtal had stored on it is deleted.",
   "phones.consequence":
     "What the phone has not sent is lost. It can report for at most ten minutes after the withdrawal.",
   "phones.place": "Unit and area",
   "phones.result": "Reports voided: {reports}. Areas freed: {areas}.",
-  "phones.state.ended": "Ended, but can send what waits",
+  "phones.state.ended": "Expired, but can send reports",
   "phones.state.revoked": "Withdrawn",
   "phones.until": "Valid until",
   "phones.void_reports": "Void the reports from {day} on. This cannot be undone.",
@@ -2967,7 +2980,8 @@ export default {
   "plan.not_held": "No activity",
   "plan.plan": "Plan",
   "plan.planned": "{count} planned",
-  "plan.progress": "{done} of your own {count} are done. Higher up, the goal also counts those of {branch.the_other}.",
+  "plan.progress":
+    "{done} of your own {count} are done. For higher units, the goal also counts the commitments of {branch.the_other}.",
   "plan.reopen": "Not done",
   "plan.reopened": "The commitment is left to do.",
   "plan.see_commitments": "See the commitments",
@@ -3002,15 +3016,16 @@ export default {
     "Whoever reads the invitation gets the access. Check the address with the member, in person or on a number that you already have.",
   "roles.address.merge": "Two records were merged on {time} by {who}.",
   "roles.address.merge_void": "A merge was undone on {time} by {who}.",
-  "roles.address.none": "The member has no e-mail address. Signing in for a role needs an address of their own.",
+  "roles.address.none":
+    "The member has no e-mail address. To sign in as an officer, they need one that no other member has.",
   "roles.address.number_added":
-    "The number that signs the member in with a {party.one} account was entered on {time} by {who}. That account opens the role.",
+    "The number that signs the member in with a {party.one} account was entered on {time} by {who}. Whoever has that account gets the role's access.",
   "roles.address.number_changed":
-    "The number that signs the member in with a {party.one} account was changed on {time} by {who}. That account opens the role.",
+    "The number that signs the member in with a {party.one} account was changed on {time} by {who}. Whoever has that account gets the role's access.",
   "roles.address.recent": "Ask the member whether it is right: whoever reads the invitation gets the access.",
   "roles.address.registration": "The member was registered on {time} by {who}.",
   "roles.address.shared":
-    "Another member has the same address, so no invitation is sent there. Signing in for a role needs an address of their own.",
+    "Another member has the same address, so no invitation is sent there. To sign in as an officer, the member needs an e-mail address of their own.",
   "roles.address.unchanged": "The address has not changed since the member was registered.",
   "roles.address.was_shared":
     "Another member had this address too, and may still read it. Check that it is the member's own before you go on.",
@@ -3074,7 +3089,7 @@ export default {
   "roles.hidden_name": "Name not shown",
   "roles.invite": "New invitation",
   "roles.invite_about":
-    "{name} gets a link to create a passkey. Any passkeys, sessions, invitations and canvass links that they have end. Do this when the role came with a file, a phone is lost, or an invitation has expired.",
+    "{name} gets a link to create a passkey. Any passkeys, sessions, invitations and canvass links that they already have stop working. Do this when the role was imported from a file, a phone is lost, or an invitation has expired.",
   "roles.invite_first": "Invite",
   "roles.invite_submit": "Send invitation",
   "roles.invite_title": "Invite {name}?",
@@ -3083,11 +3098,11 @@ export default {
   "roles.mailbox":
     "Samtal has no mail server, so invitations go to the local mailbox. The operator of Samtal reads it with",
   "roles.mailbox_demo": "The demo sends nothing. The invitations are under",
-  "roles.needs_address": "Signing in needs an address of their own.",
+  "roles.needs_address": "To sign in, they need an e-mail address of their own.",
   "roles.next.invited": "An invitation is on its way by mail, and is valid for seven days.",
   "roles.next.no_address": "No invitation can be sent without an e-mail address. Enter one under “Invite”.",
   "roles.next.passkey": "They can already sign in, so no invitation is needed.",
-  "roles.next.shared": "Signing in needs an address of their own. Enter it under “Invite”.",
+  "roles.next.shared": "To sign in, they need an e-mail address of their own. Enter it under “Invite”.",
   "roles.next.uninvited": "No invitation has been sent. Choose “Invite”.",
   "roles.next.waiting": "An invitation is sent by mail as soon as possible.",
   "roles.nobody_found": "No match. Only members of {unit} can hold a role there.",
@@ -3109,12 +3124,12 @@ export default {
   "roles.rights.party_leadership":
     "{name} may do everything in {unit}: see, change, export and erase every member’s personal data, send mailings, set targets, change the settings, and appoint and remove others, including you.",
   "roles.rights.campaigns":
-    "{name} may plan activities, door-knocking and consultations in {unit}, and let volunteers in.",
+    "{name} may plan activities, door-knocking and consultations in {unit}, and give volunteers access.",
   "roles.rights.register":
     "{name} may see, change, import, export and erase all personal data of the members in {unit}.",
   "roles.rights.training": "{name} may arrange courses in {unit}, follow the members’ training and invite them.",
   "roles.rights.union":
-    "{name} may plan activities, workplace visits, door-knocking and consultations in {unit} and let volunteers in, and sees the contact details of members who agreed to union contact.",
+    "{name} may plan activities, workplace visits, door-knocking and consultations in {unit} and give volunteers access, and sees the contact details of members who agreed to union contact.",
   "roles.rights.welcome":
     "{name} may see the names, phone numbers and e-mail addresses of members and prospects in {unit}, record calls, register new members, invite them, and give them mentors and tasks.",
   "roles.others": "Outside the board",
@@ -3237,7 +3252,7 @@ export default {
     "These two can read all new reports to the unit. They can be replaced, but keep the reports that they have received.",
   "recipients.invite": "New invitation",
   "recipients.invite_about":
-    "The recipient's passkeys and sessions end, and a new invitation is mailed. Earlier reports are closed to them until the other recipient agrees.",
+    "The recipient's passkeys and sessions are revoked, and a new invitation is mailed. Earlier reports are closed to them until the other recipient agrees.",
   "recipients.passkey": "A recipient without a passkey gets an invitation by mail.",
   "recipients.nobody": "Nobody chosen",
   "recipients.none": "None. The unit accepts no reports.",
@@ -3279,7 +3294,7 @@ export default {
   "annual_report.about_trends":
     "Members are counted at the end of each period, the rest during it. The time before an import is worked out from the file, and lacks those who were not in it.",
   "annual_report.about_units":
-    "In alphabetical order. The sum can differ from the total, which also includes what was done jointly.",
+    "In alphabetical order. The sum can differ from the total, which also includes what was not recorded for any of these units.",
   "annual_report.all": "All reports",
   "annual_report.answers": "{count} answers",
   "annual_report.baseline": "Baseline",
@@ -3298,7 +3313,7 @@ export default {
   "annual_report.due": "applies to {count}",
   "annual_report.freeze": "Freeze the report",
   "annual_report.freeze_about":
-    "The figures for {unit} in {year} are saved as they are now, at an address of their own. The frozen report cannot be changed or deleted, but you can freeze a new one later.",
+    "The figures for {unit} in {year} are saved as they are now, on a page with its own link. The frozen report cannot be changed or deleted, but you can freeze a new one later.",
   "annual_report.freeze_question": "Freeze the report?",
   "annual_report.frozen": "Frozen",
   "annual_report.frozen_at": "Frozen on {time} by {who} ({unit}). The figures do not change.",
@@ -3354,7 +3369,7 @@ export default {
     "The unit's activities in the period, for the most used templates. The grade is the average of all reviews.",
   "annual_report.no_templates": "No activity that was held used a template.",
   "annual_report.about_lessons":
-    "The next three sections are read from the register and the calendar by the person who freezes the report. They are saved as they are sent, and Samtal does not check them.",
+    "The next three sections come from the register and the calendar, through the browser of the person who freezes the report. Samtal saves these figures without checking them.",
   "annual_report.units": "Unit by unit",
   "annual_report.until": "Up to",
   "annual_report.year_so_far": "{year} so far",
@@ -3403,10 +3418,10 @@ export default {
 
   "rights.export": "Export of personal data",
   "rights.export_about":
-    "The export has everything that Samtal stores about the person, except answers to consultations and grades of courses. Members fetch those themselves on My page. Give the file only to the person.",
+    "The export has everything that Samtal stores about the person, except what only they may see, such as their proposals, course ratings and sign-ins. Members download those themselves on My page. Give the file only to the person.",
   "rights.own": "Download my data",
   "rights.own_about":
-    "The file has everything that Samtal stores about you, including your answers to consultations. Keep it where nobody else can open it.",
+    "The file has everything that Samtal stores about you, including which open consultations you have answered, but not what you answered. Keep it where nobody else can open it.",
   "rights.readable": "Download readable file",
   "rights.json": "Download as JSON",
   "rights.file": "personal-data",
@@ -3423,7 +3438,7 @@ export default {
   "settings.introduction_about":
     "New members get a link to this in the welcome mail. Start a line with # and a space for a heading, or with - for an item.",
   "settings.introduction_open": "See it as a member",
-  "settings.introduction_reset": "Use the first text",
+  "settings.introduction_reset": "Use the default text",
   "settings.introduction_saved": "The introduction is saved.",
   "settings.tab.introduction": "Introduction",
   "settings.about": "They apply to the whole {party.one}, in every {district.one} and {branch.one}.",
@@ -3508,7 +3523,7 @@ export default {
   "connections.kind.other": "Something else",
   "connections.may": "What may it do?",
   "connections.may_short": "May",
-  "connections.no_scopes": "Make no calls",
+  "connections.no_scopes": "Make no API requests",
   "connections.scope.membership:read": "Read the register, without personal details",
   "connections.scope.membership:personal": "Also see names and personal details",
   "connections.scope.membership:write": "Register, change and end memberships, and record fees",
@@ -3559,12 +3574,12 @@ export default {
   "connections.revoke": "Revoke",
   "connections.revoke_about":
     "The system loses its access within a minute. What it has already fetched stays with it. This cannot be undone.",
-  "connections.revoked": "{name} was revoked. Its calls end within a minute.",
+  "connections.revoked": "{name} was revoked. It loses its access within a minute.",
   "settings.tab.status": "Status",
   "status.summary.well": "All is well.",
   "status.summary.failing": "Something needs attention. Tell the person who runs Samtal for you.",
   "status.summary.silent":
-    "The watcher has not reported lately, so backups and alerts may have stopped. Ask the person who runs Samtal for you to run: samtal doctor",
+    "Samtal's monitoring has not reported lately, so backups and alerts may have stopped. Ask the person who runs Samtal for you to run: samtal doctor",
   "status.summary.demo":
     "This is the demo, which runs on one computer. A real installation checks all of this around the clock.",
   "status.state.well": "Well",
@@ -3577,7 +3592,7 @@ export default {
   "status.broker": "Message broker",
   "status.broker.well": "Changes reach all parts of Samtal.",
   "status.broker.failing": "Codes, mail and figures may be delayed.",
-  "status.broker.unused": "One process needs none.",
+  "status.broker.unused": "Not needed when Samtal runs as a single process.",
   "status.services": "Services",
   "status.services.well": "All parts of Samtal answer.",
   "status.services.failing": "Some pages or connections may not work.",
@@ -3591,7 +3606,7 @@ export default {
   "status.backup": "Backup",
   "status.backup.well": "Backups are taken.",
   "status.backup.last": "Last backup: {time}",
-  "status.backup.failing": "Backups have stopped. Recent work would be lost with the server.",
+  "status.backup.failing": "Backups have stopped. Recent work would be lost if the server failed.",
   "status.backup.unused": "No backup has been taken yet.",
   "status.backup.demo": "The demo needs none.",
   "status.certificate": "Certificate",
@@ -3624,13 +3639,13 @@ export default {
   "settings.saved": "The settings are saved.",
 
   "targets.about_local":
-    "The target comes from the unit above, and the goal board compares with it. Your own target is shown beside it.",
+    "The target comes from the unit above, and your results are compared with it. Your own target is shown beside it.",
   "targets.about_party":
     "The targets are for the whole {party.one}. Break them down by {district.one}, and each {district.one} breaks its own down by {branch.one}.",
   "targets.baseline": "Baseline",
   "targets.baseline_about": "The value before the programme began. It applies to all years.",
   "targets.baseline_ceiling":
-    "Those who left in a year before the programme began. Unless you set a target, it is 20% fewer.",
+    "The number who left in one year before the programme began. Unless you set a target, the target is 20% below this number.",
   "targets.break_down": "Break down",
   "targets.break_down_title": "Break down: {goal}",
   "targets.breakdown": "Breakdown",
@@ -3663,7 +3678,7 @@ export default {
   "targets.from.year_before": "More than the year before",
   "targets.given": "The target that applies to you is {target}.",
   "targets.goal": "Goal",
-  "targets.grows": "Leave it empty, and the target is more than the year before.",
+  "targets.grows": "Leave it empty, and the target is to exceed the previous year's result.",
   "targets.history": "Changes",
   "targets.import_first":
     "The units have no members in the register. Import the members first, or divide in another way.",
@@ -3696,7 +3711,7 @@ export default {
   "targets.target": "Target",
   "targets.to_divide": "Target: {target}",
   "targets.too_large":
-    "The target above leaves at most {rest} for this unit. First lower another unit's part under “Break down”.",
+    "The target of the unit above leaves at most {rest} for this unit. First lower another unit's part under “Break down”.",
   "targets.undivided": "Not divided",
   "targets.uneven":
     "The parts do not add up to the target. That also happens when the target changes or a unit moves. Divide again, or change them by hand.",
@@ -3798,20 +3813,20 @@ export default {
   "templates.save": "Save the text",
   "templates.saved": "The text is saved.",
   "templates.variables": "Samtal fills in these",
-  "templates.fault.unknown": "Line {line} has a name that does not exist. Choose one from the list.",
+  "templates.fault.unknown": "Line {line} has a placeholder that does not exist. Choose one from the list.",
   "templates.fault.broken": "Line {line} is not closed. Every {{ needs }}, and every {% if %} needs {% endif %}.",
-  "templates.fault.forbidden": "Line {line} has more than names and {% if %}. Remove that.",
+  "templates.fault.forbidden": "Line {line} has something other than placeholders and {% if %}. Remove that.",
   "templates.fault.missing": "Add {name}, which this message needs.",
   "templates.fault.empty": "The text comes out empty. Write something outside {% if %}.",
-  "templates.fault.complicated": "The text is too complicated. Use fewer names and conditions.",
+  "templates.fault.complicated": "The text is too complicated. Use fewer placeholders and conditions.",
   "templates.hint": "Text between {% if first_name %} and {% endif %} appears only when there is a value.",
-  "templates.variable.contact_address": "The unit's contact address, if replies reach one",
+  "templates.variable.contact_address": "The unit's contact address, if there is one",
   "templates.variable.withdraw_link": "The link with which the person withdraws",
   "templates.variable.dates": "The list of dates, for a series",
   "templates.variable.details": "Time, place and link",
-  "templates.variable.is_formal": "True if the meeting decides, and the mail is its notice",
+  "templates.variable.is_formal": "True if the mail is the formal notice of a decision meeting",
   "templates.variable.first_name": "The first name, if it is known",
-  "templates.variable.things": "The week's things, with reasons and links",
+  "templates.variable.things": "This week's to-do list, with reasons and links",
   "templates.variable.overview_link": "The link to the overview",
   "templates.variable.signup_link": "The link with which the member signs up",
   "templates.variable.introduction_link": "The link to the digital introduction",
@@ -3822,7 +3837,8 @@ export default {
   "templates.variable.when": "Day and time",
 
   "topics.title": "What people bring up, {year}",
-  "topics.about": "The number of conversations about the most common topics. Today’s reports count tomorrow.",
+  "topics.about":
+    "The number of conversations about the most common topics. Today’s reports are included from tomorrow.",
   "topics.ask": "Ask the members about this",
   "topics.by_month": "All topics, month by month",
   "topics.topic": "Topic",
@@ -3853,7 +3869,7 @@ export default {
   "trials.name": "What do you want to find out?",
   "trials.name_hint": "Enrolled members can read the question and the name of their trial arm.",
   "trials.arms_hint":
-    "Everybody gets the ordinary welcome. Write what each trial arm adds. One of them may add nothing.",
+    "Everybody gets the ordinary welcome. A trial arm is one of the two alternatives that you compare. Write what each arm adds to the welcome. One arm may add nothing.",
   "trials.first_arm": "First trial arm",
   "trials.second_arm": "Second trial arm",
   "trials.arm_name": "Name",
@@ -3866,7 +3882,8 @@ export default {
   "trials.before": "How many in 100 do so today?",
   "trials.after": "How many in 100 do you hope for?",
   "trials.size": "Number to enrol",
-  "trials.needs": "Seeing that difference in four trials of five takes {each} people in each group, {total} in all.",
+  "trials.needs":
+    "For an 80% chance of detecting that difference, you need {each} people in each group, {total} in all.",
   "trials.two_shares": "Write two different numbers from 1 to 99 to see how many people it takes.",
   "trials.too_small": "With fewer, the answer is more often “Too few to tell”.",
   "trials.rate": {
@@ -3874,8 +3891,8 @@ export default {
     other: "{count} people joined in the last {days} days.",
   },
   "trials.duration": {
-    one: "At that rate the draw takes {count} week, and the answer comes around {day}.",
-    other: "At that rate the draw takes {count} weeks, and the answer comes around {day}.",
+    one: "At that rate enrolment takes {count} week, and the answer comes around {day}.",
+    other: "At that rate enrolment takes {count} weeks, and the answer comes around {day}.",
   },
   "trials.too_long": "At that rate enrolment takes more than {years} years.",
   "trials.no_rate":
@@ -3907,7 +3924,7 @@ export default {
   "trials.status.waiting": "Running until {day}",
   "trials.status.finished": "Finished {day}",
   "trials.status.stopped": "Stopped {day}",
-  "trials.about.enrolling": "The answer appears only when the last person enrolled has had their {days} days.",
+  "trials.about.enrolling": "The answer appears only when the last person enrolled has been followed for {days} days.",
   "trials.about.waiting": "Everybody is enrolled. The answer appears on {day}.",
   "trials.about.stopped": "The trial was stopped and has no answer.",
   "trials.were_enrolled": { one: "{count} new member was enrolled", other: "{count} new members were enrolled" },
@@ -3925,7 +3942,7 @@ export default {
   "trials.hope": "The hope was a difference of {points} in 100.",
   "trials.plan": "The trial started on {day}, for {size} new members across {party.the}.",
   "trials.method":
-    "Groups are compared as randomly assigned, whether or not anybody called. Those who opted out are not counted. The erased count with what they had done. “Probably” is Newcombe's 95 % interval. The answer never changes after the end.",
+    "Groups are compared as randomly assigned, whether or not anybody called. Those who opted out are not counted. Members who were erased are counted with what they had done until then. “Probably” is Newcombe's 95 % interval. The answer never changes after the end.",
   "trials.stop": "Stop the trial",
   "trials.stop_title": "Stop the trial?",
   "trials.stop_about": "“{name}” never gets an answer and cannot continue. It stays in the list.",
@@ -3984,11 +4001,11 @@ export default {
   "units.reopen": "Reopen",
   "units.reopened": "The agreement is open again.",
   "units.shrinking": "Fewer members",
-  "units.silent": "Silent for over 90 days",
+  "units.silent": "Inactive for over 90 days",
   "units.state": "State",
   "units.unit": "Unit",
   "units.until_invalid": "Choose today or a later day.",
-  "units.list.undone": "Undone",
+  "units.list.undone": "Not done",
   "units.undone_long": "Has waited for more than a week",
   "units.nothing_undone": "Nothing has been left undone.",
   "units.vacancies": "{count} vacant roles",
@@ -4061,7 +4078,7 @@ export default {
   "week.why.waiting": { one: "Has waited since {day}.", other: "One of them has waited since {day}." },
   "week.why.expelled": "A current member resembles somebody who was expelled.",
   "week.why.today": "Due for a call today.",
-  "week.why.deadline": "The first by {day}.",
+  "week.why.deadline": "The first deadline is {day}.",
   "week.why.late": "The first deadline passed on {day}.",
   "week.why.seats": { one: "{place} has one free seat on {day}.", other: "{place} has {count} free seats on {day}." },
   "week.why.room": "{place} has room on {day}.",
@@ -4084,7 +4101,7 @@ export default {
   "week.why.leaving": "A membership was to end on {day}, but the member holds a role.",
   "week.why.proposals": "Those who make a proposal are waiting to hear what came of it.",
   "week.why.quiet": "Nothing in the last week, and nothing in the next 30 days.",
-  "week.why.behind": "{goal} is behind: {value} of {target} this year. It takes {count} a week.",
+  "week.why.behind": "{goal} is behind: {value} of {target} this year. You need {count} a week to reach the target.",
   "week.do.call": "Call prospects",
   "week.do.knock": "Knock on doors",
   "week.do.talk": "Report conversations",
@@ -4152,7 +4169,7 @@ export default {
   "annual_plan.invalid_to": "Choose the first day or a later one.",
   "annual_plan.latest": "The template has changed. Use the new material.",
   "annual_plan.name": "Name",
-  "annual_plan.name_hint": "Without a name, the entry gets the template's.",
+  "annual_plan.name_hint": "If you leave it empty, the template's name is used.",
   "annual_plan.no_entries": "The annual plan is empty. Choose “New entry” to add the first.",
   "annual_plan.no_material": "The template now has no material. Write it first, or keep the old one.",
   "annual_plan.no_units": "The annual plan applies to no unit below you.",

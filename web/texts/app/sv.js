@@ -9,8 +9,8 @@ export default {
   "addresses.create": "Skapa områden",
   "addresses.created": { one: "Adresserna blev {count} område.", other: "Adresserna blev {count} områden." },
   "addresses.doubtful": {
-    one: "{count} rad ser ut som flera dörrar. Hur är det?",
-    other: "{count} rader ser ut som flera dörrar. Hur är det?",
+    one: "{count} rad ser ut som flera dörrar. Vad gäller?",
+    other: "{count} rader ser ut som flera dörrar. Vad gäller?",
   },
   "addresses.doubtful_hint": "Vet du antalet? Skriv en rad per hus, med våningar och dörrar som i exemplen.",
   "addresses.duplicates_hint":
@@ -34,7 +34,7 @@ export default {
   "addresses.list_hint": "I gångordning och utan namn. Till exempel:",
   "addresses.example.house": "ett hus",
   "addresses.example.even": "3 våningar, 2 dörrar på varje",
-  "addresses.example.uneven": "olika våningar",
+  "addresses.example.uneven": "3 våningar, med 1, 3 och 2 dörrar",
   "addresses.example.flat": "en lägenhet",
   "addresses.missing":
     "Utan adresser ser volontären bara områdets namn och gräns. Med en lista kan du också dela upp området.",
@@ -44,7 +44,7 @@ export default {
   "addresses.no_tags": "Ingen rad har gata och nummer. Kontrollera vilka kolumner som är valda för dem.",
   "addresses.none": "Skriv minst en adress.",
   "addresses.none_inside":
-    "Ingen av filens adresser ({count}) ligger innanför gränsen. Hämta en fil för rätt plats, i grader, eller skriv adresserna.",
+    "Ingen av filens adresser ({count}) ligger innanför gränsen. Hämta en fil för rätt plats, med longitud och latitud, eller skriv adresserna.",
   "addresses.preview": "Portar: {entrances}. Dörrar: {doors}. Områden: {areas}.",
   "addresses.preview_unknown": "Adresser: {entrances}. Dörrar: okänt antal. Områden: {areas}.",
   "addresses.search": "Sök adresserna i OpenStreetMap.",
@@ -53,7 +53,7 @@ export default {
   "addresses.size_hint":
     "Gäller adresser med okänt antal dörrar. På en kväll hinner man omkring 40 villor eller 4 flerfamiljshus.",
   "addresses.size_voters":
-    "Här bor {count} röstberättigade. Förslaget antar att listan har alla deras adresser, och att man hinner omkring {voters} på en kväll.",
+    "Här bor {count} röstberättigade. Förslaget antar att listan har alla deras adresser, och att man hinner med omkring {voters} väljare på en kväll.",
   "addresses.streetless": {
     one: "{count} husnummer i filen saknar gata och står inte i listan.",
     other: "{count} husnummer i filen saknar gata och står inte i listan.",
@@ -89,7 +89,7 @@ export default {
     "{Association.the}s uppdrag avslutas, och ingen kan längre höra dit. Historiken finns kvar. Det går inte att ångra.",
   "associations.close_title": "Lägga ner {name}?",
   "associations.closed": "{Association.the} har lagts ner.",
-  "associations.created": "{Association.the} har skapats. Flytta medlemmar dit från deras egna sidor.",
+  "associations.created": "{Association.the} har skapats. Flytta medlemmar dit från varje medlems sida i registret.",
   "associations.members": {
     one: "{Association.the} har {count} medlem.",
     other: "{Association.the} har {count} medlemmar.",
@@ -129,13 +129,13 @@ export default {
   "calls.about.newcomers": "De gick med nyligen, och ingen har pratat med dem än. Den nyaste står först.",
   "calls.about.done": "De här behöver ingen ringa just nu. Öppna en rad för att ångra eller lägga till något.",
   "calls.public_page": "Visa den öppna sidan",
-  "calls.logged": "Varje gång ett namn visas här noteras det hos personen.",
+  "calls.logged": "Varje gång ett namn visas här loggar Samtal vem som såg det.",
   "calls.search": "Sök",
   "calls.search_label": "Namn, telefon eller e-post",
   "calls.search_clear": "Visa listan igen",
   "calls.search_short": "Skriv minst två bokstäver, eller hela numret eller e-postadressen.",
-  "calls.search_none": "Ingen i {unit} passar. Prova början av namnet.",
-  "calls.search_more": "Fler passar än de som visas. Skriv mer av namnet.",
+  "calls.search_none": "Ingen i {unit} matchar sökningen. Prova början av namnet.",
+  "calls.search_more": "Det finns fler träffar än de som visas. Skriv mer av namnet.",
   "calls.hits": "Träffar",
   "calls.name": "Namn",
   "calls.unnamed": "Namn saknas",
@@ -198,7 +198,7 @@ export default {
   "calls.tasks": "Sysslor",
   "calls.offered": "Jag erbjöd {training}",
   "calls.withdraw_offer":
-    "Medlemmen räknas inte längre som erbjuden, inte heller genom en inbjudan. Det går inte att ångra.",
+    "Utbildningen räknas inte längre som erbjuden, även om medlemmen har fått en inbjudan. Det går inte att ångra.",
   "calls.offer_made": "{training} erbjuden",
   "calls.task": "Första sysslan",
   "calls.task_hint": "Till exempel: dela ut flygblad",
@@ -225,7 +225,8 @@ export default {
   "calls.remove": "Ta bort",
   "calls.spam": "Rensa skräp",
   "calls.spam_one": "Ta bort som skräp",
-  "calls.spam_about": "De här har skrivit på den öppna sidan, och ingen har ringt dem. Markera det som är skräp.",
+  "calls.spam_about":
+    "De här har fyllt i formuläret på den öppna sidan, och ingen har ringt dem. Markera det som är skräp.",
   "calls.spam_empty": "Inget nytt har kommit från den öppna sidan.",
   "calls.spam_selected": { one: "Ta bort {count} markerad", other: "Ta bort {count} markerade" },
   "calls.spam_question": "Ta bort {count} som skräp?",
@@ -252,7 +253,7 @@ export default {
   "campaigns.text": "Till volontärerna",
   "campaigns.text_hint": "Visas i telefonen vid dörrarna.",
   "campaigns.limit_topics": "Begränsa ämnena",
-  "campaigns.topics_hint": "Volontärerna väljer bland dessa. Utan val får de hela {party.the}s lista.",
+  "campaigns.topics_hint": "Volontärerna väljer bland dessa. Om du inte väljer något får de hela {party.the}s lista.",
   "campaigns.stage.planned": "Planerad",
   "campaigns.stage.open": "Pågår",
   "campaigns.stage.over": "Avslutad",
@@ -315,7 +316,7 @@ export default {
     "När konferensen har börjat antecknar ni här vilka {district.other} och {branch.other} som är med.",
   "conference.plan": "Planera konferensen",
   "conference.record": "Anteckna närvaro",
-  "conference.record_about": "{names} räknas då som deltagare i målen. Det går inte att ångra.",
+  "conference.record_about": "{names} räknas då in i målet för närvaro på konferensen. Det går inte att ångra.",
   "conference.record_title": {
     one: "Anteckna {count} enhet som närvarande?",
     other: "Anteckna {count} enheter som närvarande?",
@@ -363,7 +364,8 @@ export default {
   "consultations.overdue": "Svaret skulle ha kommit {day}",
   "consultations.question": "Fråga",
   "consultations.reason": "Skäl, som medlemmarna kan läsa",
-  "consultations.secret": "Omröstningen är hemlig. Resultatet visas efter sista svarsdagen, där minst fem har svarat.",
+  "consultations.secret":
+    "Omröstningen är hemlig. Resultatet visas efter sista svarsdagen, för de enheter där minst fem har svarat.",
   "consultations.see_mail": "Se utskicket",
   "consultations.send_answer": "Skicka svaret",
   "consultations.share": "{share} av dagens {count} medlemmar i {unit}",
@@ -399,7 +401,8 @@ export default {
   "courses.kind": "Sorts utbildning",
   "courses.kind_hint": "Sorten avgör vilket mål kursen räknas till, och kan inte ändras.",
   "courses.took_part": "Har gått, alla år",
-  "courses.nobody_owed": "Ingen har rätt till den här utbildningen än. Medlemmar får det när de går med eller väljs.",
+  "courses.nobody_owed":
+    "Ingen ska erbjudas den här utbildningen än. Medlemmar läggs till när de går med eller blir valda.",
   "courses.nearest": "Lediga platser nära er",
   "courses.none_near": "Inget kurstillfälle i närheten har lediga platser. Planera ett eget.",
   "courses.stage.owed": "Väntar",
@@ -537,7 +540,7 @@ export default {
   "courses.only_remote": "Bara på distans",
   "courses.no_session": "Inget planerat",
   "courses.not_imported":
-    "Den som kom med en fil står här bara om medlemskapet eller uppdraget då var högst sex månader. Bjud in de andra från Medlemmar.",
+    "Medlemmar som har lästs in från en fil visas bara om medlemskapet eller uppdraget då var högst sex månader gammalt. De andra kan du bjuda in under Medlemmar.",
   "courses.own.enrol": "Anmäl mig",
   "courses.own.name_shown": "Arrangören ser ditt namn när du har en plats.",
   "courses.own.queue": "Ställ mig i kö",
@@ -570,7 +573,7 @@ export default {
     "Möjliga röster är en uppskattning av hur många röster ni kan vinna om de som stannade hemma i förra valet röstar som sina grannar. Om 400 personer inte röstade och {party} fick 30 % av rösterna finns det 120 möjliga röster.",
   "districts.without_areas": "Distrikt som redan har områden föreslås inte.",
   "districts.bad_borders":
-    "Distrikten går inte att läsa in. Använd filen som den publicerades, med gränser i {projection} eller grader.",
+    "Distrikten går inte att läsa in. Använd filen som den publicerades, med gränser i {projection} eller i longitud och latitud.",
   "districts.bad_results": "Filens röstetal går inte ihop. Använd filen med antal röster, som den publicerades.",
   "districts.begin": "Var ska ni börja?",
   "districts.category": "Radens parti eller kategori",
@@ -654,7 +657,7 @@ export default {
   "doors.conversations": "Samtal",
   "doors.count_first": "Skriv våningar och dörrar för alla adresser först.",
   "doors.totals_about":
-    "Dörrar kvar gäller den pågående omgången. Årets alla samtal, också på andra platser, står under Mål.",
+    "”Dörrar kvar” gäller den pågående omgången, alltså ett varv genom området. Under Mål ser du årets alla samtal, också de som har förts på andra platser.",
   "doors.totals": "Alla områden, sedan starten",
   "doors.round_conversations": "Samtal i omgången",
   "doors.at_doors": "Samtal vid dörren",
@@ -672,7 +675,7 @@ export default {
   "doors.empty.all":
     "Här finns inga områden än. Klistra in en lista med adresser, så delas den i områden som en volontär hinner med på en kväll.",
   "doors.empty.assigned": "Inget område är utdelat. Starta kvällen, så får varje volontär ett.",
-  "doors.empty.done": "Inget område är klart än. Volontären säger till i telefonen när det är det.",
+  "doors.empty.done": "Inget område är klart än. Volontären markerar i sin telefon när området är klart.",
   "doors.empty.free": "Inget område är ledigt. Lägg till ett nytt, eller dela ut ett igen.",
   "doors.end": "Avsluta kvällen",
   "doors.end.done": "Blev klar",
@@ -681,7 +684,7 @@ export default {
   "doors.end.released": "Togs tillbaka",
   "doors.end.unfinished": "Dörrar kvar",
   "doors.end_about":
-    "Koden slutar gälla, telefonerna stängs av och deras områden blir lediga. Det som en telefon inte har skickat försvinner. Om du väntar slutar kvällen av sig själv, och inget försvinner.",
+    "Koden slutar gälla, telefonerna förlorar sin åtkomst och deras områden blir lediga. Det som en telefon inte har skickat försvinner. Om du väntar slutar kvällen av sig själv, och inget försvinner.",
   "doors.end_title": "Avsluta kvällen nu?",
   "doors.ended": "Kvällen är avslutad.",
   "doors.entrance_number": "Port {number}",
@@ -728,7 +731,7 @@ export default {
   "doors.no_history": "Ingen har haft området än. Starta kvällen, så delas det ut.",
   "doors.no_map": "Kartan kunde inte hämtas. Spara området utan den, eller ladda om sidan.",
   "doors.no_phones": "Ingen har skannat koden än.",
-  "doors.no_tiles": "Kartbilderna kommer inte fram just nu.",
+  "doors.no_tiles": "Kartbilderna går inte att hämta just nu.",
   "doors.not_found": "Området finns inte",
   "doors.of": "av {count}",
   "doors.per_floor": "Dörrar per våning",
@@ -741,7 +744,7 @@ export default {
   "doors.phones": "Kvällens telefoner",
   "doors.remove_entrance": "Ta bort sista porten",
   "doors.reopen": "Dela ut igen",
-  "doors.reopen_about.tally": "Nästa volontär ser inte vilka dörrar det är, så berätta var den förra slutade.",
+  "doors.reopen_about.tally": "Nästa volontär ser inte vilka dörrar som är kvar, så berätta var den förra slutade.",
   "doors.reopen_about.visits": "Nästa volontär fortsätter där den förra slutade.",
   "doors.reopen_title": "Dela ut {name} igen?",
   "doors.result": "Hur det gick",
@@ -754,7 +757,7 @@ export default {
   "doors.show_code": "Visa koden",
   "doors.start": "Starta kvällen",
   "doors.start_about":
-    "Du får en kod att visa. Alla som skannar den får ett eget område och kan rapportera tills kvällen slutar.",
+    "Du får en QR-kod att visa. Alla som skannar den får ett eget område och kan rapportera tills kvällen slutar.",
   "doors.start_over": "Rita om",
   "doors.status": "Läge",
   "doors.status.assigned": "Utdelat",
@@ -826,13 +829,13 @@ export default {
   "duplicates.birth_date": "Födelsedatum",
   "duplicates.compare": "Jämför",
   "duplicates.consequence":
-    "{name} får den andra postens uppdrag, kurser, ringningar och intressen, och de uppgifter som saknas. Det överstrukna försvinner. Du kan ångra i 30 dagar. Båda adresserna får ett mejl.",
+    "{name} får den andra postens uppdrag, kurser, ringningar och intressen, och de uppgifter som saknas. Det överstrukna försvinner. Du kan ångra i 30 dagar. Båda e-postadresserna får ett mejl.",
   "duplicates.details": "Uppgifter",
   "duplicates.dismiss": "Inte samma person",
   "duplicates.dismissed": "De är två personer, och visas inte längre som dubbletter.",
   "duplicates.email": "E-post",
   "duplicates.ends_membership":
-    "Posten som du behåller har lämnat {party.the}, så personen är inte medlem efteråt, och uppdragen avslutas.",
+    "Enligt posten som du behåller har personen lämnat {party.the}, så hen är inte medlem efteråt, och uppdragen avslutas.",
   "duplicates.erased": "Raderad medlem",
   "duplicates.expelled": "Utesluten",
   "duplicates.gone": "En av dem har redan slagits ihop eller raderats.",
@@ -854,7 +857,7 @@ export default {
   "duplicates.other_numbers": "De har olika personnummer, så de är troligen två personer.",
   "duplicates.paid_until": "Betald till",
   "fees.confirms":
-    "Personen gick med på egen hand. En betalning bekräftar medlemskapet, om inte en {role.register} först måste jämföra det med ett tidigare. Det går inte att ångra.",
+    "Personen gick med via formuläret på webben. En betalning bekräftar medlemskapet, om inte en {role.register} först måste jämföra det med ett tidigare. Det går inte att ångra.",
   "fees.day": "En ny betalning gäller till",
   "fees.empty.lapsed": "Inget medlemskap har förfallit.",
   "fees.empty.lapsed_officers": "Ingen förtroendevalds medlemskap har förfallit.",
@@ -908,7 +911,7 @@ export default {
   "fees.system.lacks": {
     one: "Har ni ett avgiftssystem? Det saknar en ny eller ändrad medlem. Hämta filen under ”Fler val”. Texten står kvar tills en inläst fil har ändringen.",
     other:
-      "Har ni ett avgiftssystem? Det saknar {count} nya eller ändrade medlemmar. Hämta filen under ”Fler val”. De räknas tills en inläst fil har dem.",
+      "Har ni ett avgiftssystem? Det saknar {count} nya eller ändrade medlemmar. Hämta filen under ”Fler val”. Texten står kvar tills en inläst fil har ändringarna.",
   },
   "fees.system.lacks_nothing": "Avgiftssystemet har alla nya medlemmar och ändringar.",
   "fees.unconfirmed": "Obekräftad",
@@ -1002,7 +1005,7 @@ export default {
   "first_day.chairs.action": "Utse {role.leadership}",
   "first_day.branch_chairs": "Utse {role.leadership} i {branch.a}",
   "first_day.branch_chairs.about":
-    "Hen får en inbjudan, och utser sedan sina funktionärer. Den som kom med en fil behöver du bjuda in.",
+    "Hen får en inbjudan, och utser sedan sina funktionärer. Om uppdraget lästes in från en fil behöver du själv skicka inbjudan.",
   "first_day.branch_chairs.action": "Utse {role.leadership}",
   "first_day.targets": "Sätt årets mål",
   "first_day.targets.about": "Tills dess gäller programmets siffror.",
@@ -1027,10 +1030,10 @@ export default {
   "first_day.officers.about": "Ännu vakant: {roles}. En person kan ha flera uppdrag.",
   "first_day.officers.action": "Utse funktionärer",
   "first_day.invitations": "Bjud in dem som inte kan logga in",
-  "first_day.invitations.about": "Uppdraget kom med en fil, eller så har inbjudan gått ut.",
+  "first_day.invitations.about": "Uppdraget lästes in från en fil, eller så har inbjudan gått ut.",
   "first_day.invitations.action": "Till styrelsen",
   "first_day.activity": "Planera det första mötet",
-  "first_day.activity.about": "Nya medlemmar och nyfikna behöver något att komma till.",
+  "first_day.activity.about": "Nya medlemmar och intresserade behöver något att komma till.",
   "first_day.activity.action": "Till mötena",
   "first_day.course": "Planera en medlemsutbildning",
   "first_day.course.about": "Kursen är färdig. Den behöver bara en dag och en plats.",
@@ -1095,7 +1098,7 @@ export default {
   "goals.nothing_below": "Det finns inga enheter att dela upp det på.",
   "goals.not_measured":
     "Samtal räknar inte medlemmar eller verksamhet för den här enheten. Det som görs lokalt räknas i varje {branch.one}.",
-  "goals.none_due": "En medlem räknas det år då fristen går ut.",
+  "goals.none_due": "En medlem räknas det år då erbjudandet senast ska ges.",
   "goals.none_behind": "Ingen enhet ligger efter.",
   "goals.of_target": "mål {target}",
   "goals.called_on_time": "Uppringda i tid",
@@ -1168,7 +1171,7 @@ export default {
   "goals.name.days_to_first_task": "Dagar till första sysslan, median",
   "goals.name.proposals_received": "Förslag till politiken",
   "goals.name.proposals_answered": "Besvarade förslag",
-  "goals.name.volunteers": "Samtalare",
+  "goals.name.volunteers": "Personer som har rapporterat samtal",
   "goals.name.workplaces_reached": "Arbetsplatser med samtal",
   "goals.name.young_recruited": "Värvade unga",
   "goals.name.union_active_recruited": "Värvade fackligt aktiva",
@@ -1194,11 +1197,11 @@ export default {
     "Olika volontärer och medlemmar som har rapporterat egna samtal i år. Funktionärers rapporter räknas inte. Räknas om var tionde minut.",
   "goals.meaning.workplaces_reached": "Olika arbetsplatser där samtal har förts i år. Räknas om var tionde minut.",
   "goals.meaning.young_recruited":
-    "Unga som har gått med i år. Siffran följer efter en tid, så att den inte berättar något om enskilda medlemmar.",
+    "Unga som har gått med i år. Siffran uppdateras med fördröjning, så att den inte avslöjar något om enskilda medlemmar.",
   "goals.meaning.union_active_recruited":
-    "Fackligt aktiva som har gått med i år. Siffran följer efter en tid, så att den inte berättar något om enskilda medlemmar.",
+    "Fackligt aktiva som har gått med i år. Siffran uppdateras med fördröjning, så att den inte avslöjar något om enskilda medlemmar.",
   "goals.meaning.union_officials_recruited":
-    "Fackligt förtroendevalda som har gått med i år. Siffran följer efter en tid, så att den inte berättar något om enskilda medlemmar.",
+    "Fackligt förtroendevalda som har gått med i år. Siffran uppdateras med fördröjning, så att den inte avslöjar något om enskilda medlemmar.",
   "goals.meaning.age_unknown_recruited":
     "Årets nya medlemmar vars ålder är okänd. En del av dem kan vara unga. Färre än fem visas inte.",
   "goals.meaning.union_unknown_recruited":
@@ -1232,12 +1235,12 @@ export default {
     "Har du eller någon annan blivit illa behandlad i {party.the}? Bara två utsedda personer kan läsa din anmälan.",
   "harassment.card": "Trakasserier",
   "harassment.closed":
-    "Tidigare anmälningar är stängda för dig, eftersom du har fått en ny inbjudan eller adress. Be den andra mottagaren att öppna dem.",
+    "Tidigare anmälningar är stängda för dig, eftersom du har fått en ny inbjudan eller e-postadress. Be den andra mottagaren att ge dig åtkomst igen.",
   "harassment.danger": "Ring 112 vid akut fara.",
   "harassment.gone": "De två tar inte längre emot anmälningar. Välj andra.",
   "harassment.is_final": "Anmälan kan inte ändras eller tas tillbaka, och du kan inte läsa den här efteråt.",
   "harassment.locked":
-    "Anmälningarna öppnas med nyckeln från din inbjudan som mottagare. Saknar du den, be {party.the}s {role.leadership} om en ny inbjudan.",
+    "För att läsa anmälningarna loggar du in med nyckeln som du skapade när du bjöds in som mottagare. Saknar du den, be {party.the}s {role.leadership} om en ny inbjudan.",
   "harassment.nobody":
     "{Party.the} har inte utsett några mottagare av anmälningar än. Vänd dig till någon i {party.the} som du litar på.",
   "harassment.none": "Du har inte fått några anmälningar. Mottagare får ett mejl klockan 9 om det finns nya.",
@@ -1257,7 +1260,7 @@ export default {
   "harassment.two": "{first} och {second}",
   "harassment.waiting": "{name} behöver ditt godkännande",
   "harassment.waiting_about":
-    "Kontot har fått en ny inbjudan eller adress, så tidigare anmälningar är stängda för det. Ring eller träffa personen först, och kontrollera att hen själv kan logga in.",
+    "Kontot har fått en ny inbjudan eller e-postadress, så tidigare anmälningar är stängda för det. Ring eller träffa personen först, och kontrollera att hen själv kan logga in.",
 
   "history.title": "Historik",
   "history.none": "Här syns möten, kurser, ringningar och utskick när de har skett.",
@@ -1293,7 +1296,7 @@ export default {
   "import.fees_only.about":
     "Din fil ändrar bara avgifter och fyller i medlemsnummer som saknas. Den lägger inte till någon och avslutar inget medlemskap.",
   "import.fees_only.columns":
-    "Två kolumner räcker: medlemsnummer och betald dag eller betalt år. För en ny medlem behövs också namnet, eller Samtal-id från den hämtade filen.",
+    "Två kolumner räcker: medlemsnummer och den dag eller det år som avgiften är betald till. För en ny medlem behövs också namnet, eller Samtal-id från den hämtade filen.",
   "import.lacks":
     "Filen saknar {missing} av {members} medlemmar. De förblir medlemmar. Nya som avgiftssystemet inte har fått än räknas inte som saknade.",
   "import.lacks_many": "Om alla ska vara med, spara filen på nytt från avgiftssystemet.",
@@ -1514,7 +1517,7 @@ export default {
   "import.field.role_started_on": "Uppdrag sedan",
   "import.field.prospect_id": "Id som intresserad",
   "import.wrong_year":
-    "Filen verkar gälla ett annat år. Många avgifter är äldre än Samtals, eller ligger flera år framåt. Kontrollera att det är rätt fil.",
+    "Filen verkar gälla ett annat år. Många avgifter är betalda till ett tidigare datum än i Samtal, eller flera år framåt. Kontrollera att det är rätt fil.",
   "import.year_checked": "Jag har kontrollerat året, och det är rätt fil",
   "import.field.union.organisation": "Fackförbund",
 
@@ -1527,14 +1530,14 @@ export default {
   "invite.any_time": "När som helst",
   "invite.text": "Egen hälsning",
   "invite.about":
-    "Inbjudan mejlas till dem som har en adress och inte har tackat nej till inbjudningar. Den går inte att ta tillbaka.",
+    "Inbjudan mejlas till dem som har en e-postadress och inte har tackat nej till inbjudningar. Den går inte att ta tillbaka.",
   "invite.send": { one: "Bjud in {count} medlem", other: "Bjud in {count} medlemmar" },
   "invite.done": "Inbjudan är på väg.",
   "invite.not_members": "Någon av de valda är inte medlem här längre. Välj bara nuvarande medlemmar.",
   "invite.over": "Det har redan varit, eller är inställt. Välj ett annat.",
 
   "join.rule.approval": "När en {role.register} har godkänt",
-  "join.rule.approval_hint": "Alla väntar under Ansökningar, och räknas från den dag de godkänns.",
+  "join.rule.approval_hint": "Alla väntar under Ansökningar, och är medlemmar från den dag de godkänns.",
   "join.rule.at_once": "Direkt, när koden är bekräftad",
   "join.rule.at_once_hint":
     "Tidigare medlemmar, och den som delar e-postadress med någon i registret, väntar ändå på godkännande.",
@@ -1576,7 +1579,7 @@ export default {
   "log.kind.prospect_exported": "Uppgifterna om en intresserad i {unit} exporterades.",
   "log.kind.reading_limit_passed": "{name} läste uppgifter om fler än 500 personer på en dag, i {unit}.",
   "log.kind.recipient_named": "{name} utsågs att ta emot anmälningar om trakasserier i {unit}.",
-  "log.kind.setup_link_issued": "{name} fick en länk till {unit} av den som driver Samtal.",
+  "log.kind.setup_link_issued": "{name} fick en inloggningslänk till {unit} av den som driver Samtal.",
   "log.kind.signature_removed": "En underskrift togs bort från ett upprop i {unit}.",
   "log.look_into": "Fråga varför",
   "log.member": "en medlem",
@@ -1609,9 +1612,9 @@ export default {
   "leaders.any": "Alla",
   "leaders.any_topic": "alla ämnen",
   "leaders.find": "Hitta en folkvald",
-  "leaders.hint": "Ledaren får frågan per mejl, och kan sedan se de anmäldas namn och bocka av dem.",
+  "leaders.hint": "Ledaren får frågan per mejl, och kan sedan se de anmäldas namn och bocka av vilka som kom.",
   "leaders.invalid":
-    "Välj en bekräftad medlem i enheten, eller en folkvald som har erbjudit sig. Den som nyss gick med på egen hand bekräftas på sin sida under Medlemmar. Du kan spara utan ledare så länge.",
+    "Välj en bekräftad medlem i enheten, eller en folkvald som har erbjudit sig. Den som nyss gick med via webben kan bekräftas på sin sida under Medlemmar. Du kan spara utan ledare så länge.",
   "leaders.invalid_partners": "Skriv högst 20 namn på högst 100 tecken, utan kontaktuppgifter.",
   "leaders.leader": "Ledare",
   "leaders.more": "Det finns fler. Välj {district.one} eller ämne.",
@@ -1650,7 +1653,7 @@ export default {
   "leading.not_yours_about": "Det kan ha fått en annan ledare. En vecka efter mötet stängs sidan.",
   "leading.offer": "Erbjud dig att leda möten",
   "leading.offer_about":
-    "Som folkvald kan du leda möten i hela {party.the}. Alla med uppdrag ser då ditt namn och dina ämnen. Du svarar på varje fråga för sig.",
+    "Som folkvald kan du leda möten i hela {party.the}. Alla med uppdrag ser då ditt namn och dina ämnen. Du tackar ja eller nej till varje förfrågan.",
   "leading.offer_saved": "Ditt erbjudande är sparat.",
   "leading.offer_title": "Led möten",
   "leading.offer_withdrawn": "Erbjudandet är tillbakataget.",
@@ -1717,7 +1720,7 @@ export default {
   "letters.window": "Kuvertets fönster",
   "letters.window.left": "Till vänster",
   "letters.window.right": "Till höger",
-  "mailings.about.bounced": "Mejlet kom tillbaka. Ring och be om en ny adress.",
+  "mailings.about.bounced": "Mejlet kom tillbaka. Ring och be om en ny e-postadress.",
   "mailings.about.failed": "Mejlet gick inte att skicka, och Samtal försöker inte igen.",
   "mailings.about.sent": "Mejlservern har tagit emot mejlet. Samtal ser inte vem som läser det.",
   "mailings.about.suppressed": "De här medlemmarna får inte mejlet.",
@@ -1732,7 +1735,7 @@ export default {
   "mailings.list": "Lista",
   "mailings.list.all": "Alla medlemmar",
   "mailings.list.board": "Styrelsen",
-  "mailings.list.holders": "De som har en viss post i enheterna under",
+  "mailings.list.holders": "De som har ett visst uppdrag i enheterna under",
   "mailings.list.never_came": "Medlemmar som aldrig har kommit",
   "mailings.list.prospects": "Intresserade som inte är medlemmar",
   "mailings.list.unpaid": "Medlemmar vars avgift har gått ut",
@@ -1768,7 +1771,7 @@ export default {
   "mailings.pause.reply": "Serverns svar:",
   "mailings.pause.until": "Nästa försök: tidigast {time}.",
   "mailings.paused": "Pausat",
-  "mailings.role": "Post",
+  "mailings.role": "Uppdrag",
   "mailings.prospects_about": "Listan har de intresserade som har sagt ja till mejl, en gång per adress.",
   "mailings.prospects_get": { one: "{count} intresserad får mejlet", other: "{count} intresserade får mejlet" },
   "mailings.reason.bounced_before": "Adressen har studsat tidigare",
@@ -1776,7 +1779,7 @@ export default {
   "mailings.reason.error": "Ett fel i Samtal",
   "mailings.reason.expired": "Mejlservern tog inte emot mejlet i tid",
   "mailings.reason.interrupted": "Sändningen avbröts",
-  "mailings.reason.left_unit": "Har flyttat eller lämnat sin post",
+  "mailings.reason.left_unit": "Har flyttat eller lämnat sitt uppdrag",
   "mailings.reason.local_mailbox": "Ligger i den lokala brevlådan och har inte nått någon",
   "mailings.reason.no_address": "Saknar e-postadress",
   "mailings.reason.no_such_address": "Adressen finns inte",
@@ -1861,7 +1864,8 @@ export default {
   "mailings.scheduled_about": "Det skickas {when}, till dem som står på listan då.",
   "mailings.send_at": "Skicka senare",
   "mailings.send_at_hint": "Lämna tomt för att skicka nu. Fram till dess kan du avbryta under Utskick.",
-  "mailings.send_at_invalid": "Välj en tid inom ett halvår framåt. En inbjudan måste komma före starten.",
+  "mailings.send_at_invalid":
+    "Välj en tid inom ett halvår framåt. En inbjudan måste skickas innan mötet eller kursen börjar.",
   "mailings.subject": "Ämne",
   "mailings.subject_invalid": "Skriv ämnet på en rad, med högst 200 tecken.",
   "mailings.test": "Skicka ett prov till mig",
@@ -1881,7 +1885,7 @@ export default {
   "me.visibility.shows_phone": "Visa mitt telefonnummer",
   "me.visibility.shows_name": "Visa mitt namn",
   "me.visibility.about":
-    "Det gäller din mentor och dina adepter. Är du {role.welcome} eller {role.leadership} gäller det också medlemmarna i den enheten. Leder du ett möte ser arrangören och dess medlemmar det du visar, och alltid ditt namn.",
+    "Din mentor och dina adepter ser det du väljer att visa. Är du {role.welcome} eller {role.leadership} visas det också för medlemmarna i den enheten. Leder du ett möte ser arrangören och dess medlemmar det du visar, och alltid ditt namn.",
   "me.visibility.title": "Det här visar du för andra medlemmar",
   "me.all_guides": "Alla guider",
   "me.ask": "Fråga",
@@ -1936,7 +1940,7 @@ export default {
   "me.end_title": "Logga ut den andra webbläsaren?",
   "me.export": "Registerutdrag",
   "me.export_about":
-    "Allt som {party.the} har sparat om dig, som en fil. Förslag, betyg och inloggningar saknas i 30 dagar efter att dubbletter har slagits ihop.",
+    "Allt som {party.the} har sparat om dig, som en fil. Om du har stått två gånger i registret saknas dina förslag, betyg på kurser och inloggningar i 30 dagar efter att posterna slogs ihop.",
   "me.first_fee": "Din avgift",
   "me.hand_back": "Lämna tillbaka",
   "me.hand_back_about": "Sysslan blir ledig, så att någon annan kan ta den.",
@@ -1977,7 +1981,8 @@ export default {
   "me.no_passkeys": "Du har ingen nyckel. Med en nyckel loggar du in med fingeravtryck, ansikte eller skärmlås.",
   "me.no_readers": "Ingen har läst dina uppgifter.",
   "me.no_tasks": "Inga sysslor är lediga just nu. Låt oss fråga dig, så hör vi av oss när det finns en.",
-  "me.one_passkey": "Med en nyckel på en enhet till kommer du in även om du tappar den första.",
+  "me.one_passkey":
+    "Lägg till en nyckel på en annan telefon eller dator, så kan du logga in även om du tappar bort den första.",
   "me.open_tasks": { one: "En ledig syssla", other: "{count} lediga sysslor" },
   "me.own_guides": "Guider för dig",
   "me.passkey_about": "Skapad {created} · använd {used}",
@@ -2003,7 +2008,7 @@ export default {
   "me.step.introduction": "Lär känna {party.the} och se vad du kan göra. Det tar några minuter.",
   "me.step.see_tasks": "Se lediga sysslor",
   "me.step.talk_title": "Starta ett samtal",
-  "me.step.talk": "Prata om våra frågor med någon du känner, eller följ med en kväll vid dörrarna.",
+  "me.step.talk": "Prata om våra frågor med någon du känner, eller följ med och knacka dörr en kväll.",
   "me.unconfirmed":
     "Ditt medlemskap bekräftas när du har betalat eller vi har pratat med dig. Tills dess ser du öppna möten och kurser. Sedan kan du också ta en syssla, knacka dörr och svara i nya rådslag.",
   "me.step.task": "Ta en syssla",
@@ -2033,7 +2038,7 @@ export default {
 
   "meet.poster": "Kod till affisch",
   "meet.poster_about":
-    "Koden leder till er öppna sida. Där kan vem som helst anmäla sig till ett möte eller bli medlem. Spara bilden och sätt den på affischer och flygblad.",
+    "QR-koden leder till er öppna sida. Där kan vem som helst anmäla sig till ett möte eller bli medlem. Spara bilden och sätt den på affischer och flygblad.",
 
   "activities.add_first": "Sök på namn för att bocka av de medlemmar som kom. Nästa gång står de redan i listan.",
   "activities.add_member": "Lägg till en medlem",
@@ -2043,7 +2048,8 @@ export default {
   "activities.attendees": "{count} kom",
   "activities.audience": "Öppet för",
   "activities.calendar": "Visa i ditt kalenderprogram",
-  "activities.calendar_about": "Lägg in en adress i ditt kalenderprogram, så följer det de öppna mötena och årshjulet.",
+  "activities.calendar_about":
+    "Lägg in en webbadress från Samtal i ditt kalenderprogram. Då visas de öppna mötena och årshjulet där, och hålls uppdaterade.",
   "activities.calendar_address": "Adress från {time}",
   "activities.calendar_create": "Skapa en adress",
   "activities.calendar_created": "Adressen är skapad.",
@@ -2055,7 +2061,7 @@ export default {
   "activities.came": "Kom",
   "activities.call_board": "Kalla styrelsen",
   "activities.call_board_about":
-    "Kallelsen går till alla som står under Styrelsen, också valda utan behörighet. Ingen annan ser den.",
+    "Kallelsen går till alla som står under Styrelsen, också till dem som saknar behörighet i Samtal. Ingen annan ser den.",
   "activities.cancel": "Ställ in",
   "activities.cancel_signup": "Avanmäl",
   "activities.cancel_signup_about": "{name} tas bort från listan. En ledig plats går till den som står först i kön.",
@@ -2102,7 +2108,7 @@ export default {
   "activities.how": "Hur gick det?",
   "activities.how_many": "Antal gånger",
   "activities.impersonal": "Skriv utan telefonnummer, e-postadresser och personnummer.",
-  "activities.improve": "Det kan bli bättre",
+  "activities.improve": "Det här kan bli bättre",
   "activities.in_queue": "Stod i kö",
   "activities.invalid_kind": "Enheten kan inte ha ett sådant möte den dagen. Välj en annan typ eller dag.",
   "activities.invalid_link": "Skriv hela länken, med https:// först.",
@@ -2112,7 +2118,7 @@ export default {
   "activities.invite": "Bjud in",
   "activities.is_signed_up": "{name} är anmäld.",
   "activities.is_waiting": "Mötet är fullt. {name} står i kö.",
-  "activities.keeps_own": "Ett datum som har flyttats, eller har egen plats, behåller det.",
+  "activities.keeps_own": "Ett tillfälle som har flyttats eller fått en egen plats behåller den ändringen.",
   "activities.kind": "Typ av möte",
   "activities.kind_about": "Hela {party.the} får typen, och den går inte att ta bort.",
   "activities.kind_added": "Typen är tillagd.",
@@ -2169,7 +2175,7 @@ export default {
   "activities.send_notice": "Skicka kallelse",
   "activities.series_of": "Seriens datum ({count})",
   "activities.share": "Bjud in gäster",
-  "activities.share_about": "Med koden eller länken kan vem som helst anmäla sig.",
+  "activities.share_about": "Med QR-koden eller länken kan vem som helst anmäla sig.",
   "activities.show_all": "Visa alla",
   "activities.show_below": "Visa även underliggande enheter",
   "activities.show_own": "Bara våra egna",
@@ -2191,7 +2197,7 @@ export default {
   "activities.template.advice": "Råd till andra",
   "activities.template.change": "Ändra mallen",
   "activities.template.links": "Länkar",
-  "activities.template.links_hint": "En på varje rad: först ett namn, sedan adressen.",
+  "activities.template.links_hint": "En på varje rad: först ett namn, sedan webbadressen.",
   "activities.template.name": "Namn",
   "activities.template.new": "Ny mall",
   "activities.template.no_material": "Mallen har inget material.",
@@ -2239,7 +2245,7 @@ export default {
   "month.title": "Månad",
   "month.today": "I dag",
   "activities.why_closed": "Varför är mötet stängt?",
-  "activities.worked": "Det fungerade",
+  "activities.worked": "Det här fungerade",
   "activities.years": "År",
 
   "members.list.all": "Alla",
@@ -2256,12 +2262,13 @@ export default {
     "Här finns inga medlemmar än. Den som är {role.register} kan importera registret eller lägga till en medlem.",
   "members.none.new": "Ingen har gått med det senaste halvåret. Den som går med hamnar här.",
   "members.none.never_came":
-    "Här står de medlemmar som inte har prickats av på något möte. Veteraner från ett annat register är inte med, eftersom det är okänt.",
+    "Här står de medlemmar som inte har prickats av på något möte. De som lästes in från en fil mer än ett halvår efter inträdet visas inte, eftersom deras tidigare närvaro är okänd.",
   "members.none.unpaid": "Ingen har en avgift som har gått ut. Datumen kommer från avgiftssystemet, med importen.",
   "members.none.wants_task": "Ingen har sagt att de vill hjälpa till. Fråga när ni ringer.",
   "members.none.has_task": "Ingen har ett uppdrag eller en syssla just nu.",
   "members.none.no_email": "Ingen medlem saknar e-postadress.",
-  "members.none.unconfirmed": "Här står de som har gått med själva och ännu inte har bekräftats. Just nu är det ingen.",
+  "members.none.unconfirmed":
+    "Här står de som har gått med via webben och ännu inte har bekräftats. Just nu är det ingen.",
   "members.none.left": "Ingen har lämnat. Den vars medlemskap avslutas hamnar här.",
   "members.none_filtered": "Ingen på listan passar filtren.",
   "members.clear_filters": "Ta bort filtren",
@@ -2392,7 +2399,7 @@ export default {
   "nominees.match_title": "Vem är {name}?",
   "nominees.match_yes": "Ja, visa uppgifterna",
   "nominees.matched": "Nomineringen är knuten till {name}.",
-  "nominees.own": "Din egen nominering. Någon annan måste hitta personen.",
+  "nominees.own": "Din egen nominering. Någon annan måste hitta personen i registret.",
 
   "overview.all_activities": "Alla möten",
   "overview.coming": "Kommande",
@@ -2427,7 +2434,7 @@ export default {
   "overview.step.took_task": "Tog en syssla",
   "overview.support.branch": "{Branch.other} som behöver stöd",
   "overview.support.district": "{District.other} som behöver stöd",
-  "overview.topics_about": "Samtal sedan {day}. Dagens rapporter räknas i morgon.",
+  "overview.topics_about": "Samtal sedan {day}. Dagens rapporter kommer med i morgon.",
   "overview.week.activities": { one: "{count} aktivitet", other: "{count} aktiviteter" },
   "overview.week.conversations": { one: "{count} samtal", other: "{count} samtal" },
   "overview.week.recruited": { one: "{count} ny medlem", other: "{count} nya medlemmar" },
@@ -2444,11 +2451,12 @@ export default {
   "own_calendar.once":
     "Eller klistra in adressen i din kalender. Den visas bara nu. Dela den inte: den visar var du ska vara.",
   "own_calendar.open": "Öppna i kalendern",
-  "own_calendar.about": "Möten och kurser som du är anmäld till visas i telefonens kalender, också när de flyttas.",
+  "own_calendar.about":
+    "Möten och kurser som du är anmäld till visas i telefonens kalender, och uppdateras om de flyttas.",
   "own_calendar.renew": "Skapa ny adress",
   "own_calendar.renew_about": "Den gamla adressen slutar fungera i alla kalendrar. Lägg in den nya i stället.",
   "own_calendar.renew_title": "Skapa en ny adress?",
-  "own_calendar.since": "Din adress skapades {day}.",
+  "own_calendar.since": "Din kalenderadress skapades {day}.",
   "own_calendar.title": "I din egen kalender",
 
   "own_conversations.arena.door": "Vid dörren",
@@ -2513,10 +2521,10 @@ export default {
   "own_activities.where": "Var",
 
   "panel.about":
-    "Slumpvis valda medlemmar svarar anonymt på samma sex frågor varje gång. Svaren blir panelens mål på måltavlan.",
+    "Slumpvis valda medlemmar svarar anonymt på samma sex frågor varje gång. Svaren blir panelens siffror under Mål.",
   "panel.close": "Avsluta omgången",
   "panel.close_about":
-    "Ingen kan svara efter det här, och svaren blir panelens nya värden på måltavlan. Det går inte att ångra.",
+    "Ingen kan svara efter det här, och svaren blir panelens nya siffror under Mål. Det går inte att ångra.",
   "panel.close_few":
     "Färre än tio har svarat, så omgången får inget resultat och svaren tas bort. Det går inte att ångra.",
   "panel.closed": "Omgången är avslutad.",
@@ -2595,7 +2603,8 @@ export default {
   "retention.years": "{count} år",
   "retention.after": "Kvar efter {time}",
   "retention.about": "Andelen som är kvar, efter hur länge de har varit medlemmar. Räknat till och med {day}.",
-  "retention.no_cause": "Grupperna är olika på fler sätt än detta. Bara ett försök visar vad som orsakar vad.",
+  "retention.no_cause":
+    "Grupperna skiljer sig åt också på andra sätt, så diagrammet visar inte varför medlemmar stannar. Det kan bara ett försök med lottning visa.",
   "retention.some": "Diagrammet visar {shown} av {count} grupper. Tabellen har alla.",
   "retention.none":
     "Underlaget är för litet än. En kurva behöver minst 20 nya medlemmar som har följts sedan de gick med, och får inte avslöja enskilda. Med få nya medlemmar kan det ta ett par år.",
@@ -2618,7 +2627,7 @@ export default {
   "usage.none": "Inget möte har genomförts med en mall än. Välj en mall när du planerar nästa möte.",
   "lessons.title": "Vad fungerar?",
   "lessons.topics": "Det här tar folk upp",
-  "lessons.topics_about": "Antal väljarsamtal {year} där ämnet kom upp. Dagens rapporter räknas i morgon.",
+  "lessons.topics_about": "Antal väljarsamtal {year} där ämnet kom upp. Dagens rapporter kommer med i morgon.",
   "lessons.all_topics": "Alla ämnen",
 
   "person.home_search": "Skriv namnet på {branch.the} eller den lokala enheten.",
@@ -2638,9 +2647,9 @@ export default {
     "Flytten kräver en funktionär ovanför båda enheterna, och det finns ingen. Be den som driver Samtal att utse en.",
   "person.prospect_in": "Intresserad i {unit} sedan {day}",
   "person.hidden": "Du kan inte se den här personen",
-  "person.hidden_about": "Personen hör till en annan enhet, eller visas bara för sin egen.",
+  "person.hidden_about": "Personen hör till en annan enhet, eller visas bara för funktionärerna i sin egen enhet.",
   "person.gone": "Personen finns inte i registret",
-  "person.gone_about": "Uppgifterna har raderats, eller så är adressen fel.",
+  "person.gone_about": "Uppgifterna har raderats, eller så är länken fel.",
   "person.merged": "Sammanslagen med en annan post",
   "person.merged_about": "Det här var en dubblett. Uppgifterna finns nu hos den andra posten.",
   "person.has_joined": "Personen har blivit medlem",
@@ -2674,7 +2683,7 @@ export default {
   "petitions.list_to": "Till {recipient}, {day}",
   "petitions.new": "Nytt upprop",
   "petitions.new_about": "Sidan öppnas direkt. Texterna kan ändras tills någon har skrivit under.",
-  "petitions.none": "Inga upprop än. Skriv ett krav, så får ni en sida att dela och en affisch med kod.",
+  "petitions.none": "Inga upprop än. Skriv ett krav, så får ni en sida att dela och en affisch med QR-kod.",
   "petitions.online": "På nätet",
   "petitions.open": "Öppet",
   "petitions.outcome": "Så gick det",
@@ -2691,7 +2700,7 @@ export default {
   "petitions.publish": "Publicera",
   "petitions.published": "Uppropet är publicerat. Dela länken, eller skriv ut affischen.",
   "petitions.recipient": "Listan lämnas till",
-  "petitions.recipient_hint": "Till exempel regionens trafiknämnd. Alla som skriver under får veta det.",
+  "petitions.recipient_hint": "Till exempel regionens trafiknämnd. Alla som skriver under får veta vem som får namnen.",
   "petitions.remove": "Ta bort",
   "petitions.remove_about": "Underskriften raderas och räknas inte längre. Det går inte att ångra.",
   "petitions.remove_title": "Ta bort {name}?",
@@ -2739,7 +2748,7 @@ export default {
   "person.postal_code_invalid": "Skriv ett postnummer med högst 12 tecken.",
   "person.city": "Ort",
   "person.country": "Land",
-  "person.email_hint": "Den gamla adressen får veta att den har bytts.",
+  "person.email_hint": "Om du byter adress skickas ett besked till den gamla.",
   "person.language": "Språk",
   "person.personal_number": "Personnummer",
   "person.personal_number_invalid": "Skriv hela numret. Det måste stämma med kontrollsiffran och födelsedagen.",
@@ -2777,11 +2786,12 @@ export default {
   "person.choose_interests": "Välj intressen",
   "person.choose_competences": "Välj kunskaper",
   "person.saved": "Ändringen är sparad.",
-  "person.taken": "En annan medlem har redan de här uppgifterna. Är det samma person? Slå då ihop dem under Hantera.",
+  "person.taken":
+    "En annan medlem har redan de här uppgifterna. Är det samma person? Slå då ihop dem under ”Fler val”.",
   "person.since": "sedan {day}",
   "person.appoint": "Utse",
   "person.no_held_roles":
-    "Inga uppdrag eller sysslor än. En {role.leadership} utser, och en första syssla kan ges när ni ringer.",
+    "Inga uppdrag eller sysslor än. Uppdrag tillsätts av {role.leadership}, och en första syssla kan ges när ni ringer.",
   "person.held_roles": "Uppdrag och sysslor",
   "person.courses": "Kurser",
   "person.no_courses": "Inga kurser än. De visas här när medlemmen har anmält sig.",
@@ -2796,7 +2806,7 @@ export default {
   "person.source.union": "Genom facket",
   "person.source.import": "Från ett annat register",
   "person.move": "Flytta",
-  "person.about.move": "Byt lokal enhet. Ett byte av {branch.one} görs av någon ovanför båda",
+  "person.about.move": "Byt lokal enhet. Ett byte av {branch.one} görs av en funktionär ovanför båda enheterna",
   "person.home": "Sök {branch.one} eller lokal enhet",
   "person.home_none": "Inget passar i {unit}.",
   "person.move_to": "Flytta {name} till {unit}",
@@ -2838,7 +2848,7 @@ export default {
     "Bekräfta bara om du vet vem {name} är. Medlemmen ser sedan stängda möten och kan svara i nya rådslag. Det går inte att ångra.",
   "person.confirmed": "Medlemmen är bekräftad.",
   "person.unconfirmed":
-    "Har gått med själv och är inte bekräftad. Ser bara öppna möten och kurser, och får inga utskick. En betalning eller en välkomstringning bekräftar också.",
+    "Har gått med via webben och är inte bekräftad. Ser bara öppna möten och kurser, och får inga utskick. Medlemmen bekräftas också av en betalning eller en besvarad välkomstringning.",
   "person.bounced":
     "Mejl till personen har kommit tillbaka flera gånger, så vi har slutat skicka. Fråga om adressen stämmer.",
   "person.opt_out": "Notera nej till kontakt",
@@ -2875,7 +2885,7 @@ export default {
   "person.pseudonymise_now": "Ta ut ur Samtal",
   "person.pseudonymised": "Personen räknas nu som {name}. Anteckna kodnamnet vid uppgifterna.",
   "person.has_code_name":
-    "Kodnamnet räknas för en medlem med skyddade personuppgifter. Samtal vet inte vem det är. {Branch.the} sköter kontakt, kallelser och avgift utanför Samtal.",
+    "Kodnamnet står för en medlem med skyddade personuppgifter. Samtal vet inte vem det är. {Branch.the} sköter kontakt, kallelser och avgift utanför Samtal.",
   "person.joined_in_year": "{unit}, gick med {year}",
   "person.merge": "Slå ihop med en dubblett",
   "person.about.merge": "Personen står två gånger i registret",
@@ -2899,12 +2909,12 @@ export default {
   "phones.free_areas": "Frigör områdena",
   "phones.last_used": "Senast använd",
   "phones.lost":
-    "Borttappad telefon? Stäng av den här. Den kommer inte åt något mer, och det som den har sparat tas bort.",
+    "Borttappad telefon? Stäng av dess åtkomst här. Då kommer den inte åt Samtal längre, och det som Samtal har sparat i den tas bort.",
   "phones.consequence":
     "Det som telefonen inte har skickat försvinner. Den kan rapportera i högst tio minuter efter avstängningen.",
   "phones.place": "Enhet och område",
   "phones.result": "Strukna rapporter: {reports}. Frigjorda områden: {areas}.",
-  "phones.state.ended": "Slut, men kan skicka det som väntar",
+  "phones.state.ended": "Utgången, men kan skicka rapporter",
   "phones.state.revoked": "Avstängd",
   "phones.until": "Gäller till",
   "phones.void_reports": "Stryk rapporterna från och med {day}. Det går inte att ångra.",
@@ -2952,7 +2962,8 @@ export default {
   "plan.not_held": "Inget möte",
   "plan.plan": "Planera",
   "plan.planned": { one: "{count} planerat", other: "{count} planerade" },
-  "plan.progress": "{done} av era egna {count} är gjorda. Högre upp räknar målet också in {branch.the_other}s.",
+  "plan.progress":
+    "{done} av era egna {count} är gjorda. För högre enheter räknar målet också in {branch.the_other}s åtaganden.",
   "plan.reopen": "Inte gjort",
   "plan.reopened": "Åtagandet är kvar att göra.",
   "plan.see_commitments": "Se åtagandena",
@@ -2986,15 +2997,15 @@ export default {
     "Den som läser inbjudan får behörigheten. Stäm av adressen med medlemmen, på plats eller på ett nummer som du redan har.",
   "roles.address.merge": "Två poster slogs ihop {time} av {who}.",
   "roles.address.merge_void": "En sammanslagning ångrades {time} av {who}.",
-  "roles.address.none": "Medlemmen har ingen e-postadress. För att logga in i ett uppdrag behövs en egen adress.",
+  "roles.address.none": "Medlemmen har ingen e-postadress. För att logga in som funktionär behövs en egen adress.",
   "roles.address.number_added":
-    "Numret som kopplar medlemmen till ett konto hos {party.the} lades in {time} av {who}. Det kontot öppnar uppdraget.",
+    "Numret som kopplar medlemmen till ett konto hos {party.the} lades in {time} av {who}. Den som har det kontot får uppdragets behörighet.",
   "roles.address.number_changed":
-    "Numret som kopplar medlemmen till ett konto hos {party.the} ändrades {time} av {who}. Det kontot öppnar uppdraget.",
+    "Numret som kopplar medlemmen till ett konto hos {party.the} ändrades {time} av {who}. Den som har det kontot får uppdragets behörighet.",
   "roles.address.recent": "Fråga medlemmen om den stämmer: den som läser inbjudan får behörigheten.",
   "roles.address.registration": "Medlemmen registrerades {time} av {who}.",
   "roles.address.shared":
-    "En annan medlem har samma adress, så ingen inbjudan skickas dit. För att logga in i ett uppdrag behövs en egen adress.",
+    "En annan medlem har samma adress, så ingen inbjudan skickas dit. För att logga in som funktionär behövs en egen adress.",
   "roles.address.unchanged": "Adressen har inte ändrats sedan medlemmen registrerades.",
   "roles.address.was_shared":
     "En annan medlem har haft samma adress, och kanske läser den än. Stäm av att den är medlemmens egen innan du går vidare.",
@@ -3048,7 +3059,7 @@ export default {
   "roles.below": "{Role.leadership} i enheterna under",
   "roles.end": "Avsluta",
   "roles.end_about": "{name} slutar som {role} i {unit} i dag, och förlorar den behörigheten inom en minut.",
-  "roles.end_keys": "Kvällslänkar och kalenderadresser som skapats i uppdraget slutar också att fungera.",
+  "roles.end_keys": "Länkar för dörrknackning och kalenderadresser som skapats i uppdraget slutar också att fungera.",
   "roles.end_own":
     "Du slutar som {role} i {unit} i dag, och förlorar den behörigheten inom en minut. Bara en annan {role.leadership} kan ge dig den igen.",
   "roles.end_submit": "Avsluta uppdraget",
@@ -3059,7 +3070,7 @@ export default {
   "roles.hidden_name": "Namnet visas inte",
   "roles.invite": "Ny inbjudan",
   "roles.invite_about":
-    "{name} får en länk för att skapa en nyckel. Har hen redan nycklar, inloggningar, inbjudningar eller kvällslänkar slutar de gälla. Gör så när uppdraget kom med en fil, en telefon är borttappad eller inbjudan har gått ut.",
+    "{name} får en länk för att skapa en nyckel. Har hen redan nycklar, inloggningar, inbjudningar eller länkar för dörrknackning slutar de gälla. Gör så när uppdraget lästes in från en fil, en telefon är borttappad eller inbjudan har gått ut.",
   "roles.invite_first": "Bjud in",
   "roles.invite_submit": "Skicka inbjudan",
   "roles.invite_title": "Bjuda in {name}?",
@@ -3068,11 +3079,11 @@ export default {
   "roles.mailbox":
     "Samtal har ingen e-postserver, så inbjudningarna hamnar i den lokala brevlådan. Den som driver Samtal läser den med",
   "roles.mailbox_demo": "Demon skickar ingenting. Inbjudningarna hamnar under",
-  "roles.needs_address": "För att logga in behövs en egen adress.",
+  "roles.needs_address": "För att logga in behövs en egen e-postadress.",
   "roles.next.invited": "En inbjudan är på väg med e-post, och gäller i sju dagar.",
   "roles.next.no_address": "Ingen inbjudan kan skickas utan e-postadress. Lägg in en under ”Bjud in”.",
   "roles.next.passkey": "Hen kan redan logga in, så ingen inbjudan behövs.",
-  "roles.next.shared": "För att logga in behövs en egen adress. Lägg in den under ”Bjud in”.",
+  "roles.next.shared": "För att logga in behövs en egen e-postadress. Lägg in den under ”Bjud in”.",
   "roles.next.uninvited": "Ingen inbjudan har skickats. Välj ”Bjud in”.",
   "roles.next.waiting": "En inbjudan skickas med e-post så snart det går.",
   "roles.nobody_found": "Ingen träff. Bara medlemmar i {unit} kan ha ett uppdrag där.",
@@ -3092,14 +3103,14 @@ export default {
     "{name} får göra allt i {unit}: se, ändra, exportera och radera medlemmarnas personuppgifter, leda verksamheten, göra utskick, sätta mål, och utse och avsätta andra.",
   "roles.rights.party_leadership":
     "{name} får göra allt i {unit}: se, ändra, exportera och radera alla medlemmars personuppgifter, göra utskick, sätta mål, ändra inställningarna, och utse och avsätta andra, även dig.",
-  "roles.rights.campaigns": "{name} får planera möten, dörrknackning och rådslag i {unit} och släppa in volontärer.",
+  "roles.rights.campaigns": "{name} får planera möten, dörrknackning och rådslag i {unit} och ge volontärer åtkomst.",
   "roles.rights.register":
     "{name} får se, ändra, importera, exportera och radera alla personuppgifter om medlemmarna i {unit}.",
   "roles.rights.training": "{name} får ordna kurser i {unit}, följa medlemmarnas utbildning och bjuda in dem.",
   "roles.rights.union":
-    "{name} får planera möten, arbetsplatsbesök, dörrknackning och rådslag i {unit} och släppa in volontärer, och ser kontaktuppgifter till medlemmar som har sagt ja till facklig kontakt.",
+    "{name} får planera möten, arbetsplatsbesök, dörrknackning och rådslag i {unit} och ge volontärer åtkomst, och ser kontaktuppgifter till medlemmar som har sagt ja till facklig kontakt.",
   "roles.rights.welcome":
-    "{name} får se namn, telefon och e-post till medlemmar och intresserade i {unit}, anteckna ringningar, registrera nya medlemmar, bjuda in dem och ge dem mentor och uppgifter.",
+    "{name} får se namn, telefon och e-post till medlemmar och intresserade i {unit}, anteckna ringningar, registrera nya medlemmar, bjuda in dem och ge dem mentor och sysslor.",
   "roles.others": "Utanför styrelsen",
   "roles.no_rights": "Ger ingen behörighet",
   "roles.other_titles": "Gäller det ett annat uppdrag, som revisor eller folkvald?",
@@ -3263,7 +3274,7 @@ export default {
   "annual_report.about_trends":
     "Medlemmar räknas vid periodens slut, det övriga under perioden. Tiden före en inläsning räknas ut från filen, och saknar dem som inte stod i den.",
   "annual_report.about_units":
-    "I bokstavsordning. Summan kan skilja sig från helheten, där också det som har gjorts gemensamt ingår.",
+    "I bokstavsordning. Summan kan skilja sig från helheten, där också det som inte hör till någon av de här enheterna ingår.",
   "annual_report.all": "Alla rapporter",
   "annual_report.answers": "{count} svar",
   "annual_report.baseline": "Utgångsläge",
@@ -3282,7 +3293,7 @@ export default {
   "annual_report.due": "gäller {count}",
   "annual_report.freeze": "Frys rapporten",
   "annual_report.freeze_about":
-    "Siffrorna för {unit} {year} sparas som de är nu, med en egen adress. Den frysta rapporten kan inte ändras eller tas bort, men du kan frysa en ny senare.",
+    "Siffrorna för {unit} {year} sparas som de är nu, på en sida med egen länk. Den frysta rapporten kan inte ändras eller tas bort, men du kan frysa en ny senare.",
   "annual_report.freeze_question": "Frysa rapporten?",
   "annual_report.frozen": "Fryst",
   "annual_report.frozen_at": "Fryst {time} av {who} ({unit}). Siffrorna ändras inte.",
@@ -3336,7 +3347,7 @@ export default {
     "Enhetens genomförda möten under perioden, för de mest använda mallarna. Betyget är snittet av alla omdömen.",
   "annual_report.no_templates": "Inget genomfört möte använde en mall.",
   "annual_report.about_lessons":
-    "De tre följande avsnitten hämtas ur registret och kalendern av den som fryser rapporten. De sparas som de skickas in, och Samtal kontrollerar dem inte.",
+    "De tre följande avsnitten hämtas ur registret och kalendern via webbläsaren hos den som fryser rapporten. Samtal sparar de siffrorna utan att kontrollera dem.",
   "annual_report.units": "Enhet för enhet",
   "annual_report.until": "Till och med",
   "annual_report.year_so_far": "{year} hittills",
@@ -3362,7 +3373,7 @@ export default {
   "reports.is_voided": "Struken",
   "reports.export": "Hämta som Excel",
 
-  "results.earlier": "Dagen före vid dörrarna",
+  "results.earlier": "Föregående dag vid dörrarna",
   "results.later": "Nästa dag vid dörrarna",
   "results.none":
     "Inget är rapporterat från dörrarna den här dagen. Starta kvällen under Dörrar, så kommer resultatet hit.",
@@ -3382,10 +3393,10 @@ export default {
 
   "rights.export": "Registerutdrag",
   "rights.export_about":
-    "Utdraget innehåller allt som Samtal har om personen, utom svar i rådslag och betyg på kurser. Dem hämtar medlemmen själv på Min sida. Lämna filen bara till personen själv.",
+    "Utdraget innehåller allt som Samtal har om personen, utom det som bara hen själv får se, till exempel förslag, betyg på kurser och inloggningar. Det hämtar medlemmen själv på Min sida. Lämna filen bara till personen själv.",
   "rights.own": "Hämta mina uppgifter",
   "rights.own_about":
-    "Filen innehåller allt som Samtal har om dig, också dina svar i rådslag. Spara den där ingen annan kommer åt den.",
+    "Filen innehåller allt som Samtal har om dig, också vilka pågående rådslag du har svarat i, men inte vad du svarade. Spara filen där ingen annan kommer åt den.",
   "rights.readable": "Hämta läsbar fil",
   "rights.json": "Hämta som JSON",
   "rights.file": "registerutdrag",
@@ -3402,7 +3413,7 @@ export default {
   "settings.introduction_about":
     "Nya medlemmar får en länk hit i välkomstmejlet. Börja en rad med # och ett mellanslag för en rubrik, eller med - för en punkt.",
   "settings.introduction_open": "Se den som medlem",
-  "settings.introduction_reset": "Använd den första texten",
+  "settings.introduction_reset": "Använd standardtexten",
   "settings.introduction_saved": "Introduktionen är sparad.",
   "settings.tab.introduction": "Introduktion",
   "settings.about": "Gäller hela {party.the}, i alla {district.other} och {branch.other}.",
@@ -3540,7 +3551,7 @@ export default {
   "connections.revoke": "Återkalla",
   "connections.revoke_about":
     "Systemet förlorar sin åtkomst inom en minut. Det som det redan har hämtat finns kvar hos det. Det går inte att ångra.",
-  "connections.revoked": "{name} är återkallat. Dess anrop upphör inom en minut.",
+  "connections.revoked": "{name} är återkallat. Åtkomsten upphör inom en minut.",
   "settings.tab.status": "Status",
   "status.summary.well": "Allt fungerar.",
   "status.summary.failing": "Något behöver åtgärdas. Säg till den som sköter driften av Samtal.",
@@ -3604,12 +3615,14 @@ export default {
   "settings.tab.recipients": "Trakasserier",
   "settings.saved": "Inställningarna är sparade.",
 
-  "targets.about_local": "Målet kommer från enheten ovanför, och måltavlan jämför med det. Ert eget mål visas bredvid.",
+  "targets.about_local":
+    "Målet kommer från enheten ovanför, och ert utfall jämförs med det. Ert eget mål visas bredvid.",
   "targets.about_party":
     "Målen gäller hela {party.the}. Bryt ner dem på {district.the_other}, som bryter ner sina på {branch.the_other}.",
   "targets.baseline": "Utgångsläge",
   "targets.baseline_about": "Värdet innan programmet började. Det gäller alla år.",
-  "targets.baseline_ceiling": "Utträden på ett år innan programmet började. Utan eget tak blir målet 20 % färre.",
+  "targets.baseline_ceiling":
+    "Utträden på ett år innan programmet började. Om ni inte sätter ett eget mål blir målet 20 % färre utträden.",
   "targets.break_down": "Bryt ner",
   "targets.break_down_title": "Bryt ner: {goal}",
   "targets.breakdown": "Fördelning",
@@ -3642,7 +3655,7 @@ export default {
   "targets.from.year_before": "Fler än året före",
   "targets.given": "Målet som gäller för er är {target}.",
   "targets.goal": "Vad",
-  "targets.grows": "Lämna tomt, så är målet fler än året före.",
+  "targets.grows": "Lämna tomt, så är målet att överträffa förra årets utfall.",
   "targets.history": "Ändringar",
   "targets.import_first":
     "Enheterna har inga medlemmar i registret. Importera medlemmarna först, eller fördela på ett annat sätt.",
@@ -3674,7 +3687,8 @@ export default {
   "targets.stored": "Sparat mål",
   "targets.target": "Mål",
   "targets.to_divide": "Mål: {target}",
-  "targets.too_large": "Målet ovanför räcker till högst {rest} här. Sänk först en annan enhets del under ”Bryt ner”.",
+  "targets.too_large":
+    "Målet för enheten ovanför räcker till högst {rest} här. Sänk först en annan enhets del under ”Bryt ner”.",
   "targets.undivided": "Inte fördelat",
   "targets.uneven":
     "Delarna går inte jämnt upp med målet. Så blir det också om målet ändras eller en enhet flyttar. Fördela igen, eller ändra för hand.",
@@ -3777,20 +3791,20 @@ export default {
   "templates.save": "Spara texten",
   "templates.saved": "Texten är sparad.",
   "templates.variables": "Det här fyller Samtal i",
-  "templates.fault.unknown": "Rad {line} har ett namn som inte finns. Välj ett ur listan.",
+  "templates.fault.unknown": "Rad {line} har en variabel som inte finns. Välj en ur listan.",
   "templates.fault.broken": "Rad {line} är inte avslutad. Varje {{ behöver }}, och varje {% if %} behöver {% endif %}.",
-  "templates.fault.forbidden": "Rad {line} har något annat än namn och {% if %}. Ta bort det.",
+  "templates.fault.forbidden": "Rad {line} har något annat än variabler och {% if %}. Ta bort det.",
   "templates.fault.missing": "Lägg till {name}, som det här mejlet behöver.",
   "templates.fault.empty": "Texten blir tom. Skriv något utanför {% if %}.",
-  "templates.fault.complicated": "Texten är för invecklad. Använd färre namn och villkor.",
+  "templates.fault.complicated": "Texten är för invecklad. Använd färre variabler och villkor.",
   "templates.hint": "Text mellan {% if first_name %} och {% endif %} visas bara när värdet finns.",
-  "templates.variable.contact_address": "Enhetens kontaktadress, om svar når någon",
+  "templates.variable.contact_address": "Enhetens kontaktadress, om det finns en",
   "templates.variable.withdraw_link": "Länken där personen avanmäler sig",
   "templates.variable.dates": "Listan med datum, för en serie",
   "templates.variable.details": "Tid, plats och länk",
   "templates.variable.is_formal": "Gäller om mötet fattar beslut, och mejlet är en kallelse",
   "templates.variable.first_name": "Förnamnet, om det är känt",
-  "templates.variable.things": "Veckans saker, med skäl och länkar",
+  "templates.variable.things": "Veckans att göra-lista, med skäl och länkar",
   "templates.variable.overview_link": "Länken till översikten",
   "templates.variable.signup_link": "Länken där medlemmen anmäler sig",
   "templates.variable.introduction_link": "Länken till den digitala introduktionen",
@@ -3801,7 +3815,7 @@ export default {
   "templates.variable.when": "Dag och tid",
 
   "topics.title": "Det här tar folk upp, {year}",
-  "topics.about": "Antal samtal om de vanligaste ämnena. Dagens rapporter räknas i morgon.",
+  "topics.about": "Antal samtal om de vanligaste ämnena. Dagens rapporter kommer med i morgon.",
   "topics.ask": "Fråga medlemmarna om det här",
   "topics.by_month": "Alla ämnen, månad för månad",
   "topics.topic": "Ämne",
@@ -3831,9 +3845,9 @@ export default {
   "trials.start": "Starta försöket",
   "trials.started": "Försöket har startat. Nya medlemmar lottas från och med nu.",
   "trials.name": "Vad vill ni ta reda på?",
-  "trials.name_hint": "De som lottas kan läsa frågan och namnet på sitt sätt.",
+  "trials.name_hint": "De som lottas kan läsa frågan och namnet på det sätt som de har lottats till.",
   "trials.arms_hint":
-    "Alla får det vanliga välkomnandet. Skriv vad varje sätt lägger till. Ett av dem kan vara utan tillägg.",
+    "Alla får det vanliga välkomnandet. Skriv vad ni gör utöver det, för vart och ett av de två sätt som ni jämför. Ett av sätten kan vara utan tillägg.",
   "trials.first_arm": "Första sättet",
   "trials.second_arm": "Andra sättet",
   "trials.arm_name": "Namn",
@@ -3847,7 +3861,7 @@ export default {
   "trials.after": "Hur många av 100 hoppas ni på?",
   "trials.size": "Antal som ska lottas",
   "trials.needs":
-    "För att se den skillnaden i fyra försök av fem behövs {each} personer i varje grupp, {total} sammanlagt.",
+    "För att ha 80 % chans att upptäcka den skillnaden behövs {each} personer i varje grupp, {total} sammanlagt.",
   "trials.two_shares": "Skriv två olika tal mellan 1 och 99, så får du veta hur många som behövs.",
   "trials.too_small": "Med färre blir svaret oftare ”För få för att avgöra”.",
   "trials.rate": {
@@ -3888,7 +3902,7 @@ export default {
   "trials.status.waiting": "Pågår till {day}",
   "trials.status.finished": "Avslutat {day}",
   "trials.status.stopped": "Stoppat {day}",
-  "trials.about.enrolling": "Svaret visas först när den sista som lottas har haft sina {days} dagar.",
+  "trials.about.enrolling": "Svaret visas först när den sista som lottas har följts i {days} dagar.",
   "trials.about.waiting": "Alla är lottade. Svaret visas {day}.",
   "trials.about.stopped": "Försöket stoppades och har inget svar.",
   "trials.were_enrolled": { one: "{count} ny medlem lottades", other: "{count} nya medlemmar lottades" },
@@ -3966,7 +3980,7 @@ export default {
   "units.reopen": "Öppna igen",
   "units.reopened": "Överenskommelsen är öppen igen.",
   "units.shrinking": "Färre medlemmar",
-  "units.silent": "Tyst i över 90 dagar",
+  "units.silent": "Inaktiv i över 90 dagar",
   "units.state": "Läge",
   "units.unit": "Enhet",
   "units.until_invalid": "Välj i dag eller en senare dag.",
@@ -4043,7 +4057,7 @@ export default {
   "week.why.waiting": { one: "Har väntat sedan {day}.", other: "En av dem har väntat sedan {day}." },
   "week.why.expelled": "En nuvarande medlem liknar någon som har uteslutits.",
   "week.why.today": "Dags att ringa i dag.",
-  "week.why.deadline": "Den första senast {day}.",
+  "week.why.deadline": "Den första ska erbjudas senast {day}.",
   "week.why.late": "Tiden för den första gick ut {day}.",
   "week.why.seats": { one: "{place} har en ledig plats {day}.", other: "{place} har {count} lediga platser {day}." },
   "week.why.room": "{place} har plats {day}.",
@@ -4066,7 +4080,7 @@ export default {
   "week.why.leaving": "Ett medlemskap skulle ha upphört {day}, men medlemmen har ett uppdrag.",
   "week.why.proposals": "De som lämnar förslag väntar på att få höra hur det gick.",
   "week.why.quiet": "Inget den senaste veckan, och inget de närmaste 30 dagarna.",
-  "week.why.behind": "{goal} ligger efter: {value} av {target} i år. Det behövs {count} i veckan.",
+  "week.why.behind": "{goal} ligger efter: {value} av {target} i år. Det behövs {count} i veckan för att nå målet.",
   "week.do.call": "Ring intresserade",
   "week.do.knock": "Knacka dörr",
   "week.do.talk": "Rapportera väljarsamtal",
@@ -4135,7 +4149,7 @@ export default {
   "annual_plan.invalid_to": "Välj den första dagen eller en senare.",
   "annual_plan.latest": "Mallen har ändrats. Använd det nya materialet.",
   "annual_plan.name": "Namn",
-  "annual_plan.name_hint": "Utan namn får aktiviteten mallens.",
+  "annual_plan.name_hint": "Lämna tomt för att använda mallens namn.",
   "annual_plan.no_entries": "Årshjulet är tomt. Välj ”Ny aktivitet” för att lägga till den första.",
   "annual_plan.no_material": "Mallen saknar nu material. Skriv det först, eller behåll det gamla.",
   "annual_plan.no_units": "Årshjulet gäller ingen enhet under er.",

@@ -34,7 +34,7 @@ export default {
   "answer.panel.yes": "Yes",
   "answer.planned": "The question opens {start}. Open the link again then.",
   "answer.privacy.numbers_only":
-    "The result shows how many chose each option, wherever at least five answered. If everyone there answers alike, it shows what they answered.",
+    "The result shows how many chose each option, in each unit where at least five answered. If everyone there answers alike, it shows what they answered.",
   "answer.privacy.stored":
     "Samtal stores that you answered, and the sums, but not what you chose. The list of who answered is deleted when the question closes.",
   "answer.results": "Results",
@@ -133,7 +133,7 @@ export default {
 
   "error.not_saved": "The server did not respond, so this may not be saved. Try again.",
   "error.refused": "That did not work. Reload the page and try again.",
-  "error.request": "Case {id}",
+  "error.request": "Reference {id}",
   "error.sign_in": "Sign in in a new tab, and then try again here.",
   "error.signed_out": "You are no longer signed in.",
   "error.stale": "No connection right now. This may be out of date.",
@@ -194,9 +194,9 @@ export default {
   "mailed_code.wrong": "The code is wrong, used, too old or tried too often. Check it, or ask for a new one.",
 
   "locked.by_code":
-    "A mailed code opens only your own page. If you have no passkey yet, open the invitation in your mail, or ask your {role.leadership} for a new one. If you share your e-mail address with another member, give them an address of your own.",
+    "A mailed code gives access only to your own page. To act in your role, sign in with a passkey. If you have no passkey yet, open the invitation in your mail, or ask your {role.leadership} for a new one. If you share your e-mail address with another member, you also need to provide an address of your own.",
   "locked.by_reach":
-    "The passkey that you signed in with does not apply there. Open the new invitation in your mail, or ask the person who appointed you for another.",
+    "The passkey that you signed in with does not give access to that role. Open the new invitation in your mail, or ask the person who appointed you for another.",
   "locked.count": { one: "{count} locked role", other: "{count} locked roles" },
   "locked.sign_in": "Sign in for your role",
   "locked.title": { one: "One role is locked: {roles}", other: "{count} roles are locked: {roles}" },
@@ -321,7 +321,7 @@ export default {
   "refusal.support_agreement_voided": "The support agreement was voided. Record a new one.",
   "refusal.forbidden": "You do not have access to this.",
   "refusal.higher_passkey_needed":
-    "That passkey opens higher roles than the one that you signed in with. Sign in with one that does too.",
+    "That passkey gives access to higher roles than the one that you signed in with. Sign in with a passkey for those roles.",
   "refusal.door_counted": "There has already been a conversation at this door in this round. It counts once.",
   "refusal.id_in_use": "This has already been saved, with other details. Reload the page and have a look.",
   "refusal.id_reserved": "The message could not be saved. Reload the page and try again.",
@@ -354,7 +354,7 @@ export default {
   "refusal.membership_unconfirmed": "Your membership is not confirmed yet. Ask your {branch.one} to confirm it.",
   "refusal.mentee_has_mentor": "The member already has a mentor. End that mentorship first.",
   "refusal.merge_changes_officer_number":
-    "The merge would let another number sign in as somebody with a role. Remove the numbers from both records first, and enter the right one afterwards.",
+    "The merge would change the member number or personal number that identifies an officer for single sign-on. Remove the numbers from both records first, and enter the right one afterwards.",
   "refusal.merge_too_old": "The merge is too old to undo. Register the person as a new member.",
   "refusal.method_not_allowed": "The page is out of date. Reload it and try again.",
   "refusal.no_elected_office": "The member no longer holds an elected office.",
@@ -376,7 +376,8 @@ export default {
     "The parts add up to more than the target. Lower one of them, or have the target raised.",
   "refusal.party_not_closable": "{Party.the} cannot be closed down.",
   "refusal.passkey_in_use": "That passkey is already registered. Create a new one.",
-  "refusal.person_ambiguous": "The details fit several people. Add a number, or merge the records.",
+  "refusal.person_ambiguous":
+    "The details fit several people. Add a member number or personal number, or merge the records.",
   "refusal.person_erased":
     "The person was erased from the register after that date. If they have joined again, enter the day on which they did.",
   "refusal.person_registered":

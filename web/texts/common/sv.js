@@ -34,7 +34,7 @@ export default {
   "answer.panel.yes": "Ja",
   "answer.planned": "Frågan öppnar {start}. Öppna länken igen då.",
   "answer.privacy.numbers_only":
-    "Resultatet visar hur många som valde varje alternativ, där minst fem har svarat. Om alla där svarar lika, syns det vad de svarade.",
+    "Resultatet visar hur många som valde varje alternativ, i varje enhet där minst fem har svarat. Om alla där svarar lika, syns det vad de svarade.",
   "answer.privacy.stored":
     "Samtal sparar att du har svarat, och summorna, men inte vad just du svarade. När frågan stänger raderas listan över vilka som svarade.",
   "answer.results": "Resultat",
@@ -133,7 +133,7 @@ export default {
 
   "error.not_saved": "Inget svar från servern, så det är kanske inte sparat. Försök igen.",
   "error.refused": "Det gick inte. Ladda om sidan och försök igen.",
-  "error.request": "Ärende {id}",
+  "error.request": "Referens {id}",
   "error.sign_in": "Logga in i en ny flik, och försök sedan igen här.",
   "error.signed_out": "Du är inte längre inloggad.",
   "error.stale": "Ingen kontakt just nu. Det här kan vara inaktuellt.",
@@ -195,9 +195,9 @@ export default {
     "Koden stämmer inte, eller så är den använd, för gammal eller provad för många gånger. Kontrollera den, eller be om en ny.",
 
   "locked.by_code":
-    "En kod från e-posten öppnar bara din egen sida. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {role.leadership} om en ny. Delar du e-postadress med en annan medlem behöver du också uppge en egen adress.",
+    "En kod från e-posten öppnar bara din egen sida. För uppdraget behöver du logga in med en nyckel. Har du ingen nyckel än? Öppna inbjudan i din e-post, eller be din {role.leadership} om en ny. Delar du e-postadress med en annan medlem behöver du också uppge en egen adress.",
   "locked.by_reach":
-    "Nyckeln som du loggade in med gäller inte där. Öppna den nya inbjudan i din e-post, eller be den som utsåg dig om en ny.",
+    "Nyckeln som du loggade in med gäller inte för det uppdraget. Öppna den nya inbjudan i din e-post, eller be den som utsåg dig om en ny.",
   "locked.count": { one: "{count} låst uppdrag", other: "{count} låsta uppdrag" },
   "locked.sign_in": "Logga in för ditt uppdrag",
   "locked.title": { one: "Ett uppdrag är låst: {roles}", other: "{count} uppdrag är låsta: {roles}" },
@@ -288,7 +288,7 @@ export default {
   "refusal.annual_plan_entry_withdrawn": "Punkten har tagits bort ur årshjulet.",
   "refusal.annual_plan_full": "Årshjulet rymmer inte fler punkter.",
   "refusal.annual_plan_lacks_material": "En punkt i årshjulet saknar material. Ta bort den först.",
-  "refusal.annual_plan_unpublished": "Årshjulet är inte publicerat än. Anpassa det när det är det.",
+  "refusal.annual_plan_unpublished": "Årshjulet är inte publicerat än. Du kan anpassa det efter publiceringen.",
   "refusal.application_declined": "Ansökan har avslagits. Be personen att ansöka igen.",
   "refusal.area_assigned": "Någon har området nu. Vänta tills det lämnas tillbaka, eller ta tillbaka det.",
   "refusal.area_in_use": "Området har delats ut eller ingår i en aktivitet, så det kan inte tas bort.",
@@ -322,10 +322,10 @@ export default {
   "refusal.email_address_shared": "En annan medlem har den adressen. Ange en som bara är hens.",
   "refusal.email_address_unreachable":
     "Det går inte att mejla till din adress i registret. Be {role.register} att rätta den.",
-  "refusal.support_agreement_voided": "Uppföljningen är struken. Registrera en ny.",
+  "refusal.support_agreement_voided": "Överenskommelsen är struken. Registrera en ny.",
   "refusal.forbidden": "Du har inte behörighet till det här.",
   "refusal.higher_passkey_needed":
-    "Den nyckeln gäller för högre uppdrag än den som du loggade in med. Logga in med en som också gör det.",
+    "Den nyckeln gäller för högre uppdrag än den som du loggade in med. Logga in med en nyckel för de uppdragen.",
   "refusal.door_counted": "Hushållet har redan haft ett samtal i den här omgången. Det räknas en gång.",
   "refusal.id_in_use": "Det här är redan sparat, med andra uppgifter. Ladda om sidan och se efter.",
   "refusal.id_reserved": "Utskicket gick inte att spara. Ladda om sidan och försök igen.",
@@ -359,7 +359,7 @@ export default {
   "refusal.membership_unconfirmed": "Ditt medlemskap är inte bekräftat än. Be {branch.the} att bekräfta det.",
   "refusal.mentee_has_mentor": "Medlemmen har redan en mentor. Avsluta det mentorskapet först.",
   "refusal.merge_changes_officer_number":
-    "Efter sammanslagningen skulle ett annat nummer kunna logga in som någon med uppdrag. Ta först bort numren från båda posterna, och lägg sedan in det rätta.",
+    "Sammanslagningen skulle ändra det medlemsnummer eller personnummer som en funktionär loggar in med. Ta först bort numren från båda posterna, och lägg sedan in det rätta.",
   "refusal.merge_too_old": "Sammanslagningen är för gammal för att ångras. Registrera personen som ny medlem.",
   "refusal.method_not_allowed": "Sidan är inaktuell. Ladda om den och försök igen.",
   "refusal.no_elected_office": "Medlemmen har inte längre något förtroendeuppdrag.",
@@ -380,7 +380,8 @@ export default {
   "refusal.parts_exceed_target": "Delarna är större än målet. Sänk någon av dem, eller få målet höjt.",
   "refusal.party_not_closable": "{Party.the} kan inte läggas ner.",
   "refusal.passkey_in_use": "Den nyckeln är redan registrerad. Skapa en ny.",
-  "refusal.person_ambiguous": "Uppgifterna stämmer på flera personer. Lägg till ett nummer, eller slå ihop posterna.",
+  "refusal.person_ambiguous":
+    "Uppgifterna stämmer på flera personer. Lägg till medlemsnummer eller personnummer, eller slå ihop posterna.",
   "refusal.person_erased":
     "Personen raderades ur registret efter det datumet. Har hen gått med igen? Ange då dagen för det nya inträdet.",
   "refusal.person_registered":
@@ -439,7 +440,7 @@ export default {
   "refusal.unit_not_mergeable": "En enhet av det här slaget kan inte slås ihop med en annan.",
   "refusal.unknown_member": "Personen finns inte i registret, eller hör till en enhet som du inte har tillgång till.",
   "refusal.unknown_unit": "Enheten finns inte. Ladda om sidan och välj en annan.",
-  "refusal.unknown_word": "Det intresset eller den kompetensen finns inte i listan. Ladda om sidan och välj igen.",
+  "refusal.unknown_word": "Det intresset eller den kunskapen finns inte i listan. Ladda om sidan och välj igen.",
   "refusal.unsupported_media_type": "Samtal kunde inte läsa det som skickades. Ladda om sidan och försök igen.",
   "refusal.wave_over": "Omgången är avslutad. Planera en ny.",
   "refusal.webhook_exists": "Systemet har redan en webhook. Ändra den i stället.",

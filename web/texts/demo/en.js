@@ -22,7 +22,7 @@ export default {
   "about.training": "Arrange courses for the members",
   "about.union": "Plan the work with the unions",
   "about.register": "Keep the register in order",
-  "about.activities": "Call activities, and tick who came",
+  "about.activities": "Arrange meetings, and record who came",
   "about.fees": "See and record who has paid",
   "about.nominations": "Find candidates for the elections",
   "about.mailings": "Write to the members",

@@ -2,7 +2,7 @@
 
 export default {
   "answer.end.former": "The link no longer works",
-  "answer.end.former_about": "The address or the membership has changed. If you are a member, sign in to answer.",
+  "answer.end.former_about": "Your e-mail address or membership has changed. If you are a member, sign in to answer.",
   "answer.end.incomplete": "The link is incomplete",
   "answer.end.incomplete_about":
     "It may have been cut on the way, or be older than a year. Copy the whole link again, or ask the sender for a new one.",
@@ -21,7 +21,7 @@ export default {
   "choices.stop": "Turn off {what}",
   "choices.withdraw": "Delete my details",
   "choices.withdraw_about":
-    "We stop writing and calling, and delete what you left in order to be contacted. Sign-ups for activities go too.",
+    "We stop writing and calling, and delete the contact details that you gave us. Sign-ups for activities are cancelled too.",
   "choices.withdraw_title": "Would you rather not hear from us?",
   "choices.withdrawn": "We will not contact you again",
   "choices.withdrawn_about": "Your details are being deleted.",

@@ -2,7 +2,8 @@
 
 export default {
   "answer.end.former": "Länken gäller inte längre",
-  "answer.end.former_about": "Adressen eller medlemskapet har ändrats. Är du medlem kan du logga in och svara.",
+  "answer.end.former_about":
+    "Din e-postadress eller ditt medlemskap har ändrats. Är du medlem kan du logga in och svara.",
   "answer.end.incomplete": "Länken är ofullständig",
   "answer.end.incomplete_about":
     "Den kan ha klippts av på vägen, eller vara äldre än ett år. Kopiera hela länken på nytt, eller be avsändaren om en ny.",

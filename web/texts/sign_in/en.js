@@ -43,7 +43,8 @@ export default {
   "code.label": "Code",
   "code.send_again": "Send a new code",
   "code.sent_again": "A new code is on its way.",
-  "code.wrong": "The code is wrong, used, too old or tried too often. Check it and the address, or ask for a new one.",
+  "code.wrong":
+    "The code is wrong, used, too old or tried too often. Check it and the e-mail address, or ask for a new one.",
   "code.who": "Who are you?",
   "code.shared": "Several members have this address.",
   "invitation.title": "Welcome, {name}",
@@ -77,7 +78,7 @@ export default {
   "task.union": "Plan the work with the unions",
   "task.register": "Keep the register in order",
   "invitation.role": "{role} in {unit}",
-  "task.activities": "Call activities, and tick who came",
+  "task.activities": "Arrange meetings, and record who came",
   "task.fees": "See and record who has paid",
   "task.nominations": "Find candidates for the elections",
   "task.mailings": "Write to the members",

@@ -43,7 +43,7 @@ export default {
   "code.send_again": "Skicka en ny kod",
   "code.sent_again": "En ny kod är på väg.",
   "code.wrong":
-    "Koden stämmer inte, eller så är den använd, för gammal eller provad för många gånger. Kontrollera den och adressen, eller be om en ny.",
+    "Koden stämmer inte, eller så är den använd, för gammal eller provad för många gånger. Kontrollera den och e-postadressen, eller be om en ny.",
   "code.who": "Vem är du?",
   "code.shared": "Flera medlemmar har den här adressen.",
   "invitation.title": "Välkommen, {name}",

@@ -6,7 +6,7 @@ export default {
   "link.welcome": "Välkommen",
   "link.gives": "Du får rapportera samtal i {unit} till {end}.",
   "link.begin": "Börja",
-  "link.replaces": "Du är inloggad i {unit}. Börja byter till {next}.",
+  "link.replaces": "Du är inloggad i {unit}. Trycker du på Börja byter du till {next}.",
   "link.used": "Länken är redan använd någon annanstans. Be om en ny.",
   "link.other_ways": "Logga in på annat sätt",
   "link.ended": "Länken har slutat gälla. Be om en ny.",

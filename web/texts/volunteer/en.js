@@ -5,7 +5,7 @@ export default {
   "page.today": { one: "{count} conversation today", other: "{count} conversations today" },
   "page.saved": "Saved: {what}",
   "page.undo": "Undo",
-  "page.no_coverage": "This needs coverage. Try again.",
+  "page.no_coverage": "This needs an internet connection. Try again.",
   "page.refused": "That did not work. Ask whoever leads the canvass.",
   "page.unreachable": "The page cannot reach the server.",
   "page.again": "Try again",
@@ -74,7 +74,7 @@ export default {
   "proposal.open": "Tell the board what you heard",
   "proposal.text": "What did people want to change?",
   "proposal.hint":
-    "One sentence, with nothing that points to a person or an address. It is stored with the week, and not with your phone or any door.",
+    "One sentence, with nothing that points to a person or an address. We store which week it was sent, but not from which phone or door.",
   "proposal.send": "Send to the board",
   "proposal.cancel": "Cancel",
   "proposal.sent": "Thank you! The board will read it.",
@@ -88,8 +88,9 @@ export default {
   "refused.count": "A phone can report at most 300 conversations a day. Ask whoever leads the canvass for help.",
   "refused.other": "The server did not accept the report.",
   "notice.ended": "Your time has ended. What you saved is still sent. Ask for a new link to go on.",
-  "notice.closed": "You are no longer signed in. Open your link again on this phone, and what waits will be sent.",
-  "notice.full": "The phone is full. Keep this page open until all is sent.",
+  "notice.closed":
+    "You are no longer signed in. Open your link again on this phone, and your saved reports will be sent.",
+  "notice.full": "The phone's storage is full. Keep this page open until all is sent.",
   "notice.waits_long": "Reports have waited for more than a day. Open this page where you have coverage.",
   "notice.needs_tls": "This page works with coverage only, since its address does not begin with https.",
 };

@@ -74,7 +74,7 @@ export default {
   "proposal.open": "Berätta för styrelsen vad du hörde",
   "proposal.text": "Vad ville folk förändra?",
   "proposal.hint":
-    "En mening, utan något som pekar ut en person eller en adress. Den sparas med veckan, inte med din telefon eller någon dörr.",
+    "En mening, utan något som pekar ut en person eller en adress. Vi sparar vilken vecka den skickades, men inte från vilken telefon eller dörr.",
   "proposal.send": "Skicka till styrelsen",
   "proposal.cancel": "Avbryt",
   "proposal.sent": "Tack! Styrelsen läser det.",
@@ -89,7 +89,7 @@ export default {
   "refused.other": "Servern tog inte emot rapporten.",
   "notice.ended": "Din tid är slut. Det du har sparat skickas ändå. Be om en ny länk om du vill fortsätta.",
   "notice.closed": "Du är inte längre inloggad. Öppna din länk igen på den här telefonen, så skickas det som väntar.",
-  "notice.full": "Telefonen är full. Stäng inte sidan förrän allt är skickat.",
+  "notice.full": "Telefonens minne är fullt. Stäng inte sidan förrän allt är skickat.",
   "notice.waits_long": "Rapporter har väntat i mer än ett dygn. Öppna sidan där du har täckning.",
   "notice.needs_tls": "Sidan fungerar bara med täckning, för adressen börjar inte med https.",
 };

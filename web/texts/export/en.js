@@ -286,7 +286,7 @@ export default {
   "word.own_request": "Own request",
   "word.unpaid": "Unpaid fee",
   "word.death": "Death",
-  "word.exclusion": "Exclusion",
+  "word.exclusion": "Expulsion",
   "word.reached": "We talked",
   "word.will_pay": "Will pay",
   "word.later": "Later",

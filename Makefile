@@ -11,11 +11,11 @@ SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membershi
 # The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
-.PHONY: help setup run test test-all test-host containers kubernetes mutants chaos check format bench docs pictures audit lock clean
+.PHONY: help setup run test test-all test-host containers kubernetes mutants chaos check format bench docs pictures release-backup audit lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-12s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-16s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 setup: ## create .venv with the development dependencies
 	@scripts/setup
@@ -118,6 +118,9 @@ docs: setup ## build the documentation site in build/site
 
 pictures: setup ## take the pictures of every screen, while make run is running
 	@.venv/bin/python -m tests.web.pictures
+
+release-backup: setup ## store a backup of a new release, which the tests of later versions restore
+	@.venv/bin/pytest --quiet tests/samtal/backup/store_backup.py
 
 audit: setup ## look for known advisories in the locked dependencies; needs the internet
 	@scripts/audit

@@ -2,7 +2,7 @@
 asyncapi: 3.0.0
 info:
   title: Samtal
-  version: 1.0.0
+  version: 1.0.0rc1
   description: |-
     The events that Samtal's services publish over RabbitMQ. Each service has a durable topic exchange,
     `<service>.events`. The routing key is the event's name. Subscribers declare their own queues.

@@ -13,6 +13,7 @@ from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
 
 import click
+from packaging.version import Version
 
 from infra.config import SERVICES
 from infra.database import migrate
@@ -153,14 +154,10 @@ def list_unknown_migrations(revisions: Revisions) -> list[str]:
 def _check_not_newer(path: Path, version: str, commit: str | None, known: Revisions) -> None:
     # Between two releases, only the migrations show which of two commits is the newer one.
     unknown = list_unknown_migrations(known)
-    if unknown or _release(version) > _release(build.VERSION):
+    if unknown or Version(version) > Version(build.VERSION):
         migrations = f" with the migration {', '.join(unknown)}" if unknown else ""
         rebuild = ", run docker compose build" if is_compose() else ""
         raise click.ClickException(
             f"{path} is from {build.describe(version, commit)}{migrations}, which is newer than "
             f"this one: check out that version or a later one{rebuild}, and restore again."
         )
-
-
-def _release(text: str) -> list[int]:
-    return [int(part) for part in str(text).split(".") if part.isdigit()]

@@ -18,6 +18,7 @@ from cryptography.fernet import Fernet
 from infra import clock
 from infra.config import DEMO_FILE, SERVICES
 from samtal.backup import archive, restore
+from samtal.installation import build
 from tests.samtal.backup.installation import CIPHER, Installation
 from tests.support import fork_server
 from tests.support.databases import copy_empty_file
@@ -94,6 +95,21 @@ def test_backup_from_newer_version_is_refused(backup: Path) -> None:
     assert named in restore_refusal(backup)
     rewrite(backup, {}, version="99.0.0", commit=None, known_revisions=known, new_field=True)
     assert "is from Samtal 99.0.0, which is newer" in restore_refusal(backup)
+
+
+@pytest.mark.parametrize(
+    ("older", "newer"), [("1.0.0rc1", "1.0.0"), ("1.0.0rc2", "1.0.0rc10"), ("1.0.0", "1.0.1rc1")]
+)
+def test_release_candidates_are_ordered_among_releases(
+    backup: Path, monkeypatch: pytest.MonkeyPatch, older: str, newer: str
+) -> None:
+    monkeypatch.setattr(build, "VERSION", older)
+    rewrite(backup, {}, version=newer)
+    assert f"is from Samtal {newer}, which is newer" in restore_refusal(backup)
+    monkeypatch.setattr(build, "VERSION", newer)
+    rewrite(backup, {}, version=older)
+    with archive.decrypted(backup, CIPHER, backup.parent) as file:
+        assert archive.read_manifest(backup, file).version == older
 
 
 def test_backup_after_a_rollback_is_taken_and_restored(

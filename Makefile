@@ -116,7 +116,7 @@ docs: setup ## build the documentation site in build/site
 	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --quiet
 	@echo "build/site/index.html"
 
-pictures: setup ## take the pictures of every screen, while make run is running
+pictures: setup ## take and compress the documentation's screenshots, while make run is running
 	@.venv/bin/python -m tests.web.pictures
 
 release-backup: setup ## store a backup of a new release, which the tests of later versions restore

@@ -1,6 +1,5 @@
 """The first day of an empty installation: from `samtal setup` to a branch's officers."""
 
-import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date
@@ -15,15 +14,12 @@ from infra.config import SERVICES
 from tests.conftest import System
 from tests.membership.factories.uploads import REGISTER
 from tests.support import fork_server
-from tests.support.process import PROJECT
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import DESK, add_authenticator, check, new_page
 from tests.web.menus import choose_more, open_place, open_tab
-from tests.web.pictures import IS_DRAWN
 from tests.web.test_doors import click, row_of
 from tests.web.test_roles import BELOW, OWN, choose_member
 
-PICTURES = PROJECT / "docs" / "images" / "first-day"
 HEADER = ["Medlemsnr", "Namn", "Kontakt", "Kommun", "Medlem sedan", "Betald till"]
 PEOPLE = [
     (7001, "Petra Partsson", "petra@example.org", "Stockholm", date(2010, 3, 1)),
@@ -82,13 +78,6 @@ def fill_vacancy(page: Page, vacancy: str, name: str, rights: str) -> None:
     expect(page.locator(".notice")).to_contain_text(f"{name} är nu")
 
 
-def take_picture(page: Page, name: str) -> None:
-    """Save a picture for docs/first-day.md, if the environment asks for them."""
-    if os.environ.get("GUIDE_PICTURES"):
-        page.wait_for_function(IS_DRAWN)
-        page.screenshot(path=PICTURES / f"{name}.png")
-
-
 def expect_steps_done(page: Page, system: System, count: int, *, total: int = 8) -> None:
     system.settle()
     follow(page, "Översikt")
@@ -106,12 +95,10 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
     expect(page.locator("main svg")).to_have_count(0)
     check(page)
-    take_picture(page, "checklist")
     follow(page, "Ange namn")
     page.get_by_label("Partiets namn").fill("Exempelpartiet")
     click(page, "Spara")
     expect(page.locator(".notice")).to_contain_text("Inställningarna är sparade.")
-    take_picture(page, "name")
     expect_steps_done(page, system, 1)
 
 
@@ -131,7 +118,6 @@ def import_register(page: Page, home: Path) -> None:
     click(page, "Ladda upp")
     expect(page.get_by_label("Medlem sedan")).to_have_value("joined_on")
     page.get_by_label("Kontakt", exact=True).select_option(label="E-post")
-    take_picture(page, "columns")
     with page.expect_response("**/preview"):
         click(page, "Granska resultatet")
     page.goto("about:blank")
@@ -141,7 +127,6 @@ def import_register(page: Page, home: Path) -> None:
     expect(page.get_by_role("main")).to_contain_text("Nya: 4. Ändrade: 1. Avslutade: 0.")
     fault = "Kommun eller enhet: AtlantisSkriv vilken enhet personen hör till."
     expect(row_of(page, "Avvisade", "Stina Stavfel")).to_contain_text(fault)
-    take_picture(page, "preview")
     click(page, "Läs in 5 rader")
     click(page.get_by_role("dialog"), "Läs in")
     expect(page.get_by_role("heading", name="Filen är inläst")).to_be_visible()
@@ -213,7 +198,6 @@ def set_targets(page: Page) -> None:
     click(page, f"Sätt mål för {today().year}")
     for goal, target in {"members_recruited": "120", "members_total": "900"}.items():
         page.get_by_role("dialog").locator(f"[name={goal}]").fill(target)
-    take_picture(page, "targets")
     click(page, "Spara")
     expect(page.locator(".notice")).to_contain_text("Målen är sparade.")
     follow(page, "Översikt")
@@ -286,7 +270,6 @@ def test_checklist_leads_from_setup_to_branch_officers(
     fill_vacancy(party, "Ordförande, Skåne", "Dan Distriktsson", "göra allt i Skåne")
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
     row_of(party, BELOW, "Dan Distriktsson").scroll_into_view_if_needed()
-    take_picture(party, "chairs")
     expect_steps_done(party, empty, 7)
     set_targets(party)
     expect_new_party(party)

@@ -18,6 +18,7 @@ DEMO_ROLES = "**/access/demo-roles"
 HEIGHT = 844
 WIDTHS = (1280, 390)
 MARGIN = 16
+LOCALES = {"": "en-GB", "sv-": "sv-SE"}
 IS_DRAWN = """() => document.querySelector("h1") && !document.querySelector(".loading")
   && document.fonts.status === "loaded" && !document.getAnimations().length"""
 
@@ -53,7 +54,9 @@ def take(page: Page, name: str, url: str) -> None:
         page.wait_for_function(IS_DRAWN)
         sheet.paste(Image.open(BytesIO(page.screenshot())), (left, MARGIN))
         left += width + MARGIN
-    sheet.quantize(method=Image.Quantize.MAXCOVERAGE, kmeans=1000).save(FOLDER / f"{name}.png", optimize=True)
+    sheet.quantize(method=Image.Quantize.MAXCOVERAGE, kmeans=1000).save(
+        FOLDER / f"{name}.png", optimize=True
+    )
 
 
 def first_row(page: Page, url: str, text: str = "") -> str:
@@ -64,31 +67,33 @@ def first_row(page: Page, url: str, text: str = "") -> str:
 
 
 def take_all(browser: Browser) -> None:
-    for prefix, locale in (("", "en-GB"), ("sv-", "sv-SE")):
+    for prefix, locale in LOCALES.items():
         with visit(browser, "chair", locale=locale) as page:
             take(page, f"{prefix}overview", "/")
             take(page, f"{prefix}calls", "/calls")
             take(page, f"{prefix}doors", "/doors")
         with visit(browser, "member", locale=locale) as page:
             take(page, f"{prefix}me", "/me")
-        with visit(browser, "volunteer", locale=locale) as page:
-            take(page, f"{prefix}ute", "/ute")
     with visit(browser, "chair") as page:
         take(page, "goals", "/goals")
         take(page, "courses", "/courses")
+        take(page, "consultation-result", first_row(page, "/consultations", "fight for"))
         take(page, "member", first_row(page, "/members?list=new"))
         take(page, "activity", first_row(page, "/activities?list=upcoming"))
     with visit(browser, "chair", "SE") as page:
         take(page, "party-overview", "/")
         take(page, "targets", "/goals/targets")
         take(page, "breakdown", "/goals/targets?goal=members_recruited")
-        take(page, "consultation-result", first_row(page, "/consultations", "Closed"))
         take(page, "report", "/annual-report")
         take(page, "settings", "/settings")
     with visit(browser, "member") as page:
         take(page, "me-calendar", "/me/calendar")
     with visit(browser) as page:
         take(page, "mot-oss", f"/mot-oss/{BRANCH}")
+    # These come last, because each volunteer takes an area, which other screens would show.
+    for prefix, locale in LOCALES.items():
+        with visit(browser, "volunteer", locale=locale) as page:
+            take(page, f"{prefix}ute", "/ute")
 
 
 if __name__ == "__main__":

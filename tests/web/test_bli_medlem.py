@@ -25,7 +25,7 @@ from tests.web.test_activities import click, field, save
 from tests.web.test_mot_oss import plan_activity, prospects, send
 from tests.web.test_sign_in import ask_for_code, enter
 
-EDA, TORSBY, KIL, MUNKFORS = "1730", "1737", "1715", "1762"
+EDA, TORSBY, KIL, MUNKFORS, YDRE = "1730", "1737", "1715", "1762", "0512"
 """Branches that no other test uses."""
 
 
@@ -152,6 +152,26 @@ def test_prospect_comes_to_an_activity_and_joins(
         page, embedded, f"unit={EDA}", members_recruited=1, members_total=1, local_activities=1
     )
     confirm_newcomer(page, browser, embedded, address)
+
+
+@pytest.mark.parametrize("button", ["Logga ut", "Inte du?"])
+def test_new_member_is_forgotten_in_every_tab(page: Page, embedded: System, button: str) -> None:
+    address, form = f"{uuid4().hex}@example.se", f"/bli-medlem/{YDRE}"
+    page.goto(form)
+    send_details(page, "Bo Ström", address)
+    enter_code(page, joining_code_sent_to(embedded, address))
+    expect(page.get_by_role("link", name="Till Min sida")).to_be_visible()
+    own, public = page.context.new_page(), page.context.new_page()
+    own.goto("/me")
+    expect(own.locator("h1")).to_have_text("Hej Bo")
+    public.goto(form)
+    expect(public.get_by_label("För- och efternamn")).to_have_value("Bo Ström")
+
+    (own if button == "Logga ut" else public).get_by_role("button", name=button).click()
+
+    own.wait_for_url("/start")
+    for tab in (page, public):
+        expect(tab.locator("[data-started]").get_by_label("För- och efternamn")).to_have_value("")
 
 
 @pytest.fixture

@@ -177,6 +177,7 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     press(page, "Gå ur partiet")
     press(page.get_by_role("dialog"), "Gå ur partiet")
     expect_notice(page, "Du har gått ur partiet.")
+    check(page)
     assert figures(embedded, OTHER_BRANCH)["members_left"][0] == 1
 
 

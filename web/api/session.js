@@ -5,8 +5,8 @@ import { programme } from "../texts/programme.js";
 /** @import { OfficerRoute, Session, Unit } from "../types.js" */
 import { get } from "./client.js";
 import { ApiError, isAboutSession, send } from "./requests.js";
-import { forgetPerson, signOuts } from "./sign_out.js";
 import { claimsOf, getToken, pinGrant, renewGrant, times, useToken } from "./token.js";
+import { forgetPerson, signOuts } from "./visitor.js";
 
 export { IS_DEMO } from "./demo.js";
 
@@ -164,7 +164,11 @@ async function watchSession() {
 setInterval(watchSession, WATCH_INTERVAL_MS);
 document.addEventListener("visibilitychange", watchSession);
 
-signOuts.onmessage = () => pinned && location.replace("/start");
+signOuts?.addEventListener("message", () => {
+  if (!pinned) return;
+  sessionStorage.clear();
+  location.replace("/start");
+});
 
 /** Ends the session, in all the browser's tabs. The caller then leaves the page. */
 export async function forgetSession() {

@@ -1,7 +1,7 @@
 /** The demo's roles and its progress, for the start page and for the frame. */
 
 import { newId, send } from "../api/requests.js";
-import { forgetPerson } from "../api/sign_out.js";
+import { forgetPerson } from "../api/visitor.js";
 import { t } from "../texts/demo/index.js";
 import { formatShare } from "../texts/formats.js";
 import { addresses } from "../texts/programme.js";

@@ -1,6 +1,6 @@
 /** Signing a petition and joining: the two forms that are confirmed with a mailed code, or with the link beside it. */
 
-import { confirmed, conversation, isSignedIn, Memory, receipts, via, visitor } from "../subjects/visitor.js";
+import { confirmed, conversation, isSignedIn, Memory, receipts, via, visitor } from "../api/visitor.js";
 import {
   actions,
   fieldOf,

@@ -1,7 +1,7 @@
 /** Signing up for an open activity, asking for a call, and the receipts that let the visitor take a request back. */
 
-import { confirmed, conversation, Memory, receipts, via } from "../subjects/visitor.js";
-/** @import { Receipt } from "../subjects/visitor.js" */
+import { confirmed, conversation, Memory, receipts, via } from "../api/visitor.js";
+/** @import { Receipt } from "../api/visitor.js" */
 import {
   actions,
   all,

@@ -1,6 +1,6 @@
 /** Starts a public page. The page is complete without this script, except that its forms cannot be sent. */
 
-import { attempt } from "../subjects/visitor.js";
+import { attempt } from "../api/visitor.js";
 import { resumeConfirming } from "./confirming.js";
 import { resumeSignup } from "./interest.js";
 import { actions, all, forms, linkValue, onShow, page, readLink, remember, submit, textOf, update } from "./view.js";
@@ -52,6 +52,12 @@ function findOwnScreen() {
   return `${isPetition ? "/signature" : "/link"}${subject ? `/${subject}` : ""}${location.hash}`;
 }
 
+/** Shows the notice that `leaveFor` in the application has left, which tells a member that they have left the party. */
+function showCarriedNotice() {
+  update({ notice: attempt(() => sessionStorage.getItem("notice")) });
+  attempt(() => sessionStorage.removeItem("notice"));
+}
+
 function start() {
   addEventListener("click", ({ target, detail }) => {
     const button = target instanceof Element ? target.closest("[data-action]") : null;
@@ -67,6 +73,7 @@ function start() {
   addEventListener("pageshow", (event) => event.persisted && location.reload());
   readLink();
   remember();
+  showCarriedNotice();
   resumeSignup();
   resumeConfirming();
   document.body.dataset.started = "";

@@ -3,7 +3,7 @@
  * The server has rendered every text, in `services/access/public_pages/templates`.
  */
 
-import { attempt, confirmed, conversation, isSignedIn, typed, via, visitor } from "../subjects/visitor.js";
+import { conversation, forgetPerson, forgetVisitor, isSignedIn, TURN, typed, via, visitor } from "../api/visitor.js";
 
 const TIMEOUT_MS = 15_000;
 
@@ -182,7 +182,7 @@ export function newId() {
   return hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-");
 }
 
-/** Shows the visitor's name, and keeps the details for the next form. @param {import("../subjects/visitor.js").Person} [person] */
+/** Shows the visitor's name, and keeps the details for the next form. @param {import("../api/visitor.js").Person} [person] */
 export function remember(person) {
   if (person) typed.write(person);
   const { name = "", email = null, phone = null } = visitor() ?? {};
@@ -208,12 +208,13 @@ onShow.push(() => {
     }
 });
 
+const startAfresh = () => location.replace(location.pathname + location.search);
+
 /** The next person at a shared screen gets neither this one's details nor the session that joining opened. */
 actions.forget = async () => {
-  attempt(() => sessionStorage.clear());
-  confirmed.write(null);
-  via.write(null);
-  if (isSignedIn.read()) await send("/access/sign-out", {});
-  isSignedIn.write(null);
-  location.replace(location.pathname + location.search);
+  forgetVisitor();
+  if (isSignedIn.read()) await send("/access/sign-out", {}).then(forgetPerson);
+  startAfresh();
 };
+
+addEventListener("storage", ({ key }) => key === TURN && startAfresh());

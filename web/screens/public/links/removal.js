@@ -1,12 +1,12 @@
 /** The page of the link that deletes a visitor's request. */
 
 import { post } from "../../../api/client.js";
+import { receipts, typed } from "../../../api/visitor.js";
 import { linkValue } from "../../../parts/address.js";
 /** @import { Content } from "../../../types.js" */
 import { html } from "../../../parts/html.js";
 import { button, deadEnd } from "../../../parts/layout.js";
 import { act } from "../../../parts/notice.js";
-import { receipts, typed } from "../../../subjects/visitor.js";
 import { t } from "../../../texts/public/index.js";
 
 /** @param {Content} onward */

@@ -3,11 +3,11 @@
 /** @import { Content } from "../../../types.js" */
 import { post } from "../../../api/client.js";
 import { hasCode } from "../../../api/requests.js";
+import { confirmed } from "../../../api/visitor.js";
 import { html } from "../../../parts/html.js";
 import { button, deadEnd } from "../../../parts/layout.js";
 import { act } from "../../../parts/notice.js";
 import { shownNotice } from "../../../parts/privacy_notice.js";
-import { confirmed } from "../../../subjects/visitor.js";
 import { t } from "../../../texts/public/index.js";
 
 /** @type {(subscription_token: string, onward: Content) => () => Content} */

@@ -46,6 +46,7 @@ def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) ->
         sign_in(page, empty, "chair", BRANCH)
         page.goto("/")
         expect_steps_done(page, empty, 0, total=7)
+        expect(page.get_by_role("heading", name="Kommande")).to_have_count(0)
         check(page)
         member = Member(empty, BRANCH, name="Mona Van")
         member.appoint("welcome_officer", BRANCH)
@@ -97,3 +98,13 @@ def test_register_step_needs_an_imported_member(browser: Browser, empty: System)
         expect_steps_done(page, empty, 0)
         Member(empty, source="import")
         expect_steps_done(page, empty, 1)
+
+
+def test_established_party_is_not_asked_for_chairs(browser: Browser, empty: System) -> None:
+    path = create_activity(empty, BRANCH, "Fika", str(today() - timedelta(days=90)))
+    call(empty, f"{path}/attendance", {})
+    with new_device(browser, empty) as page:
+        sign_in(page, empty, "chair", "SE")
+        page.goto("/")
+        expect_steps_done(page, empty, 0, total=7)
+        expect(page.locator(".first-day a[href*=chairs]")).to_have_count(0)

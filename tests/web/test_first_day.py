@@ -181,6 +181,16 @@ def name_recipients(page: Page) -> None:
     expect(row_of(page, "Mottagare", "Hela partiet")).to_contain_text(", ".join(RECIPIENTS))
 
 
+def appoint_last_chair(page: Page, system: System) -> None:
+    """The other district with members has only Petra, who may not appoint herself."""
+    expect_steps_done(page, system, 6)
+    expect(page.locator(".first-day")).to_contain_text("Återstår: Stockholms arbetarekommun")
+    unit = "stockholms-arbetarekommun"
+    [petra] = system.call("GET", "membership", f"/members?unit={unit}").json()["items"]
+    role = {"member_id": petra["id"], "unit": unit, "role": "chair", "started_on": str(today())}
+    assert system.call("POST", "membership", "/roles", role).ok
+
+
 def expect_new_party(page: Page) -> None:
     """No district is silent, and there are no earlier years to choose."""
     open_place(page, "Mål")
@@ -269,7 +279,7 @@ def test_checklist_leads_from_setup_to_branch_officers(
     click(party, "Avbryt")
     fill_vacancy(party, "Ordförande, Skåne", "Dan Distriktsson", "göra allt i Skåne")
     expect(row_of(party, BELOW, "Dan Distriktsson")).to_contain_text("Inbjuden")
-    row_of(party, BELOW, "Dan Distriktsson").scroll_into_view_if_needed()
+    appoint_last_chair(party, empty)
     expect_steps_done(party, empty, 7)
     set_targets(party)
     expect_new_party(party)

@@ -156,7 +156,8 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     next_step(6, "Appoint the convenor")
     leader.appoint("Convenor, West", "Declan Walsh")
 
-    next_step(7, "Set targets")
+    # East also has a member, so the step is not done until East has a convenor too.
+    next_step(6, "Set targets")
     leader.click(f"Set targets for {today().year}")
     leader.page.get_by_role("dialog").locator("[name=public_meetings]").fill("80")
     leader.save("Save", "The targets are saved.")

@@ -59,8 +59,9 @@ export function comingCard({ session, unit }, isAbove) {
     items.length
       ? rows(items.slice(0, MAX_ROWS).map((activity) => activityRow(activity, unit.code)))
       : empty(t("overview.nothing_planned"), plan);
-  return () =>
-    isAbove && !activities.value?.length && !activities.error
+  // The checklist and the week already ask a new branch to plan something.
+  return ({ hasChecklist = false }) =>
+    (isAbove || hasChecklist) && !activities.value?.length && !activities.error
       ? null
       : card({ title: t("overview.coming"), actions: all }, part(activities, view));
 }

@@ -13,15 +13,23 @@ import { readBranchSteps, readDistrictSteps, readPartySteps } from "./first_step
 
 await loadStyles(new URL("first_day.css", import.meta.url));
 
+const MAX_NAMES = 5;
+
+/** @param {string[]} names */
+function remainingText(names) {
+  const units = names.slice(0, MAX_NAMES).join(", ") + (names.length > MAX_NAMES ? " …" : "");
+  return units && t("first_day.remaining", { units });
+}
+
 /** @param {Step[]} steps */
 function checklist(steps) {
   const next = steps.find((step) => !step.isDone);
   if (!next) return null;
   const done = steps.filter((step) => step.isDone).length;
-  const entries = steps.map(({ key, isDone, address, words }, index) => ({
+  const entries = steps.map(({ key, isDone, address, words, remaining = [] }, index) => ({
     lead: html`<span class="step ${isDone ? "done" : ""}">${isDone ? icon("check") : index + 1}</span>`,
     title: t(`first_day.${key}`),
-    about: isDone ? undefined : t(`first_day.${key}.about`, words),
+    about: isDone ? undefined : `${t(`first_day.${key}.about`, words)} ${remainingText(remaining)}`,
     end: isDone
       ? tag(t("first_day.done"), "success")
       : button(t(`first_day.${key}.action`), address, { variant: key === next.key ? "primary" : "secondary" }),

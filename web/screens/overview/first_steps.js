@@ -16,6 +16,7 @@ import { roleInSentence } from "../../texts/roles.js";
  * @property {boolean} isDone
  * @property {string} address Where the step is done.
  * @property {Record<string, string>} [words] For its description.
+ * @property {string[]} [remaining] The names of the units that the step still waits for.
  */
 
 /** A party with this many members has a register, also if it imported none. */
@@ -50,13 +51,22 @@ const isEstablished = (unit) =>
 /** A role that came with a file has no invitation. @param {Access["Holder"]} holder */
 const isUninvited = ({ state }) => state === "uninvited";
 
-/** @type {(unit: string) => Promise<Step>} */
+/**
+ * The step is done when every unit directly below has an invited chair. A unit without members has nobody to appoint.
+ * @type {(unit: string) => Promise<Step>}
+ */
 async function readChairsStep(unit) {
-  const chairs = await getAll("/access/holders", { query: { unit, children: true, leaders: true } });
+  const [chairs, { items }] = await Promise.all([
+    getAll("/access/holders", { query: { unit, children: true, leaders: true } }),
+    get("/membership/support-needs", { query: { unit } }),
+  ]);
+  const led = new Set(chairs.filter((each) => !isUninvited(each)).map((each) => each.unit));
+  const remaining = items.filter((each) => each.members > 0 && !led.has(each.unit)).map((each) => each.name);
   return {
-    key: "branch_chairs",
-    isDone: !chairs.every(isUninvited),
+    key: unit === PARTY ? "chairs" : "branch_chairs",
+    isDone: led.size > 0 && !remaining.length,
     address: addressOf("/roles", { first: "chairs" }),
+    remaining: led.size ? remaining : [],
   };
 }
 
@@ -73,7 +83,8 @@ export async function readPartySteps(chair) {
     hasRegister(chair),
     get("/membership/joining/rule", {}),
     getAll("/membership/harassment-contacts", {}),
-    hasAny(get("/membership/roles", { query: { unit: PARTY, children: true, leaders: true, limit: 1 } })),
+    // A later vacancy must not bring the checklist back. The card about support shows it.
+    isEstablished(PARTY).then((isOld) => (isOld ? null : readChairsStep(PARTY))),
     hasTargets(),
     readContactStep(PARTY),
     readNotice(),
@@ -86,7 +97,7 @@ export async function readPartySteps(chair) {
     contact,
     { key: "privacy", isDone: notice.is_reviewed, address: "/settings?tab=privacy" },
     { key: "recipients", isDone: hasRecipients, address: "/settings?tab=recipients" },
-    { key: "chairs", isDone: chairs, address: addressOf("/roles", { first: "chairs" }) },
+    ...(chairs ? [chairs] : []),
     { key: "targets", isDone: targets, address: "/goals/targets" },
   ];
 }

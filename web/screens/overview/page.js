@@ -100,7 +100,7 @@ export default function overview(context) {
       year: yearTurnCard(context, week?.value?.chores),
       checklist,
       support: support?.(),
-      coming: coming?.(),
+      coming: coming?.({ hasChecklist: Boolean(checklist) }),
       path: path?.(),
       topics: topics?.(),
     };

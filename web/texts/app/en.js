@@ -1001,6 +1001,7 @@ export default {
   "contact.title": "Contact address",
   "contact.who_changes": "The {role.leadership} can set an address of your own under Board.",
   "first_day.title": "Get started",
+  "first_day.remaining": "Remaining: {units}",
   "first_day.progress": "{done} of {count} steps done",
   "first_day.done": "Done",
   "first_day.name": "Name {party.the}",

@@ -992,6 +992,7 @@ export default {
   "contact.title": "Kontaktadress",
   "contact.who_changes": "Den som är {role.leadership} kan ange en egen adress under Styrelse.",
   "first_day.title": "Kom igång",
+  "first_day.remaining": "Återstår: {units}",
   "first_day.progress": "{done} av {count} steg klara",
   "first_day.done": "Klart",
   "first_day.name": "Ge {party.the} ett namn",

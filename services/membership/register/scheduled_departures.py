@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Annotated
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -22,16 +22,24 @@ from services.membership.member_details.schemas import Revised
 from services.membership.register.memberships import DepartureRequest, end_membership
 from services.membership.roles.holders import check_may_change
 from services.membership.roles.models import HeldRole
-from services.membership.roles.report_recipients import receives_reports
+from services.membership.roles.report_recipients import HarassmentContacts, receives_reports
 
 MAX_MONTHS_AHEAD = 24
 BATCH_SIZE = 100
 
 IS_OPEN_ROLE = HeldRole.ended_on.is_(None) & HeldRole.role.not_in(TASK_ROLES)
-HOLDS_OFFICE = Member.id.in_(select(HeldRole.member_id).where(IS_OPEN_ROLE)) | receives_reports(
-    Member.id
+HOLDS_ROLE = Member.id.in_(select(HeldRole.member_id).where(IS_OPEN_ROLE))
+HOLDS_OFFICE = HOLDS_ROLE | exists().where(
+    (HarassmentContacts.first == Member.id) | (HarassmentContacts.second == Member.id)
 )
-"""SQL condition: the member has a role other than a task, or receives harassment reports."""
+"""SQL condition: the member has a role other than a task, or receives new harassment reports."""
+
+NEEDS_CHAIR_TO_END = HOLDS_ROLE | receives_reports(Member.id)
+"""SQL condition: the membership is left out when lapsed memberships are ended in bulk.
+
+This includes replaced recipients of harassment reports. They still read their earlier reports, and
+a branch's officer, whom a report may concern, must not be able to take that access away.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)

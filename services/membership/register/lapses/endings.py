@@ -38,7 +38,7 @@ from services.membership.register.corrections import void_departure
 from services.membership.register.lapses.counts import count_by_month
 from services.membership.register.lists.fees import count_fees
 from services.membership.register.memberships import DepartureRequest, end_membership
-from services.membership.register.scheduled_departures import HOLDS_OFFICE
+from services.membership.register.scheduled_departures import NEEDS_CHAIR_TO_END
 
 BATCH_MEMBERS = 25
 UNDO_PERIOD = timedelta(days=30)
@@ -135,7 +135,7 @@ class LapsesPreview:
 
 
 def _may_end(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return is_within(Member.unit, tree, unit) & has_lapsed() & ~HOLDS_OFFICE
+    return is_within(Member.unit, tree, unit) & has_lapsed() & ~NEEDS_CHAIR_TO_END
 
 
 def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[int]:

@@ -25,7 +25,7 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import count_lacking
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
-from services.membership.register.scheduled_departures import HOLDS_OFFICE
+from services.membership.register.scheduled_departures import NEEDS_CHAIR_TO_END
 from services.membership.register.updates import update_member
 
 FEES_SCOPE = "membership:fees"
@@ -84,7 +84,7 @@ def _lists() -> dict[str, ColumnElement[bool]]:
     return {
         "unpaid": Member.has_expired_fee(),
         "lapsed": has_lapsed(),
-        "lapsed_officers": has_lapsed() & HOLDS_OFFICE,
+        "lapsed_officers": has_lapsed() & NEEDS_CHAIR_TO_END,
         "never_paid": Member.paid_until.is_(None) & is_known,
         "unknown": Member.paid_until.is_(None) & ~is_known,
         "paid": Member.paid_until >= today,

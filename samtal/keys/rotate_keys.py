@@ -43,7 +43,10 @@ def command() -> None:
     count += _rotate_campaign(settings, cipher)
     count += _rotate_webhooks(settings)
     is_replaced = _rotate_indexes(settings, cipher)
-    click.echo(f"{count} values encrypted again. All use the first key: remove the others.")
+    click.echo(
+        f"{count} values encrypted again. All use the first key. Keep the older keys for as long "
+        "as you keep backups from before the rotation, which cannot be restored without them."
+    )
     if is_replaced:
         click.echo(
             "The key for blind indexes is replaced. Mailed codes and invitations, and the links "

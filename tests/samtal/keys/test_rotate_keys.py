@@ -120,7 +120,7 @@ def test_interrupted_key_rotation_can_be_resumed(tmp_path: Path) -> None:
     finally:
         running.close()
     result = in_process.samtal(["rotate-keys"], tmp_path, BOTH)
-    assert "All use the first key" in result.stdout
+    assert "All use the first key. Keep the older keys" in result.stdout
     assert "The key for blind indexes is replaced" in result.stdout
     assert sealed_anew(tmp_path) == MANY + 1
 

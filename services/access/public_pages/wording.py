@@ -55,6 +55,10 @@ class Wording:
         """Translate a stored text if it came with the programme or the demo, and is unchanged."""
         return self._translations.get(text, text)
 
+    def byline(self, text: str) -> str:
+        """Translate the titles that follow a leader's name, as `stored` does."""
+        return ", ".join(map(self.stored, text.split(", ")))
+
     def number(self, number: int) -> str:
         return format_decimal(number, locale=self.language)
 

@@ -189,3 +189,8 @@ def test_languages_have_the_same_texts_and_placeholders() -> None:
         for each in CATALOGUES.values()
     )
     assert others == [first]
+
+
+def test_demo_translates_the_title_of_a_leader() -> None:
+    byline = Wording("en", is_demo=True).byline("Bo Ek, Ledamot i fullmäktige")
+    assert byline == "Bo Ek, Member of the council"

@@ -207,3 +207,16 @@ def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: Syste
     other_tab.wait_for_url("/start")
     page.goto("/activities")
     page.wait_for_url("/start?next=%2Factivities")
+
+
+def test_english_labels_in_a_members_bottom_menu_stand_apart(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "member", BRANCH)
+    page.goto("/me")
+    page.get_by_role("button", name="English").click()
+    labels = page.locator(".shortcuts a > span:last-child")
+    expect(labels.first).to_have_text("Home")
+    home, calendar = (labels.nth(index).bounding_box() for index in (0, 1))
+    assert home
+    assert calendar
+    assert calendar["x"] - home["x"] - home["width"] >= 10
+    check(page)

@@ -158,6 +158,11 @@ def _give_contacts(plan: Plan, members: list[Member]) -> None:
     called = [each for each in members if each.branch.is_demo or each.joined_on > plan.day(-45)]
     for member, phone in zip(called, people.FIXED_NUMBERS, strict=False):
         member.person["phone"] = phone
+    # Few mobile numbers are reserved for fiction. Guests get the first ones and prospects the last.
+    own = [each for each in called if each.branch.is_demo and each.joined_on <= plan.started_on]
+    newest = sorted(own, key=lambda each: each.joined_on, reverse=True)
+    for member, phone in zip(newest, people.MOBILE_NUMBERS[10:60], strict=False):
+        member.person["phone"] = phone
     # Two people are registered twice, for the screen of duplicates.
     ordinary = [
         each.person for each in members[ACTIVE_IN_DEMO : plan.demo.size] if not each.left_on

@@ -367,3 +367,12 @@ def test_officers_browser_stores_nothing_about_a_member(
         page.evaluate("word => localStorage.control = word", control)
     by_file = Search([control, *person.marks()]).in_files(tmp_path)
     assert set().union(*by_file.values()) == {control}, by_file
+
+
+def test_landline_is_offered_no_text_message(page: Page, embedded: System) -> None:
+    unit = "0513"
+    send_form(embedded, unit, phone="+46846500400")
+    sign_in(page, embedded, unit=unit)
+    page.goto("/calls")
+    expect(page.locator("a[href='tel:+46846500400']")).to_be_visible()
+    expect(page.locator("a[href^='sms:']")).to_have_count(0)

@@ -19,7 +19,7 @@
  * @property {boolean} has_commitments
  * @property {Record<string, Translated>} topics
  * @property {Record<string, Role>} roles
- * @property {{prefix: string, example: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
+ * @property {{prefix: string, example: string, landline: string, max_digits: number, formats: {pattern: string, template: string}[]}} phones How the country writes its numbers.
  * @property {number} minimum_age The age from which people can join by themselves.
  * @property {string[]} countries The codes of the countries in which a member can live.
  * @property {string[]} guides Their keys.

@@ -59,6 +59,14 @@ def example_phone() -> str:
     return phonenumbers.format_number(number, PhoneNumberFormat.NATIONAL) if number else ""
 
 
+def _landline_pattern() -> str:
+    """Return a pattern for the country's E.164 numbers that are certainly not mobile."""
+    own = PhoneMetadata.metadata_for_region(REGION)
+    mobile = own and own.mobile and own.mobile.national_number_pattern
+    fixed = own and own.fixed_line and own.fixed_line.national_number_pattern
+    return rf"^\+{CALLING_CODE}(?!(?:{mobile or ''})$)(?:{fixed or ''})$"
+
+
 def describe_formats() -> dict[str, object]:
     """Return the country's phone number formats as patterns and templates for the web pages."""
     formats = []
@@ -71,5 +79,6 @@ def describe_formats() -> dict[str, object]:
         "prefix": f"+{CALLING_CODE}",
         "formats": formats,
         "example": example_phone(),
+        "landline": _landline_pattern(),
         "max_digits": MAX_NATIONAL_DIGITS,
     }

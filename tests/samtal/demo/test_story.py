@@ -129,7 +129,8 @@ def test_demo_branch_has_things_to_do(today: date) -> None:
     own = [each for each in members_of(today) if each["unit"].startswith(DEMO_BRANCH)]
     new = [each for each in own if (today - each["joined_on"]).days < 30]
     assert sum(f"/members/{each['id']}/calls" not in paths for each in new) >= 3
-    assert {each["phone"] for each in own} <= set(people.FIXED_NUMBERS)
+    assert {each["phone"] for each in own} <= {*people.FIXED_NUMBERS, *people.MOBILE_NUMBERS}
+    assert {each["phone"] for each in new} <= set(people.MOBILE_NUMBERS)
     assert all("email" in each for each in own if (today - each["joined_on"]).days > 180)
 
 

@@ -4,14 +4,16 @@
 import { html, nothing } from "../../parts/html.js";
 import { nameIn } from "../../parts/organisation.js";
 import { t } from "../../texts/app/index.js";
+import { programme } from "../../texts/programme.js";
 
 /**
- * Returns a link that starts a text message. It returns nothing for a person who has no number, has asked not to be
- * called, has declined or has left. The text names neither the person nor a fee, since others may see a locked phone.
+ * Returns a link that starts a text message. It returns nothing for a person who has no mobile number, has asked not to
+ * be called, has declined or has left. The text names neither the person nor a fee, since others may see a locked phone.
  * @param {Person} person
  */
 export function textMessageLink({ contact, do_not_call: doNotCall, prospect, member, branch_name: branch }) {
   if (!contact?.phone || doNotCall || prospect?.declined || member?.left) return nothing;
+  if (new RegExp(programme.phones.landline).test(contact.phone)) return nothing;
   const reason = prospect ? "prospect" : member?.welcome_due_on ? "newcomer" : "member";
   const body = encodeURIComponent(t(`calls.sms.${reason}`, { sender: nameIn(branch) }));
   const number = encodeURIComponent(contact.phone).replace("%2B", "+");

@@ -1,3 +1,4 @@
+import re
 from datetime import date
 
 import phonenumbers
@@ -5,7 +6,7 @@ import pytest
 
 from infra.domain.country.countries import find_country
 from infra.domain.country.personal_numbers import rules_of
-from infra.domain.country.phones import normalise_phone
+from infra.domain.country.phones import describe_formats, normalise_phone
 from infra.validation.fields import Text
 from services.membership.member_details.formats import matches_name, typed_words
 
@@ -52,3 +53,9 @@ def test_arabic_keyboard_finds_persian_name() -> None:
 def test_countries_are_found_as_other_registers_write_them() -> None:
     texts = ("SWE", "deu", "U.S.A.", "USA", "Suomi", "Nej", "752")
     assert [find_country(each) for each in texts] == ["SE", "DE", "US", "US", "FI", None, None]
+
+
+def test_landline_pattern_matches_neither_mobile_nor_foreign_numbers() -> None:
+    landline = re.compile(str(describe_formats()["landline"]))
+    fixed = ["+46406280400", "+46313900600", "+46846500400", "+46980319200"]
+    assert list(filter(landline.match, [*fixed, "+46701740605", "+353850123451"])) == fixed

@@ -162,8 +162,8 @@ def test_new_member_is_forgotten_in_every_tab(page: Page, embedded: System, butt
     enter_code(page, joining_code_sent_to(embedded, address))
     expect(page.get_by_role("link", name="Till Min sida")).to_be_visible()
     own, public = page.context.new_page(), page.context.new_page()
-    own.goto("/me")
-    expect(own.locator("h1")).to_have_text("Hej Bo")
+    own.goto("/me/details")
+    expect(own.locator(".facts")).to_contain_text("Bo Ström")
     public.goto(form)
     expect(public.get_by_label("För- och efternamn")).to_have_value("Bo Ström")
 

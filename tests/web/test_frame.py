@@ -211,7 +211,7 @@ def test_chosen_unit_follows_the_menu_until_sign_out(page: Page, embedded: Syste
 
 def test_english_labels_in_a_members_bottom_menu_stand_apart(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "member", BRANCH)
-    page.goto("/me")
+    page.goto("/me/details")
     page.get_by_role("button", name="English").click()
     labels = page.locator(".shortcuts a > span:last-child")
     expect(labels.first).to_have_text("Home")

@@ -134,6 +134,8 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
 
 
 def test_member_changes_details_and_address_then_leaves(page: Page, embedded: System) -> None:
+    contact = {"email": "orsa@example.org"}
+    ok(embedded.call("PUT", "membership", f"/units/{OTHER_BRANCH}/contact-address", contact))
     sign_in(page, embedded, "member", OTHER_BRANCH)
     email = f"{uuid4().hex}@example.se"
     page.goto("/me/details")

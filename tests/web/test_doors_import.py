@@ -159,7 +159,8 @@ def test_doors_open_on_map_of_districts_with_progress(page: Page, embedded: Syst
 
     page.goto("/doors")
 
-    expect(page.locator(".levels li")).to_have_text(["Inte påbörjat 1", "Inga områden än 1"])
+    expect(page.locator(".levels li")).to_have_text(["Inte påbörjat", "Inga områden än"])
+    expect(page.locator("path[data-level]")).to_have_count(2)
     check(page)
     page.locator(".border-map [data-level=waiting]").click()
     expect(page.get_by_role("dialog").get_by_role("link", name="Torget")).to_be_visible()

@@ -10,7 +10,7 @@ import { button, card, rows } from "../../parts/layout.js";
 import { load, loadOnce, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
 import { t } from "../../texts/app/index.js";
-import { formatNumber, formatShare } from "../../texts/formats.js";
+import { formatShare } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { BorderMap } from "./border_map.js";
 import { areaLink, statusTag } from "./status.js";
@@ -125,14 +125,12 @@ function mapCard() {
   };
 }
 
-/** @param {Place[]} places */
-const legend = (places) => html`<ul class="levels">
-  ${LEVELS.map((level) => {
-    const count = places.filter((place) => levelOf(place) === level).length;
-    return count
-      ? html`<li><i data-level=${level}></i>${t(`doors.level.${level}`)} <b>${formatNumber(count)}</b></li>`
-      : nothing;
-  })}</ul>`;
+/** The legend has no counts, since the map mixes districts with the areas inside them. @param {Place[]} places */
+function legend(places) {
+  const used = LEVELS.filter((level) => places.some((place) => levelOf(place) === level));
+  const entries = used.map((level) => html`<li><i data-level=${level}></i>${t(`doors.level.${level}`)}</li>`);
+  return html`<ul class="levels">${entries}</ul>`;
+}
 
 /** @param {Place} place */
 const openButton = ({ name, open }) => button(t("action.open"), open, { variant: "tertiary", about: name });
@@ -144,7 +142,7 @@ function nextCard(places) {
     about: `${t("districts.suggestion", { count: place.potential ?? 0 })} · ${describe(place)}`,
     end: openButton(place),
   }));
-  const about = t("districts.potential_about", { party: programme.elections?.party[0] ?? "" });
+  const about = t("districts.potential_about");
   return card({ title: t("doors.most_to_gain") }, html`${rows(entries)}<p class="soft">${about}</p>`);
 }
 

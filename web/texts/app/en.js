@@ -578,7 +578,7 @@ export default {
     "See where many did not vote, and cut an election district into areas for a canvass. First get the districts as GeoJSON from {source}.",
   "districts.all_begun": "No district is left to suggest.",
   "districts.potential_about":
-    "Possible votes estimate how many votes you could gain if those who stayed at home in the last election voted like their neighbours. If 400 people did not vote and {party} got 30% of the votes, there are 120 possible votes.",
+    "Possible votes estimate how many votes you could gain if those who stayed at home in the last election voted like their neighbours. If 400 people did not vote and you got 30% of the votes, there are 120 possible votes.",
   "districts.without_areas": "Districts that already have areas are not suggested.",
   "districts.bad_borders":
     "The districts cannot be imported. Use the file as it was published, with borders in {projection} or in longitude and latitude.",
@@ -4042,7 +4042,7 @@ export default {
   "week.action.plan_activity": "Choose a day",
   "week.action.support_branches": "See which",
   "week.action.answer_consultation": "Write the answer",
-  "week.action.handle_proposals": "Read them",
+  "week.action.handle_proposals": "Start reading",
   "week.action.catch_up": "Get started",
   "week.check_expelled": {
     one: "Check a match with an expelled member",

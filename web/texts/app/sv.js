@@ -570,7 +570,7 @@ export default {
     "Se var många inte röstade, och dela upp ett valdistrikt i områden för en kväll. Börja med att hämta valdistrikten som GeoJSON hos {source}.",
   "districts.all_begun": "Det finns inget distrikt kvar att föreslå.",
   "districts.potential_about":
-    "Möjliga röster är en uppskattning av hur många röster ni kan vinna om de som stannade hemma i förra valet röstar som sina grannar. Om 400 personer inte röstade och {party} fick 30 % av rösterna finns det 120 möjliga röster.",
+    "Möjliga röster är en uppskattning av hur många röster ni kan vinna om de som stannade hemma i förra valet röstar som sina grannar. Om 400 personer inte röstade och ni fick 30 % av rösterna finns det 120 möjliga röster.",
   "districts.without_areas": "Distrikt som redan har områden föreslås inte.",
   "districts.bad_borders":
     "Distrikten går inte att läsa in. Använd filen som den publicerades, med gränser i {projection} eller i longitud och latitud.",
@@ -4021,7 +4021,7 @@ export default {
   "week.action.plan_activity": "Välj en dag",
   "week.action.support_branches": "Se vilka",
   "week.action.answer_consultation": "Skriv svaret",
-  "week.action.handle_proposals": "Läs dem",
+  "week.action.handle_proposals": "Börja läsa",
   "week.action.catch_up": "Sätt i gång",
   "week.check_expelled": {
     one: "Kontrollera en träff på en utesluten medlem",

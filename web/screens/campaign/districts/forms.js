@@ -130,7 +130,7 @@ export async function openDistrict(unit, district, areaList = nothing) {
   const choice = await openDialog(
     name,
     (close) => html`${figures}
-      ${district.potential ? html`<p class="soft">${t("districts.potential_about", { party })}</p>` : nothing}
+      ${district.potential ? html`<p class="soft">${t("districts.potential_about")}</p>` : nothing}
       ${borders.length ? outline(borders, t("doors.border")) : nothing}${areaList}
       <p>${areas ? t("districts.has_areas", { count: areas }) : t("districts.next")}</p>
       <div class="buttons">

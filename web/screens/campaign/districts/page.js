@@ -68,7 +68,7 @@ function suggestion(unit, districts) {
     }),
   }));
   return html`${entries.length ? rows(entries) : html`<p>${t("districts.all_begun")}</p>`}
-    <p class="soft">${t("districts.potential_about", { party: elections.party[0] })} ${t("districts.without_areas")}</p>`;
+    <p class="soft">${t("districts.potential_about")} ${t("districts.without_areas")}</p>`;
 }
 
 /**

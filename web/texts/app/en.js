@@ -1010,10 +1010,10 @@ export default {
   "first_day.register": "Import the register",
   "first_day.register.about": "From Excel or CSV. You see what will happen before anything is saved.",
   "first_day.register.action": "Import a file",
-  "first_day.chairs": "Appoint the {role.leadership} of {district.a}",
+  "first_day.chairs": "Appoint the {role.leadership} of each {district.one}",
   "first_day.chairs.about": "They get an invitation, and then appoint the {role.leadership} of each {branch.one}.",
   "first_day.chairs.action": "Appoint the {role.leadership}",
-  "first_day.branch_chairs": "Appoint the {role.leadership} of {branch.a}",
+  "first_day.branch_chairs": "Appoint the {role.leadership} of each {branch.one}",
   "first_day.branch_chairs.about":
     "They get an invitation, and then appoint their officers. If their role was imported from a file, you need to invite them yourself.",
   "first_day.branch_chairs.action": "Appoint the {role.leadership}",

@@ -1001,10 +1001,10 @@ export default {
   "first_day.register": "Läs in medlemsregistret",
   "first_day.register.about": "Från Excel eller CSV. Du ser vad som händer innan något sparas.",
   "first_day.register.action": "Läs in en fil",
-  "first_day.chairs": "Utse {role.leadership} i {district.a}",
+  "first_day.chairs": "Utse {role.leadership} i varje {district.one}",
   "first_day.chairs.about": "Hen får en inbjudan, och utser sedan {role.leadership} i {branch.the_other}.",
   "first_day.chairs.action": "Utse {role.leadership}",
-  "first_day.branch_chairs": "Utse {role.leadership} i {branch.a}",
+  "first_day.branch_chairs": "Utse {role.leadership} i varje {branch.one}",
   "first_day.branch_chairs.about":
     "Hen får en inbjudan, och utser sedan sina funktionärer. Om uppdraget lästes in från en fil behöver du själv skicka inbjudan.",
   "first_day.branch_chairs.action": "Utse {role.leadership}",

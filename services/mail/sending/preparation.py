@@ -1,5 +1,6 @@
 """Creates a Delivery row for each recipient of a message, one page of recipients at a time."""
 
+from collections.abc import Sequence
 from contextlib import suppress
 from uuid import UUID
 
@@ -22,9 +23,8 @@ MAX_MESSAGES = 20
 
 def prepare_messages(database: Database, lookups: Lookups) -> bool:
     """Create Delivery rows for a page of each due message. Returns whether any page was added."""
-    query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
     with database.read_only() as session:
-        messages = session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
+        messages = find_due_messages(session)
     has_progressed = False
     for message in messages:
         with suppress(Unavailable):
@@ -33,6 +33,11 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
             _add_page(database, message.id, _next_page(lookups, message))
             has_progressed = True
     return has_progressed
+
+
+def find_due_messages(session: Session) -> Sequence[Message]:
+    query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
+    return session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
 
 
 def _postpone(database: Database, lookups: Lookups, message: Message) -> bool:

@@ -9,14 +9,19 @@ from sqlalchemy import text, true
 from sqlalchemy.orm import Session
 
 from infra.database import Database
+from infra.domain.organisation.units import load_tree
 from infra.domain.tree import ROOT, Tree
-from infra.events import dead_letters, outbox
+from infra.events import dead_letters, feed_table, outbox
+from services.access.webhooks.deliverer import PAGE_SIZE
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY
+from services.mail.sending.preparation import find_due_messages
 from services.membership.importing.chunks import next_rows
 from services.membership.importing.comparison import count_absent
 from services.membership.importing.models import Import
+from services.membership.privacy.audit import check_readings
+from services.membership.register.lapses.endings import advance_endings
 from tests.servers import PostgresServer
 from tests.support.databases import copied
 from tests.support.query_cost import rows_processed, rows_read
@@ -36,6 +41,12 @@ DELIVERIES = f"""
 MESSAGE = f"""
     INSERT INTO message (id, kind, is_prepared, created_at, due_at)
     VALUES ('{ID}', 'mailing', true, now(), now())"""
+EVENTS = f"""
+    INSERT INTO outbox (event_id, name, time, body)
+    SELECT {NUMBERED_ID}, 'sample.v1', now(), '{{}}' {SERIES}"""
+MESSAGES = f"""
+    INSERT INTO message (id, kind, is_prepared, created_at, due_at)
+    SELECT {NUMBERED_ID}, 'mailing', {{}}, now(), timestamptz '2020-01-01' + n * interval '1 s' """
 IMPORT_ROWS = """
     INSERT INTO import_row (import_id, attempt, position, number, status, content)
     SELECT '{}', 1, n, n, 'created', '' """
@@ -90,10 +101,7 @@ def test_sending_reads_few_deliveries(mailing: Database, step: str) -> None:
 
 
 def test_relay_reads_few_rows_of_a_full_outbox(filled: Filled) -> None:
-    rows = f"""
-        INSERT INTO outbox (event_id, name, time, body)
-        SELECT {NUMBERED_ID}, 'sample.v1', now(), '{{}}' {SERIES}"""
-    database = filled("training", [], [rows])
+    database = filled("training", [], [EVENTS])
     assert rows_read(database, partial(outbox.sequence, limit=1000)) < MAX_ROWS_READ
 
 
@@ -136,3 +144,35 @@ def test_applying_an_import_reads_few_rows(filled: Filled, earlier: list[str]) -
     database = filled("membership", earlier, [IMPORT_ROWS.format(ID) + SERIES])
     upload = Import(id=ID, attempt=1, rows_done=0)
     assert rows_read(database, partial(next_rows, upload=upload)) < MAX_ROWS_READ
+
+
+def test_webhook_delivery_reads_few_events(filled: Filled) -> None:
+    """A webhook has no table of deliveries. Its queue is the unread part of a feed."""
+    database = filled("training", [], [EVENTS])
+    with database.transaction() as session:
+        assert outbox.sequence(session, QUEUED) == QUEUED
+    read = partial(feed_table.read, after=QUEUED // 2, limit=PAGE_SIZE)
+    assert rows_read(database, read) < MAX_ROWS_READ
+
+
+@pytest.mark.parametrize("earlier", [[], [MESSAGES.format("true") + EARLIER_SERIES]], ids=len)
+def test_preparing_reads_few_messages(filled: Filled, earlier: list[str]) -> None:
+    database = filled("mail", earlier, [MESSAGES.format("false") + SERIES])
+    assert rows_read(database, find_due_messages) < MAX_ROWS_READ
+
+
+def test_access_check_reads_few_unchecked_readings(filled: Filled) -> None:
+    rows = f"INSERT INTO unchecked_reading (who, day) SELECT 'test', current_date {SERIES}"
+    database = filled("membership", [], [rows])
+    assert rows_read(database, lambda s: check_readings(s, load_tree(s))) < MAX_ROWS_READ
+
+
+def test_ending_lapsed_memberships_reads_few_rows(filled: Filled) -> None:
+    ending = f"""
+        INSERT INTO lapse_ending (id, unit, count, started_at, status, ended, restored)
+        VALUES ('{ID}', 'SE', {QUEUED}, now(), 'ending', 0, 0)"""
+    half_done = f"""
+        INSERT INTO ended_lapse (member_id, ending_id, left_on)
+        SELECT {NUMBERED_ID}, '{ID}', CASE WHEN n < {QUEUED // 2} THEN current_date END {SERIES}"""
+    database = filled("membership", [], [ending, half_done])
+    assert rows_read(database, lambda s: advance_endings(s, load_tree(s))) < MAX_ROWS_READ

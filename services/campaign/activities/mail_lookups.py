@@ -11,6 +11,7 @@ from infra import clock
 from infra.database.queries import is_within
 from infra.domain.correspondence.occasions import OccasionDetails, Participants, SeriesDate
 from infra.domain.correspondence.weeks import AnnualMeeting, Calendar, Calendars, year_turn_ends_on
+from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes
@@ -99,16 +100,20 @@ def next_open_activity(session: Session, tree: Tree, unit: str) -> Activity | No
 
 def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
     is_coming = (Activity.status == "planned") & (Activity.ends_at > clock.now())
-    query = select(
-        Activity.unit,
-        func.max(Activity.held_on).filter(~is_coming),
-        func.min(Activity.held_on).filter(is_coming),
-    ).where(
-        is_within(Activity.unit, tree, unit), Activity.status != "cancelled", ~Activity.board_only
-    )
-    rows = session.execute(query.group_by(Activity.unit))
+    is_listed = (Activity.status != "cancelled") & ~Activity.board_only
+    coming = select(Activity.unit, func.min(Activity.held_on)).group_by(Activity.unit)
+    coming = coming.where(is_within(Activity.unit, tree, unit), is_listed, is_coming)
+    next_on = dict(session.execute(coming).all())
+    # One lookup for each unit, because grouping would read every activity that was ever held.
+    past = select(Activity.held_on).where(Activity.unit == Unit.code, is_listed, ~is_coming)
+    latest = past.order_by(Activity.held_on.desc()).limit(1).scalar_subquery()
+    units = select(Unit.code, latest).where(is_within(Unit.code, tree, unit))
+    last_on = {code: day for code, day in session.execute(units) if day}
     return Calendars(
-        items=[Calendar(unit=code, last_on=last, next_on=coming) for code, last, coming in rows],
+        items=[
+            Calendar(unit=code, last_on=last_on.get(code), next_on=next_on.get(code))
+            for code in sorted(last_on.keys() | next_on.keys())
+        ],
         annual_meeting=find_annual_meeting(session, unit, clock.today()),
     )
 

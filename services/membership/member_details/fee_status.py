@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session, aliased
 
 from infra import clock
 from infra.database.queries import is_within
+from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
 from services.membership.member_details.member import Member
@@ -43,10 +44,12 @@ def last_paid_day() -> ColumnElement[date]:
     on which a file first showed no payment, because nothing is known about earlier years. It is
     NULL for former members, for unknown fees, and where nobody records payments in the unit.
     """
-    payer = aliased(Member)
+    payer, unit = aliased(Member), aliased(Unit)
     # A payment that a member brings from another unit does not show that this unit records fees.
     has_paid_here = payer.fee_recorded_on >= func.coalesce(payer.moved_on, payer.joined_on)
-    units_with_fees = select(payer.unit).where(has_paid_here).distinct()
+    # The latest payment is one index lookup for each unit, whereas EXISTS may read every payer.
+    latest = select(func.max(payer.fee_recorded_on)).where(payer.unit == unit.code, has_paid_here)
+    units_with_fees = select(unit.code).where(latest.scalar_subquery().is_not(None))
     return case(
         (~Member.is_current() | Member.has_code_name, null()),
         (Member.paid_until.is_not(None), _not_before(Member.paid_until, Member.joined_on)),

@@ -351,7 +351,9 @@ def _awaits_offer() -> ColumnElement[bool]:
         return false()
     training = aliased(OwedTraining)
     owed = exists().where(training.member_id == Member.id)
-    just_joined = and_(Member.joined_on == clock.today(), ~owed)
+    # For NOT EXISTS, PostgreSQL would read the entitlements of everybody who ever joined.
+    entitlements = select(func.count()).where(training.member_id == Member.id).scalar_subquery()
+    just_joined = and_(Member.joined_on == clock.today(), entitlements == 0)
     return or_(just_joined, owed.where(training.kind.in_(kinds), training.offered_on.is_(None)))
 
 

@@ -56,7 +56,7 @@ def values_in_year(
     values: dict[str, Measures] = {unit: defaultdict(int) for unit in units}
     query = _values_in_year(frozenset(stocks), flows)
     for unit, measure, value in session.execute(query, {"units": units, "year": year}):
-        values[unit][measure] += value
+        values[unit][measure] = int(value)
     return values
 
 
@@ -122,7 +122,8 @@ def _values_in_year(stocks: frozenset[str], flows: bool) -> Select[Any]:
     if stocks:
         parts.append(and_(YEAR.year <= year, YEAR.measure.in_(stocks)))
     of_units = YEAR.unit.in_(bindparam("units", expanding=True))
-    return select(YEAR.unit, YEAR.measure, YEAR.value).where(of_units, or_(*parts))
+    sums = select(YEAR.unit, YEAR.measure, func.sum(YEAR.value)).group_by(YEAR.unit, YEAR.measure)
+    return sums.where(of_units, or_(*parts))
 
 
 @cache

@@ -72,9 +72,12 @@ async function readChairsStep(unit) {
 
 async function hasTargets() {
   // Without last year, the list would return on New Year's Day, if the only target was for an election year.
-  const years = [thisYear() - 1, thisYear(), thisYear() + 1];
-  const lists = await Promise.all(years.map((year) => get("/metrics/targets", { query: { unit: PARTY, year } })));
-  return lists.flatMap(({ items }) => items).some((each) => each.target_from === "set" || each.carried_from);
+  // The years are read in turn, since each request is costly in a large party and the first is usually enough.
+  for (const year of [thisYear(), thisYear() + 1, thisYear() - 1]) {
+    const { items } = await get("/metrics/targets", { query: { unit: PARTY, year } });
+    if (items.some((each) => each.target_from === "set" || each.carried_from)) return true;
+  }
+  return false;
 }
 
 /** @type {(chair: string | null | undefined) => Promise<Step[]>} */

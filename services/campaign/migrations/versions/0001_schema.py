@@ -63,6 +63,9 @@ def upgrade() -> None:
     op.create_index("activity_by_series", "activity", ["series_id"])
     op.create_index("activity_by_leader", "activity", ["leader_id"])
     op.create_index("activity_by_start", "activity", ["unit", "starts_at", "id"])
+    op.create_index(
+        "activity_planned", "activity", ["unit", "starts_at", "id"], **where("status = 'planned'")
+    )
     op.create_table(
         "activity_kind",
         sa.Column("word", sa.String(40), primary_key=True),

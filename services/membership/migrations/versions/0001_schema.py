@@ -556,6 +556,7 @@ def upgrade() -> None:
         sa.Column("due_on", sa.Date),
         sa.Column("offered_on", sa.Date),
     )
+    op.create_index("journey_owed_by_offer", "journey_owed", ["offered_on"])
     op.create_table(
         "local_task",
         sa.Column("id", sa.Uuid, primary_key=True),

@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import Select, case, func, or_, select
 from sqlalchemy.orm import Session
@@ -36,7 +35,7 @@ from services.membership.register.scheduled_departures import departures_to_conf
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
 from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
-from services.membership.welcome.call_lists import ListName, list_statement
+from services.membership.welcome.call_lists import list_statement
 from services.membership.welcome.onboarding import OwedTraining
 
 IS_PARTY_ROLE = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("public")
@@ -143,9 +142,7 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
             .group_by(Member.unit)
         )
 
-    def listed(name: ListName) -> Select[UUID]:
-        return select(list_statement(tree, request.unit, name).subquery().c.id)
-
+    newcomers = select(list_statement(tree, request.unit, "newcomers").subquery().c.id)
     is_unanswered = or_(
         Prospect.last_asked_on.is_(None), Prospect.last_asked_on < Prospect.heard_on
     )
@@ -153,9 +150,9 @@ def _statements(tree: Tree, request: WeekRequest) -> dict[str, Select[str, int, 
     heard_on = case((is_unanswered, Prospect.heard_on), else_=clock.today())
     is_owed = OwedTraining.offered_on.is_(None) & OwedTraining.due_on.is_not(None)
     return {
-        "newcomers": members(Member.joined_on).where(Member.id.in_(listed("newcomers"))),
-        "prospects": select(Prospect.unit, func.count(), func.min(heard_on))
-        .where(Prospect.id.in_(listed("prospects")))
+        "newcomers": members(Member.joined_on).where(Member.id.in_(newcomers)),
+        "prospects": list_statement(tree, request.unit, "prospects")
+        .with_only_columns(Prospect.unit, func.count(), func.min(heard_on))
         .group_by(Prospect.unit),
         "owed": members(OwedTraining.due_on)
         .join(OwedTraining, OwedTraining.member_id == Member.id)

@@ -7,11 +7,14 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
+
+import pika
 
 from bench.load import Load
 from bench.results import Results, Row, interleave, speed_row
-from bench.system import PARENTS, PEERS, start_system
+from bench.system import PARENTS, PEERS, System, start_system
 from tests.servers import free_ports
 from tests.support.process import eventually
 
@@ -28,7 +31,26 @@ def measure(home: Path) -> Results:
         system.create_peer_database(PARENTS)
         with system.run_process(python, "-m", "uvicorn", "bench.peer.app:app", f"--port={port}"):
             eventually(lambda: is_listening(port), "FastAPI listens")
-            return compare(system.ports["campaign"], port, system.services["campaign"].token())
+            results = compare(system.ports["campaign"], port, system.services["campaign"].token())
+            check_equal_work(system)
+    return results
+
+
+def check_equal_work(system: System) -> None:
+    """Fail unless both programs have counted every topic and published every event."""
+    campaign, peer = (
+        partial(system.databases.execute, database=name) for name in ("campaign", "peer")
+    )
+    for execute in (campaign, peer):
+        reported = execute("SELECT sum(count * json_array_length(topics)) FROM conversation")
+        if (counted := execute("SELECT sum(conversations) FROM topic_count")) != reported:
+            raise AssertionError(f"{counted} of {reported} topics are counted.")
+    is_published = "SELECT position >= (SELECT count(*) FROM conversation) FROM published"
+    eventually(lambda: campaign(is_published) == "t", "Samtal has published every event")
+    reports = int(peer("SELECT count(*) FROM conversation"))
+    with pika.BlockingConnection(pika.URLParameters(system.broker.uri)) as connection:
+        queue = partial(connection.channel().queue_declare, "peer", passive=True)
+        eventually(lambda: queue().method.message_count == reports, "FastAPI has published them")
 
 
 def install_fastapi(venv: Path) -> Path:

@@ -1,9 +1,10 @@
 """A conventional FastAPI implementation of POST /conversations, for comparison.
 
-It validates the same fields and tokens as the campaign service. It stores the conversation and an
-outbox row in one transaction.
+It validates the same fields and tokens as the campaign service. It stores the conversation, its
+topic counts and an outbox row in one transaction, and publishes the outbox in the background.
 """
 
+import asyncio
 import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -20,7 +21,8 @@ from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncSession, async_sessionmaker, create_async_engine
 
-from bench.peer.models import Base, Conversation, OutboxRow, Unit
+from bench.peer.models import Base, Conversation, OutboxRow, TopicCount, Unit
+from bench.peer.relay import relay
 
 Arena = Literal[
     "door", "workplace", "neighbourhood", "online", "member_activity", "own_network", "phone"
@@ -35,6 +37,11 @@ url = os.environ["PEER_DATABASE_URL"].replace("://", "+asyncpg://")
 engine = create_async_engine(url, pool_size=10, max_overflow=10)
 sessions = async_sessionmaker(engine, expire_on_commit=False)
 bearer = HTTPBearer()
+has_events = asyncio.Event()
+
+# The statements are built once, because building them takes longer than running them.
+STORE_REPORT = insert(Conversation).on_conflict_do_nothing().returning(Conversation)
+STORE_TOPICS = insert(TopicCount)
 
 
 @asynccontextmanager
@@ -44,7 +51,10 @@ async def lifespan(app: FastAPI) -> AsyncIterator[None]:
     async with sessions() as session:
         units = (await session.scalars(select(Unit))).all()
     app.state.parents = {unit.code: unit.parent for unit in units}
-    yield
+    async with asyncio.TaskGroup() as tasks:
+        publishing = tasks.create_task(relay(engine, has_events))
+        yield
+        publishing.cancel()
     await engine.dispose()
 
 
@@ -132,13 +142,26 @@ async def log_conversation(
     check_unit(request.app.state.parents, report.unit, caller.unit)
     stored = {**report.model_dump(), "logged_at": datetime.now(UTC)}
     async with session.begin():
-        statement = insert(Conversation).values(stored).on_conflict_do_nothing()
-        conversation = await session.scalar(statement.returning(Conversation))
-        if conversation is not None:
-            session.add(OutboxRow.logged(conversation))
-            return conversation
-        response.status_code = 200
-        return await session.get_one(Conversation, report.id)
+        conversation = await session.scalar(STORE_REPORT, stored)
+        if conversation is None:
+            response.status_code = 200
+            return await session.get_one(Conversation, report.id)
+        if report.topics:
+            await session.execute(STORE_TOPICS, count_topics(conversation))
+        session.add(OutboxRow.logged(conversation))
+    has_events.set()
+    return conversation
+
+
+def count_topics(conversation: Conversation) -> list[dict[str, object]]:
+    count = {
+        "topic_group": conversation.id,
+        "unit": conversation.unit,
+        "month": conversation.held_on.replace(day=1),
+        "logged_on": conversation.logged_at.astimezone(TIME_ZONE).date(),
+        "conversations": conversation.count,
+    }
+    return [count | {"topic": topic} for topic in set(conversation.topics)]
 
 
 def check_unit(parents: dict[str, str | None], unit: str, root: str) -> None:

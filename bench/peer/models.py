@@ -1,4 +1,4 @@
-"""The FastAPI app's tables, with the same columns and indexes as the campaign service."""
+"""The FastAPI app's tables, with the main columns and indexes of the campaign service."""
 
 import json
 from datetime import UTC, date, datetime
@@ -45,6 +45,19 @@ class Conversation(Base):
         return self.arena == "online"
 
 
+class TopicCount(Base):
+    __tablename__ = "topic_count"
+
+    topic_group: Mapped[UUID] = mapped_column(primary_key=True)
+    topic: Mapped[str] = mapped_column(String(50), primary_key=True)
+    unit: Mapped[str] = mapped_column(String(64))
+    month: Mapped[date]
+    logged_on: Mapped[date]
+    conversations: Mapped[int]
+
+    __table_args__ = (Index("topic_count_by_unit", "unit", "month"),)
+
+
 class OutboxRow(Base):
     __tablename__ = "outbox"
 
@@ -74,7 +87,6 @@ class OutboxRow(Base):
                 "online": conversation.online,
                 "held_on": conversation.held_on.isoformat(),
                 "count": conversation.count,
-                "topics": conversation.topics,
             },
         }
         return cls(

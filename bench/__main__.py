@@ -5,7 +5,9 @@
 
 import json
 import os
+import platform
 import sys
+import sysconfig
 import tempfile
 from pathlib import Path
 
@@ -19,6 +21,7 @@ from bench import (
     latency,
     mailing,
     mailing_rate,
+    overview,
     page,
     posting,
     public_pages,
@@ -31,7 +34,9 @@ from tests.support.process import PROJECT
 
 RESULTS = PROJECT / "bench/results.json"
 DOCUMENT = PROJECT / "docs/performance.md"
-TABLE_HEAD = "| what | result | target | met | date |\n| --- | --- | --- | --- | --- |\n"
+TABLE_HEAD = (
+    "| what | result | target | met | date | Python |\n| --- | --- | --- | --- | --- | --- |\n"
+)
 
 PARTS = {
     "counting": counting,
@@ -40,6 +45,7 @@ PARTS = {
     "import": importing,
     "page": page,
     "screens": screens,
+    "overview": overview,
     "public-pages": public_pages,
     "register": register,
     "mailing": mailing,
@@ -62,12 +68,19 @@ def main(names: list[str]) -> int:
     for name in names or DEFAULT_PARTS:
         print(f"{name} ...", file=sys.stderr)
         conditions = {"date": str(clock.today()), "load_before": round(os.getloadavg()[0], 2)}
+        conditions["python"] = describe_interpreter()
         with tempfile.TemporaryDirectory(prefix="samtal-bench-") as folder:
             results[name] = conditions | PARTS[name].measure(Path(folder))
         rows += PARTS[name].rows(results[name])
         save(results)
     print(render_table(results))
     return 1 if any(row.met is False for row in rows) else 0
+
+
+def describe_interpreter() -> str:
+    """Return Python's version, and whether it was built with profile-guided optimisation."""
+    is_optimised = "--enable-optimizations" in (sysconfig.get_config_var("CONFIG_ARGS") or "")
+    return f"{platform.python_version()}, {'optimised' if is_optimised else 'plain'}"
 
 
 def save(results: dict[str, Results]) -> None:
@@ -81,11 +94,12 @@ def render_table(results: dict[str, Results]) -> str:
     table = TABLE_HEAD
     for name, part in PARTS.items():
         if name not in results:
-            table += f"| {name} | not measured on this code | | | |\n"
+            table += f"| {name} | not measured on this code | | | | |\n"
             continue
+        python = results[name].get("python", "not recorded")
         for row in part.rows(results[name]):
             met = {None: "", True: "yes", False: "**no**"}[row.met]
-            cells = (row.label, row.result, row.target, met, results[name]["date"])
+            cells = (row.label, row.result, row.target, met, results[name]["date"], python)
             table += f"| {' | '.join(cells)} |\n"
     return table
 

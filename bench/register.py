@@ -21,7 +21,7 @@ from sqlalchemy.orm import Session
 
 from bench.results import Results, Row, limit_row
 from bench.screens import CONTENT_OBSERVER, LARGEST_BRANCH, sign_in, site_of, time_shown
-from bench.system import BRANCHES, start_system
+from bench.system import BRANCHES, DISTRICT_OF, start_system
 from infra import clock
 from infra.chunks import in_chunks
 from infra.config import SERVICES
@@ -29,7 +29,7 @@ from infra.database import Database
 from infra.database.bulk import insert_all
 from infra.security.encryption import Cipher
 from services.membership.member_details.identities import index_names
-from services.membership.member_details.member import Member
+from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.vault import PersonalData, Vault, Vaults
 from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.onboarding import Journey
@@ -111,7 +111,7 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
         "paid_until": clock.today() + timedelta(days=random.randrange(-30, 365)),
         "interests": random.sample(("skola", "vård"), random.randrange(3)),
         "competences": [],
-        "personal": vault.encrypt(personal),
+        "personal": vault.encrypt(personal_values(personal)),
         "email_index": vault.index("email", email),
         "phone_index": vault.index("phone", phone),
     }
@@ -139,7 +139,7 @@ def time_request(running: Running, service: str, path: str, body: Any = None) ->
 
 def time_screens(running: Running) -> dict[str, int]:
     """Return the median milliseconds until the largest branch's chair sees each screen."""
-    chair_id = appoint_chair(running)
+    chair_id = appoint_chair(running, LARGEST_BRANCH)
     screens = {"/members": "/members", "/members/{id}": f"/members/{chair_id}"}
     with browser.launched() as chromium:
         page = chromium.new_context(base_url=site_of(running), locale="sv-SE").new_page()
@@ -151,17 +151,16 @@ def time_screens(running: Running) -> dict[str, int]:
         }
 
 
-def appoint_chair(running: Running) -> str:
+def appoint_chair(running: Running, unit: str) -> str:
     chair_id, today = str(uuid4()), str(clock.today())
-    person = {"name": "Sara Testberg", "email": "sara@example.se", "source": "import"}
+    home = next(each for each in BRANCHES if unit in (each, DISTRICT_OF[each], "SE"))
+    person = {"name": "Sara Testberg", "email": f"sara.{unit}@example.se", "source": "import"}
     for path, body in {
-        "/members": {"id": chair_id, "joined_on": today, **person},
-        "/roles": {"member_id": chair_id, "role": "chair", "started_on": today},
+        "/members": {"id": chair_id, "unit": home, "joined_on": today, **person},
+        "/roles": {"member_id": chair_id, "unit": unit, "role": "chair", "started_on": today},
     }.items():
-        running.call(
-            "POST", "membership", path, {"unit": LARGEST_BRANCH, **body}
-        ).raise_for_status()
-    holders = f"/holders?unit={LARGEST_BRANCH}"
+        running.call("POST", "membership", path, body).raise_for_status()
+    holders = f"/holders?unit={unit}&own=true"
     eventually(lambda: running.call("GET", "access", holders).json().get("items"), "a chair")
     return chair_id
 

@@ -42,7 +42,9 @@ class System:
 
     def start(self, *names: str) -> None:
         for name in names:
-            self.services[name] = process.start([name], self.home, self.env, ports=self.ports)
+            self.services[name] = process.launch([name], self.home, self.env, ports=self.ports)
+        for name in names:
+            self.services[name].wait_ready()
 
     def stop(self, *names: str) -> None:
         for name in names:

@@ -1,209 +1,162 @@
 """Fills the campaign and metrics databases with years of conversation reports.
 
 Each report's values derive from its sequence number, so the two databases agree without exchanging
-events. At 4,384 reports a day, ten years hold 16 million reports.
+events.
 """
 
-from collections.abc import Iterable, Mapping
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime
+from itertools import accumulate
 from uuid import UUID
 
 from infra import clock
 from infra.database import Database
 from infra.domain.programme.vocabulary import ARENAS
 from infra.events import outbox, partitions
+from infra.events.event import Fact
 from infra.events.feed_table import FeedHead
 from infra.events.inbox import BLOCK_POSITIONS
 from services.campaign.conversations.events import ConversationLogged
 from tests.servers import PostgresServer
 
-A_DAY = 4384
-WORKERS = 2
+MEAN_REPORT_SIZE = 3
+"""A report has one to five conversations."""
+
+ID, DAY, UNIT, AMOUNT = UUID(int=1), date(2, 2, 2), "<unit>", 987_654
+"""Placeholders in a sample event, for the columns of the same names. See `publish`."""
+
+NOON = "(day + time '12:00')"
 
 
 @dataclass(frozen=True)
 class Years:
     """A generated data set of conversation reports.
 
-    `count` is the number of reports, and `last` is the date of the final report. `units` maps each
-    reporting unit to its parent unit. Every parent is a direct child of the root unit.
+    `per_day` has the number of reports on each day, up to the day `last`. `units` take turns to
+    report, so a unit that is listed twice reports twice as often.
     """
 
-    count: int
-    units: Mapping[str, str]
+    per_day: Sequence[int]
+    units: Sequence[str]
     last: date
 
     @property
-    def first(self) -> date:
-        """The day of the first report."""
-        return self.last - timedelta(days=(self.count - 1) // A_DAY)
-
-    def reports(self, first: int | str, last: int | str) -> str:
-        """Return an SQL subquery that generates an inclusive range of numbered reports.
-
-        The columns are `n` (the report's number), `unit`, `arena`, `day` and `amount`.
-        """
+    def reports(self) -> str:
+        """An SQL subquery with the columns `n`, `id`, `unit`, `arena`, `day` and `amount`."""
+        ends = list(accumulate(self.per_day))
         return f"""(
-            SELECT n, unit, arena, date '{self.first}' + (n / {A_DAY}) AS day, 1 + n % 5 AS amount
-            FROM generate_series({first}, {last}) n
-            JOIN {numbered("unit", self.units)} ON of_unit = n % {len(self.units)}
-            JOIN {numbered("arena", ARENAS)} ON of_arena = n / {len(self.units)} % {len(ARENAS)}
+            SELECT n, md5('report ' || n)::uuid AS id, {in_turn(self.units)} AS unit,
+                {in_turn(ARENAS, f"n / {len(self.units)}")} AS arena, 1 + n % 5 AS amount,
+                date '{self.last}' - {len(ends) - 1} + width_bucket(n, ARRAY{ends}) AS day
+            FROM generate_series(0, {ends[-1] - 1}) n OFFSET 0
         ) report"""
 
 
-def numbered(column: str, words: Iterable[str]) -> str:
-    """Return an SQL VALUES table of the words, numbered from 0."""
-    rows = ", ".join(f"({number}, '{word}')" for number, word in enumerate(words))
-    return f"(VALUES {rows}) {column}s (of_{column}, {column})"
+def in_turn(words: Iterable[str], number: str = "n") -> str:
+    """Return SQL that picks the next of the words for each number, and then starts over."""
+    listed = list(words)
+    # The type `name` has a fixed length, so PostgreSQL need not search the array.
+    return f"(ARRAY{listed}::name[])[1 + {number} % {len(listed)}]::text"
 
 
-ID = "md5('report ' || n)::uuid"
-EVENT_ID = "md5('event ' || n)::uuid"
-TIME = f"(day + n % {A_DAY} * interval '19 seconds') AT TIME ZONE 'UTC'"
+def insert(server: PostgresServer, name: str, table: str, source: str, /, **values: str) -> None:
+    """Insert a row for each row of the SQL `source`. `values` has the SQL for each column.
 
-
-def body() -> str:
-    """Return SQL that builds a report's event body, using a real event as the template."""
-    instant = datetime(1, 1, 1, tzinfo=UTC)
-    fact = ConversationLogged(
-        conversation_id=UUID(int=1),
-        unit="<unit>",
-        arena="<arena>",
-        online=False,
-        held_on=date(2, 2, 2),
-        count=987_654,
-        campaign_id=None,
+    To save time, foreign keys are not checked, and the secondary indexes are built afterwards.
+    """
+    indexes = f"SELECT {{}} FROM pg_indexes WHERE tablename = '{table}' AND indexname !~ 'pkey'"
+    server.execute(
+        "SET session_replication_role = replica",
+        "SET work_mem = '256MB'; SET maintenance_work_mem = '512MB'",
+        server.execute(indexes.format("'DROP INDEX ' || indexname || ';'"), database=name),
+        f"""INSERT INTO {table} ({", ".join(values)})
+            SELECT {", ".join(values.values())} FROM {source}""",
+        server.execute(indexes.format("indexdef || ';'"), database=name),
+        database=name,
     )
-    encoded = outbox.encode(fact, UUID(int=2), instant)
-    values = {
-        str(UUID(int=1)): ID,
-        str(UUID(int=2)): EVENT_ID,
-        "<unit>": "unit",
-        "<arena>": "arena",
-        "0002-02-02": "day",
-        "987654": "amount",
-        clock.rfc3339(instant): f'to_char({TIME}, \'YYYY-MM-DD"T"HH24:MI:SS.US"Z"\')',
-        '"online":false': """'"online":' || (arena = 'online')""",
-    }
-    for number, mark in enumerate(values, start=1):
-        if mark not in encoded:
-            raise AssertionError(f"no {mark} in {encoded}")
-        encoded = encoded.replace(mark, f"%{number}$s")
-    return f"format('{encoded}', {', '.join(values.values())})"
+
+
+def publish(
+    server: PostgresServer, name: str, sample: Fact, source: str, values: Mapping[str, str]
+) -> None:
+    """Add a published event like `sample` to the feed, for each row of the SQL `source`.
+
+    The rows need the columns `id`, `day` and `unit`. `values` maps any further placeholders in the
+    sample's JSON to SQL.
+    """
+    instant, event_id = datetime(1, 1, 1, tzinfo=UTC), f"md5('{sample.type()}' || id)::uuid"
+    values = {str(ID): "id", str(DAY): "day", UNIT: "unit", **values}
+    values |= {str(UUID(int=2)): event_id, clock.rfc3339(instant): "day || 'T12:00:00.000000Z'"}
+    body = outbox.encode(sample, UUID(int=2), instant)
+    for number, placeholder in enumerate(values, start=1):
+        if placeholder not in body:
+            raise AssertionError(f"no {placeholder} in {body}")
+        body = body.replace(placeholder, f"%{number}$s")
+    count = int(server.execute(f"SELECT count(*) FROM {source}", database=name))
+    url = server.url(name).replace("://", "+psycopg2://", 1)
+    with closing(Database(url, name)) as database, database.transaction() as session:
+        feed = session.get_one(FeedHead, 1)
+        before, feed.head = feed.head, feed.head + count
+        feed.room = partitions.extend(session, feed.room or 0, feed.head)
+    server.execute(
+        f"""INSERT INTO feed (position, event_id, name, time, body)
+            SELECT {before} + row_number() OVER (), {event_id}, '{sample.routing_key()}', {NOON},
+                format('{body}', {", ".join(values.values())})
+            FROM {source}""",
+        f"UPDATE published SET position = {before + count}",
+        database=name,
+    )
 
 
 def fill_campaign(server: PostgresServer, name: str, years: Years) -> None:
-    """Fill an empty campaign database with reports and a fully published event feed."""
-    tables = make_room(server, name, years.count)
-    steps = [conversations(server, name, years)]
-    steps += [feed(table, years, *bounds) for table, bounds in tables.items()]
-    with ThreadPoolExecutor(WORKERS) as pool:
-        list(pool.map(lambda step: server.execute(step, database=name), steps))
-    server.execute(
-        f"UPDATE feed_head SET head = {years.count}",
-        f"UPDATE published SET position = {years.count}",
-        "VACUUM ANALYZE conversation",
-        "ANALYZE feed",
-        database=name,
+    """Add the reports, with one topic each, and their published events to a campaign database."""
+    topic = in_turn(("skola", "jobb", "vård"))
+    shared = {"topic_group": "id", "unit": "unit"}
+    report = {"id": "id", "arena": "arena", "held_on": "day", "count": "amount", "logged_at": NOON}
+    report |= {"topics": f"json_build_array({topic})", "logged_by": "'volunteer-' || n % 500"}
+    insert(server, name, "conversation", years.reports, **shared, **report)
+    counts = {"topic": topic, "month": "date_trunc('month', day)", "conversations": "amount"}
+    insert(server, name, "topic_count", years.reports, **shared, **counts, logged_on="day")
+    sample = ConversationLogged(
+        conversation_id=ID, unit=UNIT, arena="<arena>", online=False, held_on=DAY, count=AMOUNT
     )
+    values = {"<arena>": "arena", str(AMOUNT): "amount", "false": "(arena = 'online')::text"}
+    publish(server, name, sample, years.reports, values)
 
 
-def make_room(server: PostgresServer, name: str, count: int) -> dict[str, tuple[int, int]]:
-    """Create enough event feed partitions to hold `count` events.
-
-    Returns the first and last feed position of each partition.
-    """
-    database = Database(server.url(name).replace("postgresql://", "postgresql+psycopg2://"), name)
-    with database.transaction() as session:
-        head = session.get_one(FeedHead, 1)
-        first, bounds = 1, {}
-        while first <= count:
-            last = partitions.last_of(first)
-            bounds[f"feed_{first}"] = (first, min(last, count))
-            first = last + 1
-        head.room = partitions.extend(session, head.room or 0, count)
-    database.close()
-    return bounds
-
-
-def feed(table: str, years: Years, first: int, last: int) -> str:
-    """Return SQL that fills one partition of the event feed.
-
-    The partition is truncated in the same transaction, which lets PostgreSQL skip the write-ahead
-    log. Autovacuum is disabled so that it does not disturb the measurements.
-    """
-    return f"""
-        TRUNCATE {table};
-        ALTER TABLE {table} SET (autovacuum_enabled = false);
-        INSERT INTO {table} (position, event_id, name, time, body)
-        SELECT n + 1, {EVENT_ID}, 'conversation_logged', {TIME}, {body()}
-        FROM {years.reports(first - 1, last - 1)}"""
-
-
-def conversations(server: PostgresServer, name: str, years: Years) -> str:
-    """Return SQL that fills the `conversation` table and then rebuilds its indexes."""
-    indexes = "SELECT {} FROM pg_indexes WHERE tablename = 'conversation' AND indexname !~ 'pkey'"
-    drop = server.execute(indexes.format("'DROP INDEX ' || indexname || ';'"), database=name)
-    create = server.execute(indexes.format("indexdef || ';'"), database=name)
-    return f"""
-        SET LOCAL maintenance_work_mem = '512MB';
-        TRUNCATE conversation;
-        ALTER TABLE conversation DROP CONSTRAINT conversation_pkey;
-        {drop}
-        INSERT INTO conversation
-            (id, unit, arena, held_on, count, topics, logged_by, logged_at)
-        SELECT {ID}, unit, arena, day, amount, '["skola", "jobb"]', 'volunteer-' || n % 500, {TIME}
-        FROM {years.reports(0, years.count - 1)};
-        ALTER TABLE conversation ADD PRIMARY KEY (id);
-        {create}"""
-
-
-def fill_metrics(server: PostgresServer, name: str, years: Years, epoch: str) -> None:
-    """Fill an empty metrics database as if it had handled the events of all reports."""
-    server.execute(
-        markers(years.count, epoch),
-        counters(years),
-        "VACUUM ANALYZE processed_events",
-        "VACUUM ANALYZE day_counter",
-        "VACUUM ANALYZE year_counter",
-        database=name,
-    )
-
-
-def markers(count: int, epoch: str) -> str:
-    """Return SQL that marks events 1 to `count` as processed in the inbox.
-
-    `count` must be a multiple of eight.
-    """
-    full = f"least({BLOCK_POSITIONS}, {count} - block * {BLOCK_POSITIONS}) / 8"
+def mark_processed(subscription: str, source: str, epoch: str, count: int) -> str:
+    """Return SQL that marks the events 1 to `count` of the source's feed as processed."""
+    whole, rest = divmod(count, BLOCK_POSITIONS)
+    last = (2**rest - 1).to_bytes(BLOCK_POSITIONS // 8, "little").hex()
     return f"""
         INSERT INTO processed_events (subscription, source, epoch, block, bits)
-        SELECT 'metrics', 'campaign', '{epoch}', block,
-            decode(repeat('ff', {full}) || repeat('00', {BLOCK_POSITIONS // 8} - {full}), 'hex')
-        FROM generate_series(0, {(count - 1) // BLOCK_POSITIONS}) block"""
+        SELECT '{subscription}', '{source}', '{epoch}', block, decode(
+            CASE block WHEN {whole} THEN '{last}' ELSE repeat('f', {len(last)}) END, 'hex')
+        FROM generate_series(0, {(count - 1) // BLOCK_POSITIONS}) block
+        ON CONFLICT (subscription, source, epoch, block) DO UPDATE SET bits = excluded.bits"""
 
 
-def counters(years: Years) -> str:
-    """Return SQL that fills the metrics counters for the units and all their ancestors."""
-    day = years.reports(f"number * {A_DAY}", f"least({years.count}, (number + 1) * {A_DAY}) - 1")
-    above = ", ".join(f"('{unit}', '{place}')" for unit, place in years.units.items())
-    return f"""
-        SET LOCAL maintenance_work_mem = '512MB';
-        ALTER TABLE day_counter DROP CONSTRAINT day_counter_pkey;
-        CREATE TEMPORARY TABLE up ON COMMIT DROP AS VALUES {above};
-        INSERT INTO day_counter (unit, measure, day, value, own)
-        SELECT unit, 'conversations.' || arena, day, value, value
-        FROM generate_series(0, {(years.count - 1) // A_DAY}) number,
-            LATERAL (SELECT unit, arena, day, sum(amount) AS value FROM {day} GROUP BY 1, 2, 3) own;
-        INSERT INTO day_counter (unit, measure, day, value, own)
-        SELECT column2, measure, day, sum(value), 0
-        FROM day_counter JOIN up ON unit = column1 GROUP BY 1, 2, 3;
-        INSERT INTO day_counter (unit, measure, day, value, own)
-        SELECT 'SE', measure, day, sum(value), 0
-        FROM day_counter WHERE unit IN (SELECT column2 FROM up) GROUP BY 2, 3;
-        ALTER TABLE day_counter ADD PRIMARY KEY (unit, measure, day);
+def fill_metrics(
+    server: PostgresServer, name: str, years: Years, parents: Mapping[str, str], *others: str
+) -> None:
+    """Add the reports to the counters of their units, of those units' parents and of the party.
+
+    `others` are queries for more to count, with the columns (unit, measure, day, amount).
+    """
+    reports = f"SELECT unit, 'conversations.' || arena AS measure, day, amount FROM {years.reports}"
+    server.execute(
+        "SET work_mem = '256MB'",
+        f"""WITH days AS (
+            INSERT INTO day_counter (unit, measure, day, value, own)
+            SELECT coalesce(unit, parent, 'SE'), measure, day, sum(amount),
+                CASE WHEN unit IS NULL THEN 0 ELSE sum(amount) END
+            FROM ({" UNION ALL ".join((reports, *others))}) increment
+            JOIN (VALUES {", ".join(map(str, parents.items()))}) tree (unit, parent) USING (unit)
+            GROUP BY measure, day, ROLLUP (parent, unit) ORDER BY day RETURNING *
+        )
         INSERT INTO year_counter (unit, measure, year, value)
-        SELECT unit, measure, extract(year FROM day)::int, sum(value)
-        FROM day_counter GROUP BY 1, 2, 3"""
+        SELECT unit, measure, extract(year FROM day), sum(value) FROM days GROUP BY 1, 2, 3""",
+        database=name,
+    )

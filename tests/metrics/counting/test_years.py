@@ -24,11 +24,8 @@ from tests.support.bulk_data import Years
 from tests.support.databases import new_database
 
 COUNT = 80_000
-YEARS = Years(
-    COUNT,
-    {"1001": "north", "1002": "north", "1003": "north", "2001": "south", "2002": "south"},
-    date(2026, 1, 5),
-)
+PARENTS = {"1001": "north", "1002": "north", "1003": "north", "2001": "south", "2002": "south"}
+YEARS = Years([COUNT // 20] * 20, list(PARENTS), date(2026, 1, 5))
 COUNTERS = (DayCounter, YearCounter)
 
 
@@ -51,7 +48,7 @@ def create_database(server: PostgresServer, service: str, stack: ExitStack) -> t
 def feed_reader(metrics: Metrics, campaign: Database) -> FeedReader:
     """Register the units and return a feed reader that reads the campaign database."""
     for code in ("SE", "north", "south", *YEARS.units):
-        above = None if code == "SE" else YEARS.units.get(code, "SE")
+        above = None if code == "SE" else PARENTS.get(code, "SE")
         metrics.feeds["membership"].publish("unit_registered", unit_data(code, above))
     metrics.deliver()
     metrics.feeds["campaign"] = LocalFeed(campaign)  # type: ignore[assignment]
@@ -86,7 +83,9 @@ def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     assert databases.execute(partitioned, database=name) == "17"
     epoch = databases.execute("SELECT epoch FROM feed_head", database=name)
     copy_name, copy = create_database(databases, "metrics", stack)
-    bulk_data.fill_metrics(databases, copy_name, YEARS, epoch)
+    bulk_data.fill_metrics(databases, copy_name, YEARS, PARENTS)
+    marking = bulk_data.mark_processed("metrics", "campaign", epoch, COUNT)
+    databases.execute(marking, database=copy_name)
     metrics = Metrics(create_database(databases, "metrics", stack)[1])
     pump = feed_reader(metrics, campaign)
 

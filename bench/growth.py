@@ -43,7 +43,8 @@ class Figure(NamedTuple):
 
 def measure(home: Path) -> Results:
     with ExitStack() as stack:
-        chromium, figures = stack.enter_context(browser.launched()), {}
+        chromium = stack.enter_context(browser.launched())
+        figures: dict[str, dict[str, Figure]] = {}
         for age, years in YEARS.items():
             (home / age).mkdir()
             system = stack.enter_context(start_party(home / age, years))

@@ -13,7 +13,7 @@ from datetime import timedelta
 from pathlib import Path
 from random import Random
 from statistics import median
-from typing import Any
+from typing import Any, cast
 from uuid import UUID, uuid4
 
 from sqlalchemy import text
@@ -111,7 +111,7 @@ def member_row(vault: Vault, random: Random, number: int, name: str) -> dict[str
         "paid_until": clock.today() + timedelta(days=random.randrange(-30, 365)),
         "interests": random.sample(("skola", "vård"), random.randrange(3)),
         "competences": [],
-        "personal": vault.encrypt(personal_values(personal)),
+        "personal": vault.encrypt(cast("PersonalData", personal_values(personal))),
         "email_index": vault.index("email", email),
         "phone_index": vault.index("phone", phone),
     }

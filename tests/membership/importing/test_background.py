@@ -110,7 +110,8 @@ def test_row_is_compared_again_when_it_is_applied(database: Database, vault: Vau
 def test_row_does_no_more_than_its_preview_said(any_database: Database, vault: Vault) -> None:
     database = any_database
     member_id = seed_member(database, vault, member_number="71", name="Åsa Ek")
-    lines = line("71", paid="2030-12-31"), line("72", left="2025-01-01"), line("73")
+    # With only namesakes of other tests' members, the import would ask whether the numbers differ.
+    lines = line("71", paid="2030-12-31"), line("72", left="2025-01-01"), line("73", "Ylva Ny")
     upload = Upload(database, vault, *lines).preview()
     assert upload.statuses == ["changed", "created", "created"]
     with database.transaction() as session:

@@ -184,7 +184,7 @@ def test_organiser_reads_only_the_names_of_guests_with_a_seat(site: System) -> N
         )
 
     enrolled = site.call("POST", "training", path, {"member_ids": [stranger]}, organiser)
-    assert enrolled.status_code == 403
+    assert (enrolled.status_code, list(enrolled.json()["errors"])) == (422, ["member_ids.0"])
     assert search(organiser).json()["items"] == [{"id": guest, "name": "Gun Gäst"}]
     log = Client.of(site.running["membership"]).access_log(guest)
     assert [each["purpose"] for each in log].count("Deltagare i kurs") == 1

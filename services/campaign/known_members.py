@@ -235,15 +235,18 @@ def store_imposed_addresses(session: Session, times: Iterable[tuple[UUID, dateti
     insert_ignore(session, ImposedAddress, rows, "member_id")
 
 
+_LAST_IMPOSED = select(func.max(ImposedAddress.changed_at)).where(
+    ImposedAddress.member_id == bindparam("id")
+)
+
+
 def has_imposed_address(session: Session, member_ids: Collection[UUID], since: datetime) -> bool:
     """Return whether somebody else has changed how one of these members signs in, after `since`.
 
     The member's own later changes do not undo this, because the other person could have made them.
     """
-    changes = exists().where(
-        ImposedAddress.member_id.in_(member_ids), ImposedAddress.changed_at > since
-    )
-    return bool(session.scalar(select(changes)))
+    times = (session.scalar(_LAST_IMPOSED, {"id": member_id}) for member_id in member_ids)
+    return any(at is not None and at > since for at in times)
 
 
 def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:

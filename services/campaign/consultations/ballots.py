@@ -10,7 +10,7 @@ from typing import TypedDict
 from uuid import UUID
 
 from cryptography.fernet import InvalidToken
-from sqlalchemy import ForeignKey, LargeBinary, String, delete, select
+from sqlalchemy import ForeignKey, LargeBinary, String, bindparam, delete, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
@@ -75,10 +75,24 @@ class BallotBox(Base):
         self.sums = cipher.encrypt_undated(BallotSums(sums=sums))
 
 
+# These are built once, because every ballot runs them.
+STATEMENT_IDS = (
+    select(Statement.id).filter_by(consultation_id=bindparam("id")).order_by(Statement.position)
+)
+LOCKED_BOX = (
+    select(BallotBox)
+    .filter_by(consultation_id=bindparam("id"), unit=bindparam("unit"))
+    .with_for_update()
+    .execution_options(populate_existing=True)
+)
+
+
 def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> None:
     """Record that the member has answered the consultation. Raises Conflict if they already had."""
-    row = Respondent(consultation_id=consultation_id, member_id=member_id)
-    is_repeat = has_answered(session, consultation_id, member_id)
+    row = {"consultation_id": consultation_id, "member_id": member_id}
+    # The insert finds an earlier answer under the same id, but not one from before a merge.
+    has_duplicates = len(with_merged_ids(session, [member_id])) > 1
+    is_repeat = has_duplicates and has_answered(session, consultation_id, member_id)
     if is_repeat or not insert_ignore(session, Respondent, [row], "member_id"):
         raise Conflict(
             "already_answered", "The member has already answered. The first answer counts."
@@ -102,8 +116,7 @@ def read_ballot(
 
     Raises Invalid if a statement is unknown or repeated, or if too few are answered.
     """
-    query = select(Statement.id).where(Statement.consultation_id == consultation_id)
-    statement_ids = session.scalars(query.order_by(Statement.position)).all()
+    statement_ids = session.scalars(STATEMENT_IDS, {"id": consultation_id}).all()
     values = {each.statement_id: VALUES[each.answer] for each in answers}
     if len(values) < len(answers):
         raise invalid("ballot", "A statement is repeated. Answer each statement once.")
@@ -134,9 +147,8 @@ def statement_sums(session: Session, cipher: Cipher, consultation: Consultation)
 
 def _lock_box(session: Session, cipher: Cipher, consultation: Consultation, unit: str) -> BallotBox:
     """Lock and return a unit's ballot box. The first answer creates the box."""
-    query = select(BallotBox).filter_by(consultation_id=consultation.id, unit=unit)
-    query = query.with_for_update().execution_options(populate_existing=True)
-    if box := session.scalar(query):
+    key = {"id": consultation.id, "unit": unit}
+    if box := session.scalar(LOCKED_BOX, key):
         return box
     empty = BallotBox(consultation_id=consultation.id, unit=unit)
     if consultation.options:
@@ -144,7 +156,7 @@ def _lock_box(session: Session, cipher: Cipher, consultation: Consultation, unit
     else:
         empty.write_statements(cipher, Sums(len(consultation.statements)))
     insert_ignore(session, BallotBox, [empty], "unit")
-    return session.scalars(query).one()
+    return session.scalars(LOCKED_BOX, key).one()
 
 
 def has_answered(session: Session, consultation_id: UUID, member_id: UUID) -> bool:

@@ -96,7 +96,7 @@ def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: Sys
     page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
     page.goto(f"/doors/results?year={today().year - 1}")
     topics = page.locator(".card").first
-    expect(topics.get_by_label("År")).to_have_value(str(today().year - 1))
+    expect(topics.get_by_role("combobox", name="År")).to_have_value(str(today().year - 1))
     expect(topics.locator(".rows b")).to_have_text(["Skola 403", "Vård 120"])
     page.get_by_text("månad för månad").click()
     expect(topics.locator("tbody tr").first.locator(".number")).to_have_text(["403", "3", "400"])

@@ -167,6 +167,13 @@ def test_new_member_is_forgotten_in_every_tab(page: Page, embedded: System, butt
     public.goto(form)
     expect(public.get_by_label("För- och efternamn")).to_have_value("Bo Ström")
 
+    warnings: list[str] = []
+    public.on("dialog", lambda dialog: (warnings.append(dialog.message), dialog.accept()))
+    if button == "Inte du?":
+        public.route("**/access/sign-out", lambda route: route.fulfill(body=""), times=1)
+        with public.expect_event("dialog"):
+            public.get_by_role("button", name=button).click()
+        assert "igen" in warnings[0]
     (own if button == "Logga ut" else public).get_by_role("button", name=button).click()
 
     own.wait_for_url("/start")

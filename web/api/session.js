@@ -170,13 +170,14 @@ signOuts?.addEventListener("message", () => {
   location.replace("/start");
 });
 
-/** Ends the session, in all the browser's tabs. The caller then leaves the page. */
+/** Forgets a session that is already revoked, in all tabs, even if access is down. The caller then leaves the page. */
 export async function forgetSession() {
-  await send("/access/sign-out", {});
+  await send("/access/sign-out", {}).catch(() => {});
   forgetPerson();
 }
 
 export async function signOut() {
-  await forgetSession();
+  await send("/access/sign-out", {});
+  forgetPerson();
   location.replace("/start");
 }

@@ -3,7 +3,17 @@
  * The server has rendered every text, in `services/access/public_pages/templates`.
  */
 
-import { conversation, forgetPerson, forgetVisitor, isSignedIn, TURN, typed, via, visitor } from "../api/visitor.js";
+import {
+  attempt,
+  conversation,
+  forgetPerson,
+  forgetVisitor,
+  isSignedIn,
+  TURN,
+  typed,
+  via,
+  visitor,
+} from "../api/visitor.js";
 
 const TIMEOUT_MS = 15_000;
 
@@ -213,8 +223,17 @@ const startAfresh = () => location.replace(location.pathname + location.search);
 /** The next person at a shared screen gets neither this one's details nor the session that joining opened. */
 actions.forget = async () => {
   forgetVisitor();
-  if (isSignedIn.read()) await send("/access/sign-out", {}).then(forgetPerson);
-  startAfresh();
+  try {
+    if (isSignedIn.read()) await send("/access/sign-out", {}).then(forgetPerson);
+    startAfresh();
+  } catch {
+    // The session is still open, so the page must not look as if the person were forgotten.
+    window.alert(page.errors.not_saved);
+  }
 };
 
-addEventListener("storage", ({ key }) => key === TURN && startAfresh());
+addEventListener("storage", ({ key }) => {
+  if (key !== TURN) return;
+  attempt(() => sessionStorage.clear());
+  startAfresh();
+});

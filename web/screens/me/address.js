@@ -50,7 +50,7 @@ export function askForCode({ method }, me, email, linked) {
       const confirmed = await post("/membership/me/address/confirm", { body });
       if (confirmed.email === me.email) return { done: t("me.address_confirmed") };
       if (!endsSession) return { done: t("me.address_changed") };
-      await forgetSession().catch(() => {});
+      await forgetSession();
       location.replace("/start?next=%2Fme%2Fdetails");
       return new Promise(() => {});
     },

@@ -15,7 +15,7 @@ function leaveParty({ roles }) {
   const leave = async () => {
     await post("/membership/me/leave", { body: {} });
     // The membership has ended, and with it every session, whether or not access answers.
-    await forgetSession().catch(() => {});
+    await forgetSession();
     return leaveFor(addresses.meet, t("me.left"));
   };
   return askAndAct({ title: t("me.leave_title"), consequence, action: t("me.leave") }, leave, ({ code }) => {

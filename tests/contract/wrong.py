@@ -123,6 +123,8 @@ KNOWN_WORDS = {"true", "false", "null"}
 
 def spoiled(op: Operation, good: Any, closed: str) -> Iterator[Spoiled]:
     """Yield variants of the route's valid body, each with one invalid value."""
+    # An empty list has no item to spoil.
+    good = good | {name: INSTEAD[name] for name in INSTEAD if good.get(name) == []}
     for value in ANY_KIND:
         if not isinstance(value, dict):
             yield Spoiled(value, "body", None)

@@ -112,6 +112,9 @@ INSTEAD: dict[str, Any] = {
     "statements": ["Fler bussar.", "Fler tåg.", "Fler cykelvägar."],
     "ballot": [{"statement_id": str(uuid4()), "answer": "agree"}],
     "units": ["1280"],
+    "title": "Revisor",
+    "sphere": "party",
+    "outgoing": [str(uuid4())],
 }
 """Valid values for the optional request fields that are left out of `EXAMPLES`.
 

@@ -133,7 +133,9 @@ def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> 
     default = subject.input_value()
     subject.fill("Plats på {{ title")
     expect(subject).to_have_attribute("aria-invalid", "true")
-    expect(page.locator("p", has_text="Rad 1 är inte avslutad.")).to_be_visible()
+    expect(
+        page.locator(".ds-validation-message", has_text="Rad 1 är inte avslutad.")
+    ).to_be_visible()
     subject.fill("Hej {{ förnamn }}")
     expect(page.locator("p", has_text="Rad 1 har en variabel som inte finns.")).to_be_visible()
     subject.fill("En plats till {{ first_name }}")

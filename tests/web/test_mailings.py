@@ -137,7 +137,9 @@ def test_template_is_previewed_saved_and_reset(page: Page, embedded: System) -> 
         page.locator(".ds-validation-message", has_text="Rad 1 är inte avslutad.")
     ).to_be_visible()
     subject.fill("Hej {{ förnamn }}")
-    expect(page.locator("p", has_text="Rad 1 har en variabel som inte finns.")).to_be_visible()
+    expect(
+        page.locator(".ds-validation-message", has_text="Rad 1 har en variabel som inte finns.")
+    ).to_be_visible()
     subject.fill("En plats till {{ first_name }}")
     expect(page.locator(".letter b")).to_have_text("En plats till Maja")
     page.get_by_role("button", name="Spara texten").click()

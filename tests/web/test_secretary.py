@@ -15,8 +15,8 @@ from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, sign_in
 from tests.web.test_activities import click, field, save
 
-BRANCH, DISTRICT, BRANCH_BELOW = "1444", "sjuharadsbygden", "1465"
-"""Grästorp, and Svenljunga with its district, which no other test uses."""
+BRANCH, DISTRICT, BRANCH_BELOW = "1444", "uppsala-lan", "0305"
+"""Grästorp, and Håbo with its district, which no other test uses."""
 
 CONTACT = "styrelsen@grastorp.example"
 AGENDA = b"%PDF-1.4\n1 0 obj<</Title(Dagordning)>>endobj\n%%EOF\n"

@@ -201,6 +201,8 @@ class HostileBranch(RuleBasedStateMachine):
     @rule()
     def ask_for_codes(self) -> None:
         """Use each of the officers' mailboxes once, which keeps within the limit on codes."""
+        # Otherwise an earlier step's change of address could revoke the new token.
+        self.system.settle()
         for email in self.mailboxes & {each.email for each in self.accounts.values()}:
             self.mailboxes.remove(email)
             browser = Device(self.system)

@@ -13,6 +13,7 @@ from tests.access.client import Device, Member, ok
 from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, OTHER_BRANCH, Officers, send
 from tests.conftest import System
 from tests.support.harassment import send_morning_notices
+from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, texts_sent_to
 
 pytestmark = EMBEDDED
@@ -128,7 +129,12 @@ def test_reset_recipient_reads_old_report_only_after_agreement(
     seized.email, who = f"{uuid4().hex}@example.se", {"member_id": seized.member_id}
 
     def content() -> Any:
-        return ask(seized, f"GET {REPORTS}")["items"][0]["content"]
+        # A new address revokes tokens a moment later, which can hit one that was just issued.
+        response = eventually(
+            lambda: send(system, seized.session()["token"], f"membership GET {REPORTS}"),
+            "a new token is accepted",
+        )
+        return response.json()["items"][0]["content"]
 
     change = f"membership PATCH /members/{seized.member_id}"
     ok(send(system, system.token(), change, {"email": seized.email}))

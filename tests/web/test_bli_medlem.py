@@ -30,7 +30,8 @@ EDA, TORSBY, KIL, MUNKFORS, YDRE = "1730", "1737", "1715", "1762", "0512"
 
 
 def send_details(page: Page, name: str, address: str) -> None:
-    page.get_by_label("För- och efternamn").fill(name)
+    # If the script prefilled a field in the middle of `fill`, the text would be doubled.
+    page.locator("[data-started]").get_by_label("För- och efternamn").fill(name)
     page.get_by_role("textbox", name="E-post").fill(address)
     page.get_by_label("Födelsedatum").fill("2004-03-17")
     page.get_by_label("Jag vill bli medlem").check()

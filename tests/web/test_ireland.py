@@ -233,6 +233,8 @@ def join(visitor: Visitor, system: System) -> None:
     page = visitor.page
     page.get_by_role("link", name="Become a member").click()
     expect(page.get_by_label("County where you live")).to_have_value("galway")
+    # If the script prefilled a field in the middle of `fill`, the text would be doubled.
+    expect(page.locator("[data-started]")).to_be_visible()
     visitor.fill({"First and last name": "Sean Doyle", "E-mail": "sean@example.org"})
     visitor.fill({"Date of birth": "2004-03-17"})
     expect(page.get_by_label("Trade union")).to_have_count(0)

@@ -87,10 +87,11 @@ x-after-secrets: &after-secrets
 
 # Patient, since `docker compose up` gives up when one container is unhealthy for a moment.
 # On a busy machine a start takes minutes. The start period ends at the first success.
+# Each check starts processes, so frequent checks would be a large part of an idle server's work.
 x-health: &health
-  interval: 5s
+  interval: 30s
   timeout: 20s
-  retries: 10
+  retries: 5
   start_period: 10m
 
 services:

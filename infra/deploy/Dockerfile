@@ -48,5 +48,5 @@ ARG SAMTAL_COMMIT
 ENV SAMTAL_COMMIT=$SAMTAL_COMMIT
 WORKDIR /app
 USER 10001:10001
-HEALTHCHECK --interval=5s --timeout=20s --start-period=10m --retries=10 CMD ["bash", "infra/deploy/healthcheck"]
+HEALTHCHECK --interval=30s --timeout=20s --start-period=10m --retries=5 CMD ["bash", "infra/deploy/healthcheck"]
 CMD ["samtal", "--help"]

@@ -1,7 +1,7 @@
 # Last of the compose files in tests: free ports, so that nothing else on the machine is in the way.
-# On a slow one, the health checks would time out.
+# On a slow one, the health checks would time out. They run often, because tests wait for them at every start.
 x-patient: &patient
-  healthcheck: {timeout: 60s, retries: 60}
+  healthcheck: {interval: 5s, timeout: 60s, retries: 60}
 
 services:
   rabbitmq:
@@ -18,3 +18,4 @@ services:
   training: *patient
   metrics: *patient
   mail: *patient
+  access: *patient

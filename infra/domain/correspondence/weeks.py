@@ -41,7 +41,7 @@ class PeopleFacts:
 
     `newcomers` and `prospects` are waiting for a call, `owed` must be offered the course for new
     members, and `willing` have volunteered for a small task. Each of these groups includes
-    subunits, and is None if it is empty.
+    subunits, and is None if it is empty. `willing` is only counted when a role is vacant.
 
     `like_expelled` counts the pairs of a current and an expelled member on the unit's duplicates
     list. It is 0 if the request includes child units, because such a pair is never overdue.

@@ -137,6 +137,10 @@ def list_duplicates(session: Session, tree: Tree, query: PairsQuery) -> Page[Row
 
 
 def count_duplicates(session: Session, tree: Tree, query: PairsQuery) -> int:
+    # Planning the search for pairs is slow, and most units have expelled nobody.
+    is_expelled = (Member.departure_reason == EXPELLED) & is_within(Member.unit, tree, query.unit)
+    if query.expelled and not session.scalar(select(exists().where(is_expelled))):
+        return 0
     pairs = _open_pairs(tree, query).subquery()
     return session.scalars(select(func.count()).select_from(pairs)).one()
 

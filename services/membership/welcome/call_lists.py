@@ -267,7 +267,6 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
     """Select the people on a call list. The columns form the sort key, with the id last."""
     members = and_(is_within(Member.unit, tree, unit), Member.status == "member")
     prospects = and_(is_within(Prospect.unit, tree, unit), is_to_contact())
-    awaits_offer = and_(is_new_member(), _awaits_offer())
 
     def due(rank: int, key: ColumnElement[int], *conditions: ColumnElement[bool]) -> Statement:
         keys = select(literal(rank).label("rank"), key.label("key"), Member.id).select_from(Member)
@@ -286,9 +285,9 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
             return select(*_urgency(), Prospect.id).where(prospects, is_open, is_due)
         case "offers":
             due_on = func.coalesce(Journey.next_due_on, NO_DUE_DAY)
-            return due(4, _seconds(due_on), awaits_offer, ~awaits_welcome())
+            return due(4, _seconds(due_on), is_new_member(), _awaits_offer(), ~awaits_welcome())
         case "fees":
-            is_listed_above = or_(awaits_welcome(), awaits_offer)
+            is_listed_above = or_(awaits_welcome(), and_(is_new_member(), _awaits_offer()))
             is_overdue = (Member.paid_until < overdue_before()) & ~Member.has_code_name
             return due(5, _seconds(Member.paid_until), is_overdue, ~is_listed_above)
         case "leaving":

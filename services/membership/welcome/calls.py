@@ -17,6 +17,7 @@ from sqlalchemy import (
     delete,
     exists,
     false,
+    func,
     select,
     tuple_,
     update,
@@ -248,6 +249,7 @@ def calls_since_joining(session: Session, member: Member) -> Sequence[MemberCall
     return session.scalars(query.order_by(MemberCall.called_on, MemberCall.recorded_at)).all()
 
 
+@cache  # Building an alias takes milliseconds, and every officer's page counts the calls.
 def has_talked() -> ColumnElement[bool]:
     """SQL condition: the member has answered a call since they joined."""
     call = aliased(MemberCall)
@@ -259,11 +261,12 @@ def has_talked() -> ColumnElement[bool]:
     )
 
 
-@cache  # Building an alias takes milliseconds, and every officer's page counts the calls.
+@cache
 def is_latest_call() -> ColumnElement[bool]:
     """SQL condition: the phone call is the latest to the member since they joined or last paid."""
     other = aliased(MemberCall)
-    is_superseded = exists().where(
+    # For NOT EXISTS, PostgreSQL would read every call that was ever recorded.
+    later_calls = select(func.count()).where(
         other.member_id == MemberCall.member_id,
         ~other.voided,
         tuple_(other.called_on, other.recorded_at, other.id)
@@ -271,7 +274,7 @@ def is_latest_call() -> ColumnElement[bool]:
     )
     return and_(
         ~MemberCall.voided,
-        ~is_superseded.correlate(MemberCall),
+        later_calls.correlate(MemberCall).scalar_subquery() == 0,
         MemberCall.called_on >= Member.joined_on,
         MemberCall.paid_until.is_not_distinct_from(Member.paid_until),
     )

@@ -1,6 +1,7 @@
 """Finds prospects, and lists the ones whom a unit should contact."""
 
 from collections.abc import Collection, Sequence
+from functools import cache
 from typing import cast
 from uuid import UUID
 
@@ -125,6 +126,7 @@ def is_to_contact() -> ColumnElement[bool]:
     return or_(Prospect.from_public_form, ~_is_known_member())
 
 
+@cache  # Building an alias takes milliseconds, and every call list uses this.
 def _is_known_member() -> ColumnElement[bool]:
     """SQL condition: the prospect is a current or former member.
 

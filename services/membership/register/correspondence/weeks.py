@@ -44,8 +44,11 @@ IS_PARTY_ROLE = HeldRole.ended_on.is_(None) & HeldRole.sphere.is_distinct_from("
 
 def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOfUnits:
     units = request.units(tree)
-    groups = {name: _by_unit(session, each) for name, each in _statements(tree, request).items()}
     vacancies = vacancies_of_units(session, units)
+    statements = _statements(tree, request)
+    if not vacancies:
+        del statements["willing"]  # They are only suggested for a vacant role.
+    groups = {name: _by_unit(session, each) for name, each in statements.items()}
     ends = select(HeldRole.unit, HeldRole.role, func.max(HeldRole.ended_on)).where(
         HeldRole.unit.in_(vacancies), HeldRole.role.in_(REQUIRED_ROLES), ~HeldRole.voided
     )

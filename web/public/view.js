@@ -228,7 +228,7 @@ actions.forget = async () => {
     startAfresh();
   } catch {
     // The session is still open, so the page must not look as if the person were forgotten.
-    window.alert(page.errors.not_saved);
+    window.alert(page.errors.still_signed_in);
   }
 };
 

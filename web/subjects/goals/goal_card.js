@@ -136,8 +136,8 @@ export function formatValue(goal, value) {
 export const carriedNote = (year) =>
   year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
 
-/** @param {Goal} goal */
-function targetText({ key, kind }) {
+/** Returns the key of the text that introduces a goal's target. @param {Pick<Goal, "key" | "kind">} goal */
+export function targetText({ key, kind }) {
   if (kind === "ceiling") return "goals.at_most";
   const { must_exceed, must_grow } = programme.goals[key] ?? {};
   return must_exceed || must_grow ? "goals.above_target" : "goals.of_target";

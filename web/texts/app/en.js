@@ -3359,7 +3359,6 @@ export default {
   "annual_report.about_period":
     "Each goal with each year's own result and target. Years without data are left out. The sum covers what was reported.",
   "annual_report.sum": "Sum",
-  "annual_report.target_was": "target {target}",
   "annual_report.last_year": "{year} in detail",
   "annual_report.trials": "Trials",
   "annual_report.no_trials": "No trial ran in the period.",

@@ -3338,7 +3338,6 @@ export default {
   "annual_report.about_period":
     "Varje mål med årets eget utfall och mål. År utan uppgifter är utelämnade. Summan gäller det som har rapporterats.",
   "annual_report.sum": "Summa",
-  "annual_report.target_was": "mål {target}",
   "annual_report.last_year": "{year} i detalj",
   "annual_report.trials": "Försök",
   "annual_report.no_trials": "Inget försök pågick under perioden.",

@@ -5,7 +5,7 @@ import { loadStyles } from "../../../parts/drawing.js";
 import { html, nothing } from "../../../parts/html.js";
 import { bar, tag } from "../../../parts/layout.js";
 import { logoImage, organisation } from "../../../parts/organisation.js";
-import { carriedNote, formatValue } from "../../../subjects/goals/goal_card.js";
+import { carriedNote, formatValue, targetText } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { capitalise, compareTexts, formatDate, formatDay, formatInstant } from "../../../texts/formats.js";
 import { roleInSentence } from "../../../texts/roles.js";
@@ -51,7 +51,7 @@ const isOver = ({ as_of }) => as_of.endsWith("-12-31");
 const headline = (goal) => html`<div data-goal=${goal.key}>
   <b>${textOf(goal.name)}</b>
   <p><span class="large">${result(goal)}</span>
-    ${goal.target ? t("goals.of_target", { target: formatValue(goal, goal.target) }) : nothing}${carriedNote(goal.carried_from)}</p>
+    ${goal.target ? t(targetText(goal), { target: formatValue(goal, goal.target) }) : nothing}${carriedNote(goal.carried_from)}</p>
   ${goal.target && goal.value ? bar(goal.value / goal.target) : nothing}${status(goal)}</div>`;
 
 /** @param {AnnualReport} report */

@@ -3,7 +3,7 @@
 /** @import { Goal, AnnualReport } from "./tables.js" */
 import { addressWith } from "../../../parts/address.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
-import { carriedNote, formatValue, lapseNote } from "../../../subjects/goals/goal_card.js";
+import { carriedNote, formatValue, lapseNote, targetText } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
 import { result, section, status, table, textOf } from "./tables.js";
 
@@ -39,7 +39,7 @@ export function periodMenu(earliest, chosen, year) {
 function resultOfYear(goal) {
   if (!goal) return "";
   const value = formatValue(goal, goal.target);
-  const target = t(goal.kind === "ceiling" ? "goals.at_most" : "annual_report.target_was", { target: value });
+  const target = t(targetText(goal), { target: value });
   return html`${result(goal)}${goal.target ? html`<small>${target}</small>${carriedNote(goal.carried_from)}` : nothing}${lapseNote(goal)}<div>${status(goal)}</div>`;
 }
 

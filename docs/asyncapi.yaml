@@ -4530,7 +4530,7 @@ components:
     access.connection_changed.v1:
       name: access.connection_changed.v1
       title: connection_changed
-      summary: A system's access was granted, changed, suspended or revoked.
+      summary: An external system's access to Samtal was granted, changed, suspended or revoked.
       contentType: application/json
       payload:
         allOf:
@@ -4571,7 +4571,7 @@ components:
     access.connection_tokens_revoked.v1:
       name: access.connection_tokens_revoked.v1
       title: connection_tokens_revoked
-      summary: The tokens that a system got before `revoked_at` were revoked.
+      summary: All tokens issued to the external system `name` before `revoked_at` were revoked.
       contentType: application/json
       payload:
         allOf:
@@ -4976,7 +4976,7 @@ components:
     campaign.area_assigned.v1:
       name: campaign.area_assigned.v1
       title: area_assigned
-      summary: An area was assigned to a volunteer.
+      summary: A door-knocking area was assigned to a volunteer.
       contentType: application/json
       payload:
         allOf:
@@ -5016,7 +5016,7 @@ components:
     campaign.area_released.v1:
       name: campaign.area_released.v1
       title: area_released
-      summary: An assignment was released early or has expired, and the area is free.
+      summary: A door-knocking area is free again, because its assignment was released or expired.
       contentType: application/json
       payload:
         allOf:
@@ -5094,7 +5094,7 @@ components:
     campaign.board_answer_published.v1:
       name: campaign.board_answer_published.v1
       title: board_answer_published
-      summary: The unit's board has answered a consultation's result. The event does not include the text.
+      summary: A unit's board published its response to the result of a consultation (a poll of members).
       contentType: application/json
       payload:
         allOf:
@@ -5214,7 +5214,7 @@ components:
     campaign.consultation_opened.v1:
       name: campaign.consultation_opened.v1
       title: consultation_opened
-      summary: A consultation of the unit has opened.
+      summary: A unit's consultation (a poll of members) opened for answers.
       contentType: application/json
       payload:
         allOf:
@@ -5407,7 +5407,7 @@ components:
     campaign.proposal_answered.v1:
       name: campaign.proposal_answered.v1
       title: proposal_answered
-      summary: A proposal from `unit` was answered or declined, or a consultation with it has opened.
+      summary: A policy proposal from `unit` was answered, declined, or put to members in a poll.
       contentType: application/json
       payload:
         allOf:
@@ -5483,7 +5483,7 @@ components:
     campaign.proposal_received.v1:
       name: campaign.proposal_received.v1
       title: proposal_received
-      summary: A unit received a proposal. To protect the author, the event does not say which.
+      summary: A unit received a policy proposal. Its id is left out to protect the author.
       contentType: application/json
       payload:
         allOf:
@@ -5557,7 +5557,7 @@ components:
     campaign.seat_released.v1:
       name: campaign.seat_released.v1
       title: seat_released
-      summary: A member or prospect lost their seat in an upcoming activity. Not published on erasure.
+      summary: A member or prospect gave up or lost their seat in an upcoming activity.
       contentType: application/json
       payload:
         allOf:
@@ -5871,7 +5871,7 @@ components:
     mail.consent_withdrawn.v1:
       name: mail.consent_withdrawn.v1
       title: consent_withdrawn
-      summary: A prospect unsubscribed from a message that went to the e-mail address `address_id`.
+      summary: A prospect withdrew their consent by using the unsubscribe link in a mail.
       contentType: application/json
       payload:
         allOf:
@@ -6022,7 +6022,7 @@ components:
     membership.address_requested.v1:
       name: membership.address_requested.v1
       title: address_requested
-      summary: A member asked for a new e-mail address, and waits for a code there. Nothing has changed.
+      summary: A member asked to change their e-mail address, and must confirm with a mailed code.
       contentType: application/json
       payload:
         allOf:
@@ -6093,7 +6093,7 @@ components:
     membership.application_submitted.v1:
       name: membership.application_submitted.v1
       title: application_submitted
-      summary: Somebody who sent the joining form needs a mail. Statistics must ignore it.
+      summary: Somebody submitted the public form for joining the party.
       contentType: application/json
       payload:
         allOf:
@@ -6202,7 +6202,7 @@ components:
     membership.lapses_counted.v1:
       name: membership.lapses_counted.v1
       title: lapses_counted
-      summary: The number of a unit's own members who have not paid beyond `month` went up or down.
+      summary: The number of a unit's members who have not renewed their membership fee changed.
       contentType: application/json
       payload:
         allOf:
@@ -7169,7 +7169,7 @@ components:
     membership.prospect_withdrawn.v1:
       name: membership.prospect_withdrawn.v1
       title: prospect_withdrawn
-      summary: All of a prospect's public form requests were withdrawn or discarded as spam.
+      summary: Everything that a prospect submitted on public forms was withdrawn or discarded as spam.
       contentType: application/json
       payload:
         allOf:
@@ -7573,7 +7573,7 @@ components:
     membership.signature_submitted.v1:
       name: membership.signature_submitted.v1
       title: signature_submitted
-      summary: Somebody who filled in a petition's form needs a mail. Do not count it in statistics.
+      summary: Somebody submitted the form for signing a petition.
       contentType: application/json
       payload:
         allOf:
@@ -7645,7 +7645,7 @@ components:
     membership.subscription_requested.v1:
       name: membership.subscription_requested.v1
       title: subscription_requested
-      summary: The public form asked for mailings to a prospect. It is no consent until they confirm it.
+      summary: A prospect is asked to confirm a request for mailings that was made on the public form.
       contentType: application/json
       payload:
         allOf:
@@ -8343,7 +8343,7 @@ components:
     training.seat_released.v1:
       name: training.seat_released.v1
       title: seat_released
-      summary: A member lost their seat in an upcoming course session. Not published for erased members.
+      summary: A member gave up or lost their seat in an upcoming course session.
       contentType: application/json
       payload:
         allOf:
@@ -8537,9 +8537,10 @@ components:
       - address_id
     access.connection_changed.v1:
       title: access.connection_changed.v1
-      description: A system's access was granted, changed, suspended or revoked. `actor_id` is null for
-        the operator, and for a suspension. `chair_ids` are the chairs to notify, because the connection
-        or its webhook has a new owner or is suspended.
+      description: An external system's access to Samtal was granted, changed, suspended or revoked. `actor_id`
+        is the member who made the change. It is omitted for the operator's changes and for suspensions.
+        `chair_ids` are the chairs to notify, because the connection or its webhook has a new owner or
+        is suspended.
       x-subject: connection/{name}
       type: object
       properties:
@@ -8576,7 +8577,7 @@ components:
       - chair_ids
     access.connection_tokens_revoked.v1:
       title: access.connection_tokens_revoked.v1
-      description: The tokens that a system got before `revoked_at` were revoked.
+      description: All tokens issued to the external system `name` before `revoked_at` were revoked.
       x-subject: connection/{name}
       type: object
       properties:
@@ -8596,7 +8597,7 @@ components:
       title: access.invitation_issued.v1
       description: A member was invited to register a passkey for their roles in `unit` and below. If
         the `cause` is `reset` or `setup`, the member's passkeys and sessions were also revoked. `sender_id`
-        is the member who asked for a reset, or null if no member did.
+        is the member who asked for a reset, and is omitted if no member did.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -8727,7 +8728,9 @@ components:
       - held_on
     campaign.activity_cancelled.v1:
       title: campaign.activity_cancelled.v1
-      description: An activity was cancelled.
+      description: An activity was cancelled. If several activities in a series change together, each
+        gets its own event, and `activity_ids` lists them all so that you can notify people once. The
+        field means the same in other events.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8796,9 +8799,9 @@ components:
       - version
     campaign.activity_held.v1:
       title: campaign.activity_held.v1
-      description: An activity was held, or its attendance was corrected afterwards. `corrected` is true
-        for a correction, and is otherwise left out. If an activity has several events, the event with
-        the highest `version` is current.
+      description: An activity was held, or its attendance was corrected afterwards. `members` and `guests`
+        count those who came. `corrected` is true for a correction, and is otherwise left out. If an activity
+        has several events, the event with the highest `version` is current.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -8885,8 +8888,9 @@ components:
       - version
     campaign.activity_planned.v1:
       title: campaign.activity_planned.v1
-      description: An activity was planned, changed, or restored after a cancellation. The event with
-        the highest `version` is the current one.
+      description: An activity was planned, changed, or restored after a cancellation. `held_on` is the
+        planned day, and `open` is true if non-members are welcome. Of all events about an activity, the
+        event with the highest `version` is current.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -9015,8 +9019,9 @@ components:
       - version
     campaign.area_assigned.v1:
       title: campaign.area_assigned.v1
-      description: An area was assigned to a volunteer. The assignment expires at `until`, unless the
-        area is released earlier.
+      description: A door-knocking area was assigned to a volunteer. The assignment expires at `until`,
+        unless the area is released earlier. `round` numbers the passes through the area. `mode` is `visits`
+        for reporting door by door, or `tally` for totals.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -9059,7 +9064,7 @@ components:
       - until
     campaign.area_released.v1:
       title: campaign.area_released.v1
-      description: An assignment was released early or has expired, and the area is free.
+      description: A door-knocking area is free again, because its assignment was released or expired.
       x-subject: area/{area_id}
       type: object
       properties:
@@ -9137,9 +9142,10 @@ components:
       - held_on
     campaign.board_answer_published.v1:
       title: campaign.board_answer_published.v1
-      description: The unit's board has answered a consultation's result. The event does not include the
-        text. Those who were asked were confirmed at `opened_at`, and have been members of `units` at
-        some time since. `on_time` is true if the answer came within the programme's period.
+      description: 'A unit''s board published its response to the result of a consultation (a poll of
+        members). The event does not include the text. `units` and `opened_at` identify whom to notify:
+        members who were already confirmed at `opened_at`, and have belonged to `units` at some time since.
+        `on_time` is true if the board responded within the programme''s `board_answer_days`.'
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -9218,7 +9224,8 @@ components:
       description: A consultation (a poll of members) has closed. `results` covers the party and each
         district. To keep the ballot secret, units with fewer than 5 answers are left out. If their results
         could be worked out by subtracting the others from the party's, the smallest other unit is left
-        out too. A consultation with statements has an empty `results`.
+        out too. `results` is empty if members agreed or disagreed with statements instead of choosing
+        among options.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -9276,7 +9283,7 @@ components:
       - results
     campaign.consultation_opened.v1:
       title: campaign.consultation_opened.v1
-      description: A consultation of the unit has opened.
+      description: A unit's consultation (a poll of members) opened for answers.
       x-subject: consultation/{consultation_id}
       type: object
       properties:
@@ -9443,7 +9450,7 @@ components:
       - member_id
     campaign.proposal_answered.v1:
       title: campaign.proposal_answered.v1
-      description: A proposal from `unit` was answered or declined, or a consultation with it has opened.
+      description: A policy proposal from `unit` was answered, declined, or put to members in a poll.
       x-subject: proposal/{proposal_id}
       type: object
       properties:
@@ -9505,7 +9512,7 @@ components:
       - proposal_ids
     campaign.proposal_received.v1:
       title: campaign.proposal_received.v1
-      description: A unit received a proposal. To protect the author, the event does not say which.
+      description: A unit received a policy proposal. Its id is left out to protect the author.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -9558,8 +9565,10 @@ components:
       - signup_id
     campaign.seat_released.v1:
       title: campaign.seat_released.v1
-      description: A member or prospect lost their seat in an upcoming activity. Not published on erasure.
-        `seat_changes` is the number of sign-up events for the activity so far, including this event.
+      description: A member or prospect gave up or lost their seat in an upcoming activity. Use `seat_changes`,
+        which counts the events about the activity's sign-ups, to detect duplicates. After a restore from
+        a backup, a release can be published again with a new event id, but with the same person, `activity_id`
+        and `seat_changes`. Erasing a person does not publish this event.
       x-subject: activity/{activity_id}
       type: object
       properties:
@@ -9811,7 +9820,8 @@ components:
       - version
     mail.consent_withdrawn.v1:
       title: mail.consent_withdrawn.v1
-      description: A prospect unsubscribed from a message that went to the e-mail address `address_id`.
+      description: A prospect withdrew their consent by using the unsubscribe link in a mail. `address_id`
+        is an opaque id of the e-mail address that the mail was sent to.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -9909,7 +9919,7 @@ components:
       - cause
     membership.address_requested.v1:
       title: membership.address_requested.v1
-      description: A member asked for a new e-mail address, and waits for a code there. Nothing has changed.
+      description: A member asked to change their e-mail address, and must confirm with a mailed code.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -9935,7 +9945,8 @@ components:
       - application_id
     membership.application_submitted.v1:
       title: membership.application_submitted.v1
-      description: Somebody who sent the joining form needs a mail. Statistics must ignore it.
+      description: Somebody submitted the public form for joining the party. The event only triggers a
+        mail to the applicant. To count new members, use `member_joined`.
       x-subject: application/{application_id}
       type: object
       properties:
@@ -10008,11 +10019,13 @@ components:
       - reopened_on
     membership.lapses_counted.v1:
       title: membership.lapses_counted.v1
-      description: The number of a unit's own members who have not paid beyond `month` went up or down.
-        `month` is the first day of a month. `unrenewed` is the change in the number of members whose
-        departure will be dated in that month unless they pay. `lapsed` is the change in how many of those
-        have passed the lapse period. The sum of all events gives the current numbers, which follow the
-        register within minutes.
+      description: The number of a unit's members who have not renewed their membership fee changed. Use
+        it to foresee departures. It counts the unit's own members whose fee has expired, or expires this
+        year, by the month of their last paid day (or of a later move to the unit). `month` is that month's
+        first day. `unrenewed` is the change in their number. `lapsed` is the change in how many of them
+        have been unpaid for longer than the programme's `lapse_months`. For example, if a member whose
+        fee expired on 31 March pays for another year in May, `month` is 1 March and `unrenewed` is -1.
+        Add up the events for a unit and month to get the current totals.
       x-subject: unit/{unit}
       type: object
       properties:
@@ -10103,12 +10116,13 @@ components:
       title: membership.member_joined.v1
       description: A person joined or rejoined the party. `joined_on` is a day, a month or a year. If
         it is unknown, it is omitted and the member does not count as recruited. Only a member with an
-        exact day is owed a welcome. `rejoined` is true for a former member. `was_prospect` is true if
-        the person was a prospect before joining. `prospect_id` is omitted when a correction republishes
+        exact day is due a welcome call. `rejoined` is true for a former member. `was_prospect` is true
+        if the person was a prospect before joining. `prospect_id` is omitted when a correction republishes
         this event. `has_code_name` is true if a correction concerns a pseudonymised member, who is owed
         no training. `imported` is true if the membership came from a file, and then no welcome mail is
         sent. `imported_on` is the day on which a membership that began elsewhere entered the register.
-        `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
+        `confirmed_at` is omitted while nobody has verified a person who joined online. `member_confirmed`
+        reports the verification.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10218,8 +10232,9 @@ components:
     membership.member_merged.v1:
       title: membership.member_merged.v1
       description: A duplicate member was merged into the member `into_id`. One event is published for
-        each of the duplicate's membership periods. Subscribers should undo the period's join in `unit`
-        and each of its transfers. If `left_on` is set, they should also undo the departure from `left_unit`.
+        each of the duplicate's membership periods. Subscribers should undo that period's `member_joined`
+        in `unit` and each of its transfers. If `left_on` is set, they should also undo the `member_left`
+        in `left_unit`.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10404,9 +10419,9 @@ components:
     membership.membership_voided.v1:
       title: membership.membership_voided.v1
       description: The earlier events about a membership were wrong. One event is published for each of
-        the member's membership periods. Subscribers should undo the period's join in `unit` and each
-        of its transfers. If `left_on` is set, they should also undo the departure from `left_unit`. The
-        corrected events follow, with the same `revision` as this event.
+        the member's membership periods. Subscribers should undo that period's `member_joined` in `unit`
+        and each of its transfers. If `left_on` is set, they should also undo the `member_left` in `left_unit`.
+        The corrected events follow, with the same `revision` as this event.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -10649,11 +10664,11 @@ components:
     membership.panel_answered.v1:
       title: membership.panel_answered.v1
       description: A member answered the member survey. The event reveals neither the member nor the day.
-        Answers are published when the survey round closes, in groups of at least 10 per question. `closed_on`
-        is the round's last day, which is the same for all of its answers. `unit` is normally the member's
-        district. It is the whole party if the district had so few invitations or answers that a member
-        could be identified. Grades range from 1 (not at all) to 5 (very much). `rewarding` is only asked
-        of members who took part in a local activity in the last 30 days.
+        Answers are published when the survey round (`wave_id`) closes, in groups of at least 10 per question.
+        `closed_on` is the round's last day, which is the same for all of its answers. `unit` is normally
+        the member's district. It is the whole party if the district had so few invitations or answers
+        that a member could be identified. Grades range from 1 (not at all) to 5 (very much). `rewarding`
+        is only asked of members who took part in a local activity in the last 30 days.
       x-subject: panel_wave/{wave_id}
       type: object
       properties:
@@ -10864,7 +10879,8 @@ components:
       title: membership.prospect_signed_up.v1
       description: A person signed up for an activity on the public page. The sign-up is unverified. If
         a prospect signs up for the same activity twice, the later sign-up has the greater `signup_id`.
-        `series` is true if the sign-up includes the later dates, and left out otherwise.
+        `series` is true if the sign-up includes the later dates of a repeating activity, and left out
+        otherwise.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -10904,9 +10920,9 @@ components:
       - signup_id
     membership.prospect_withdrawn.v1:
       title: membership.prospect_withdrawn.v1
-      description: All of a prospect's public form requests were withdrawn or discarded as spam. The person
-        no longer counts as a prospect, and their activity sign-ups no longer apply. `asked_on` is the
-        day the person was first invited to join the party.
+      description: Everything that a prospect submitted on public forms was withdrawn or discarded as
+        spam. The person no longer counts as a prospect, and their activity sign-ups no longer apply.
+        `asked_on` is the day the person was first invited to join the party.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -11086,7 +11102,9 @@ components:
         true if the member gets no invitation to sign in, because the role was imported or their e-mail
         address is shared. `veteran` is true for an imported role that may be over six months old, so
         nobody knows whether the member was trained for it. `elected` is true for one of the party's own
-        roles that is filled by election. The role `elected_office` always is, and lacks the field.
+        roles that is filled by election. It is omitted for the role `elected_office`, which is always
+        elected. `sphere` says whether an elected office is on the unit's board (`party`), off the board
+        like an auditor (`off_board`), or `public`.
       x-subject: role/{role_id}
       type: object
       properties:
@@ -11149,11 +11167,12 @@ components:
       - first
     membership.role_term_changed.v1:
       title: membership.role_term_changed.v1
-      description: 'The term of a member''s role expired, or the member was re-elected after it had expired.
-        The member keeps the role and its access, but does not count as elected without a valid term.
-        `term_changes` lists all such days in order: the first day without a term, the first day of the
-        next term, and so on. The list only grows, so the longest is the latest. It also applies to later
-        revisions of the role.'
+      description: The term of a member's role expired, or the member was re-elected after it had expired.
+        Between terms, the member keeps the role and its access, but does not count as elected. `term_changes`
+        alternates between the first day without a term and the first day of the next term. For example,
+        a term that ends on 31 March and a re-election on 10 May give 1 April and 10 May. Each event repeats
+        the earlier dates, so keep the longest list for each `role_id`, even after a correction has raised
+        the role's `revision`.
       x-subject: role/{role_id}
       type: object
       properties:
@@ -11312,7 +11331,8 @@ components:
       - count
     membership.signature_submitted.v1:
       title: membership.signature_submitted.v1
-      description: Somebody who filled in a petition's form needs a mail. Do not count it in statistics.
+      description: Somebody submitted the form for signing a petition. The event only triggers a mail
+        to the signer. To count signatures, use `signatures_counted`.
       x-subject: signature/{signature_id}
       type: object
       properties:
@@ -11353,8 +11373,8 @@ components:
       - change
     membership.subscription_requested.v1:
       title: membership.subscription_requested.v1
-      description: The public form asked for mailings to a prospect. It is no consent until they confirm
-        it.
+      description: A prospect is asked to confirm a request for mailings that was made on the public form.
+        Anybody can enter another person's e-mail address, so do not treat this event as consent.
       x-subject: prospect/{prospect_id}
       type: object
       properties:
@@ -11991,7 +12011,9 @@ components:
       - version
     training.obligation_opened.v1:
       title: training.obligation_opened.v1
-      description: A member must be offered a kind of training, by `due_on` if there is a deadline.
+      description: A member must be offered a kind of training, by `due_on` if there is a deadline. The
+        obligation is the unit's duty to make that offer. Every `obligation_` event contains the obligation's
+        whole state, so keep the event with the highest `version` for each `obligation_id`.
       x-subject: obligation/{obligation_id}
       type: object
       properties:
@@ -12203,8 +12225,10 @@ components:
       - member_id
     training.seat_released.v1:
       title: training.seat_released.v1
-      description: A member lost their seat in an upcoming course session. Not published for erased members.
-        `seat_changes` increases with each of these events for the same course session.
+      description: A member gave up or lost their seat in an upcoming course session. Use `seat_changes`,
+        which counts the events about the session's enrolments, to detect duplicates. After a restore
+        from a backup, a release can be published again with a new event id, but with the same person,
+        `session_id` and `seat_changes`. Erasing a person does not publish this event.
       x-subject: session/{session_id}
       type: object
       properties:

@@ -18,10 +18,12 @@ HEAD = """\
 
 `scripts/generate-documents` makes this page from the services' `events.py`. For machines, there are
 [asyncapi.yaml](asyncapi.yaml) and a JSON Schema of each event's data in [events/](events).
-[Subscribing](subscribing.md) shows how to read events.
+[Subscribing](subscribing.md) shows how to read events, and the [glossary](glossary.md) explains
+the party's terms.
 
 Every event is a CloudEvents 1.0 object ([schema](events/envelope.json)). The tables below describe
-its `data`. An optional field without a value is left out, and never null.
+its `data`. An optional field without a value is left out, and never null. The examples are
+generated from the schemas, so they show the form of the data, but not realistic values.
 
 ## Versions
 

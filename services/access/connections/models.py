@@ -42,10 +42,11 @@ class Connection(Owned, Base):
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionChanged(AccessFact, subject="connection/{name}"):
-    """A system's access was granted, changed, suspended or revoked.
+    """An external system's access to Samtal was granted, changed, suspended or revoked.
 
-    `actor_id` is null for the operator, and for a suspension. `chair_ids` are the chairs to notify,
-    because the connection or its webhook has a new owner or is suspended.
+    `actor_id` is the member who made the change. It is omitted for the operator's changes and for
+    suspensions. `chair_ids` are the chairs to notify, because the connection or its webhook has a
+    new owner or is suspended.
     """
 
     change_id: UUID
@@ -57,7 +58,7 @@ class ConnectionChanged(AccessFact, subject="connection/{name}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ConnectionTokensRevoked(AccessFact, subject="connection/{name}"):
-    """The tokens that a system got before `revoked_at` were revoked."""
+    """All tokens issued to the external system `name` before `revoked_at` were revoked."""
 
     name: Annotated[str, fields.Text(1, 64, metadata={"examples": ["fee_system"]})]
     revoked_at: datetime

@@ -39,7 +39,7 @@ class InvitationIssued(AccessFact, subject="member/{member_id}"):
     """A member was invited to register a passkey for their roles in `unit` and below.
 
     If the `cause` is `reset` or `setup`, the member's passkeys and sessions were also revoked.
-    `sender_id` is the member who asked for a reset, or null if no member did.
+    `sender_id` is the member who asked for a reset, and is omitted if no member did.
     """
 
     invitation_id: UUID

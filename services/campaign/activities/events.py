@@ -55,7 +55,8 @@ class ActivityFact(CampaignFact):
 class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
     """An activity was planned, changed, or restored after a cancellation.
 
-    The event with the highest `version` is the current one.
+    `held_on` is the planned day, and `open` is true if non-members are welcome. Of all events about
+    an activity, the event with the highest `version` is current.
     """
 
 
@@ -63,8 +64,9 @@ class ActivityPlanned(ActivityFact, subject="activity/{activity_id}"):
 class ActivityHeld(ActivityFact, subject="activity/{activity_id}"):
     """An activity was held, or its attendance was corrected afterwards.
 
-    `corrected` is true for a correction, and is otherwise left out. If an activity has several
-    events, the event with the highest `version` is current.
+    `members` and `guests` count those who came. `corrected` is true for a correction, and is
+    otherwise left out. If an activity has several events, the event with the highest `version` is
+    current.
     """
 
     corrected: bool | None = None
@@ -80,7 +82,11 @@ class ActivityReopened(ActivityFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ActivityCancelled(ActivityFact, AnnouncedFact, subject="activity/{activity_id}"):
-    """An activity was cancelled."""
+    """An activity was cancelled.
+
+    If several activities in a series change together, each gets its own event, and `activity_ids`
+    lists them all so that you can notify people once. The field means the same in other events.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -121,9 +127,11 @@ class SeatAssigned(SignupFact, subject="activity/{activity_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(SignupFact, subject="activity/{activity_id}"):
-    """A member or prospect lost their seat in an upcoming activity. Not published on erasure.
+    """A member or prospect gave up or lost their seat in an upcoming activity.
 
-    `seat_changes` is the number of sign-up events for the activity so far, including this event.
+    Use `seat_changes`, which counts the events about the activity's sign-ups, to detect duplicates.
+    After a restore from a backup, a release can be published again with a new event id, but with
+    the same person, `activity_id` and `seat_changes`. Erasing a person does not publish this event.
     """
 
     seat_changes: int

@@ -24,9 +24,10 @@ class AssignmentFact(CampaignFact):
 
 @dataclass(frozen=True, kw_only=True)
 class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
-    """An area was assigned to a volunteer.
+    """A door-knocking area was assigned to a volunteer.
 
-    The assignment expires at `until`, unless the area is released earlier.
+    The assignment expires at `until`, unless the area is released earlier. `round` numbers the
+    passes through the area. `mode` is `visits` for reporting door by door, or `tally` for totals.
     """
 
     until: datetime
@@ -34,6 +35,6 @@ class AreaAssigned(AssignmentFact, subject="area/{area_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class AreaReleased(AssignmentFact, subject="area/{area_id}"):
-    """An assignment was released early or has expired, and the area is free."""
+    """A door-knocking area is free again, because its assignment was released or expired."""
 
     reason: EndReason

@@ -15,7 +15,7 @@ Option = Annotated[int, Count(0, MAX_OPTIONS - 1)]
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationOpened(CampaignFact, subject="consultation/{consultation_id}"):
-    """A consultation of the unit has opened."""
+    """A unit's consultation (a poll of members) opened for answers."""
 
     consultation_id: UUID
     unit: UnitCode
@@ -50,7 +50,8 @@ class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}")
 
     To keep the ballot secret, units with fewer than 5 answers are left out. If their results could
     be worked out by subtracting the others from the party's, the smallest other unit is left out
-    too. A consultation with statements has an empty `results`.
+    too. `results` is empty if members agreed or disagreed with statements instead of choosing among
+    options.
     """
 
     consultation_id: UUID
@@ -61,10 +62,11 @@ class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}")
 
 @dataclass(frozen=True, kw_only=True)
 class BoardAnswerPublished(CampaignFact, subject="consultation/{consultation_id}"):
-    """The unit's board has answered a consultation's result. The event does not include the text.
+    """A unit's board published its response to the result of a consultation (a poll of members).
 
-    Those who were asked were confirmed at `opened_at`, and have been members of `units` at some
-    time since. `on_time` is true if the answer came within the programme's period.
+    The event does not include the text. `units` and `opened_at` identify whom to notify: members
+    who were already confirmed at `opened_at`, and have belonged to `units` at some time since.
+    `on_time` is true if the board responded within the programme's `board_answer_days`.
     """
 
     consultation_id: UUID

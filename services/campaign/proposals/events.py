@@ -15,7 +15,7 @@ Source = Annotated[str, Word("member", "meeting", "doors")]
 
 @dataclass(frozen=True, kw_only=True)
 class ProposalReceived(CampaignFact, subject="unit/{unit}", anonymous=True):
-    """A unit received a proposal. To protect the author, the event does not say which."""
+    """A unit received a policy proposal. Its id is left out to protect the author."""
 
     unit: UnitCode
     source: Source
@@ -23,7 +23,7 @@ class ProposalReceived(CampaignFact, subject="unit/{unit}", anonymous=True):
 
 @dataclass(frozen=True, kw_only=True)
 class ProposalAnswered(CampaignFact, subject="proposal/{proposal_id}"):
-    """A proposal from `unit` was answered or declined, or a consultation with it has opened."""
+    """A policy proposal from `unit` was answered, declined, or put to members in a poll."""
 
     proposal_id: UUID
     unit: UnitCode

@@ -58,7 +58,10 @@ class ChoicesResponse(Choices):
 
 @dataclass(frozen=True, kw_only=True)
 class ConsentWithdrawn(MailFact, subject="prospect/{prospect_id}"):
-    """A prospect unsubscribed from a message that went to the e-mail address `address_id`."""
+    """A prospect withdrew their consent by using the unsubscribe link in a mail.
+
+    `address_id` is an opaque id of the e-mail address that the mail was sent to.
+    """
 
     prospect_id: UUID
     address_id: UUID

@@ -143,7 +143,8 @@ class ProspectSignedUp(MembershipFact, subject="prospect/{prospect_id}"):
     """A person signed up for an activity on the public page. The sign-up is unverified.
 
     If a prospect signs up for the same activity twice, the later sign-up has the greater
-    `signup_id`. `series` is true if the sign-up includes the later dates, and left out otherwise.
+    `signup_id`. `series` is true if the sign-up includes the later dates of a repeating activity,
+    and left out otherwise.
     """
 
     prospect_id: UUID
@@ -163,7 +164,7 @@ class ProspectSignupWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class ProspectWithdrawn(MembershipFact, subject="prospect/{prospect_id}"):
-    """All of a prospect's public form requests were withdrawn or discarded as spam.
+    """Everything that a prospect submitted on public forms was withdrawn or discarded as spam.
 
     The person no longer counts as a prospect, and their activity sign-ups no longer apply.
     `asked_on` is the day the person was first invited to join the party.

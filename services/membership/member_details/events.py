@@ -23,7 +23,7 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     """A person joined or rejoined the party.
 
     `joined_on` is a day, a month or a year. If it is unknown, it is omitted and the member does not
-    count as recruited. Only a member with an exact day is owed a welcome.
+    count as recruited. Only a member with an exact day is due a welcome call.
 
     `rejoined` is true for a former member. `was_prospect` is true if the person was a prospect
     before joining. `prospect_id` is omitted when a correction republishes this event.
@@ -33,7 +33,8 @@ class MemberJoined(MembershipFact, subject="member/{member_id}"):
     `imported` is true if the membership came from a file, and then no welcome mail is sent.
     `imported_on` is the day on which a membership that began elsewhere entered the register.
 
-    `confirmed_at` is omitted while a person who joined by themselves is unconfirmed.
+    `confirmed_at` is omitted while nobody has verified a person who joined online.
+    `member_confirmed` reports the verification.
     """
 
     member_id: UUID
@@ -98,8 +99,8 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
     """A duplicate member was merged into the member `into_id`.
 
     One event is published for each of the duplicate's membership periods. Subscribers should undo
-    the period's join in `unit` and each of its transfers. If `left_on` is set, they should also
-    undo the departure from `left_unit`.
+    that period's `member_joined` in `unit` and each of its transfers. If `left_on` is set, they
+    should also undo the `member_left` in `left_unit`.
     """
 
     member_id: UUID
@@ -120,9 +121,9 @@ class MemberMerged(MembershipFact, subject="member/{member_id}"):
 class MembershipVoided(MembershipFact, subject="member/{member_id}"):
     """The earlier events about a membership were wrong.
 
-    One event is published for each of the member's membership periods. Subscribers should undo the
-    period's join in `unit` and each of its transfers. If `left_on` is set, they should also undo
-    the departure from `left_unit`.
+    One event is published for each of the member's membership periods. Subscribers should undo that
+    period's `member_joined` in `unit` and each of its transfers. If `left_on` is set, they should
+    also undo the `member_left` in `left_unit`.
 
     The corrected events follow, with the same `revision` as this event.
     """

@@ -21,8 +21,8 @@ class PanelSampleDrawn(MembershipFact, subject="panel_wave/{wave_id}"):
 class PanelAnswered(MembershipFact, subject="panel_wave/{wave_id}", anonymous=True):
     """A member answered the member survey. The event reveals neither the member nor the day.
 
-    Answers are published when the survey round closes, in groups of at least 10 per question.
-    `closed_on` is the round's last day, which is the same for all of its answers.
+    Answers are published when the survey round (`wave_id`) closes, in groups of at least 10 per
+    question. `closed_on` is the round's last day, which is the same for all of its answers.
 
     `unit` is normally the member's district. It is the whole party if the district had so few
     invitations or answers that a member could be identified.

@@ -150,7 +150,7 @@ class AddressChanged(MembershipFact, subject="member/{member_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class AddressRequested(MembershipFact, subject="member/{member_id}"):
-    """A member asked for a new e-mail address, and waits for a code there. Nothing has changed."""
+    """A member asked to change their e-mail address, and must confirm with a mailed code."""
 
     request_id: UUID
     member_id: UUID

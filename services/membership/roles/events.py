@@ -30,7 +30,9 @@ class RoleStarted(MembershipFact, subject="role/{role_id}"):
     the member gets no invitation to sign in, because the role was imported or their e-mail address
     is shared. `veteran` is true for an imported role that may be over six months old, so nobody
     knows whether the member was trained for it. `elected` is true for one of the party's own roles
-    that is filled by election. The role `elected_office` always is, and lacks the field.
+    that is filled by election. It is omitted for the role `elected_office`, which is always
+    elected. `sphere` says whether an elected office is on the unit's board (`party`), off the board
+    like an auditor (`off_board`), or `public`.
     """
 
     role_id: UUID
@@ -70,10 +72,11 @@ class RoleEnded(MembershipFact, subject="role/{role_id}"):
 class RoleTermChanged(MembershipFact, subject="role/{role_id}"):
     """The term of a member's role expired, or the member was re-elected after it had expired.
 
-    The member keeps the role and its access, but does not count as elected without a valid term.
-    `term_changes` lists all such days in order: the first day without a term, the first day of the
-    next term, and so on. The list only grows, so the longest is the latest. It also applies to
-    later revisions of the role.
+    Between terms, the member keeps the role and its access, but does not count as elected.
+    `term_changes` alternates between the first day without a term and the first day of the next
+    term. For example, a term that ends on 31 March and a re-election on 10 May give 1 April and 10
+    May. Each event repeats the earlier dates, so keep the longest list for each `role_id`, even
+    after a correction has raised the role's `revision`.
     """
 
     role_id: UUID

@@ -51,9 +51,12 @@ class SeatAssigned(EnrolmentFact, subject="session/{session_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SeatReleased(EnrolmentFact, subject="session/{session_id}"):
-    """A member lost their seat in an upcoming course session. Not published for erased members.
+    """A member gave up or lost their seat in an upcoming course session.
 
-    `seat_changes` increases with each of these events for the same course session.
+    Use `seat_changes`, which counts the events about the session's enrolments, to detect
+    duplicates. After a restore from a backup, a release can be published again with a new event id,
+    but with the same person, `session_id` and `seat_changes`. Erasing a person does not publish
+    this event.
     """
 
     seat_changes: int

@@ -35,7 +35,11 @@ class ObligationFact(TrainingFact):
 
 @dataclass(frozen=True, kw_only=True)
 class ObligationOpened(ObligationFact, subject="obligation/{obligation_id}"):
-    """A member must be offered a kind of training, by `due_on` if there is a deadline."""
+    """A member must be offered a kind of training, by `due_on` if there is a deadline.
+
+    The obligation is the unit's duty to make that offer. Every `obligation_` event contains the
+    obligation's whole state, so keep the event with the highest `version` for each `obligation_id`.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)

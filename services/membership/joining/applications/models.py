@@ -94,7 +94,10 @@ def blind_index_of_email(vault: Vault, details: Details) -> bytes:
 
 @dataclass(frozen=True, kw_only=True)
 class ApplicationSubmitted(MembershipFact, subject="application/{application_id}"):
-    """Somebody who sent the joining form needs a mail. Statistics must ignore it."""
+    """Somebody submitted the public form for joining the party.
+
+    The event only triggers a mail to the applicant. To count new members, use `member_joined`.
+    """
 
     application_id: UUID
 

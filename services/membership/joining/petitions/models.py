@@ -115,7 +115,10 @@ IS_SIGNED = Signature.signed_on.is_not(None)
 
 @dataclass(frozen=True, kw_only=True)
 class SignatureSubmitted(MembershipFact, subject="signature/{signature_id}"):
-    """Somebody who filled in a petition's form needs a mail. Do not count it in statistics."""
+    """Somebody submitted the form for signing a petition.
+
+    The event only triggers a mail to the signer. To count signatures, use `signatures_counted`.
+    """
 
     signature_id: UUID
 

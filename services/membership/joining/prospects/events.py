@@ -59,6 +59,9 @@ class ProspectErased(MembershipFact, subject="prospect/{prospect_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class SubscriptionRequested(MembershipFact, subject="prospect/{prospect_id}"):
-    """The public form asked for mailings to a prospect. It is no consent until they confirm it."""
+    """A prospect is asked to confirm a request for mailings that was made on the public form.
+
+    Anybody can enter another person's e-mail address, so do not treat this event as consent.
+    """
 
     prospect_id: UUID

@@ -25,12 +25,15 @@ Change = Annotated[int, Count(-1_000_000, 1_000_000)]
 
 @dataclass(frozen=True, kw_only=True)
 class LapsesCounted(MembershipFact, subject="unit/{unit}"):
-    """The number of a unit's own members who have not paid beyond `month` went up or down.
+    """The number of a unit's members who have not renewed their membership fee changed.
 
-    `month` is the first day of a month. `unrenewed` is the change in the number of members whose
-    departure will be dated in that month unless they pay. `lapsed` is the change in how many of
-    those have passed the lapse period. The sum of all events gives the current numbers, which
-    follow the register within minutes.
+    Use it to foresee departures. It counts the unit's own members whose fee has expired, or expires
+    this year, by the month of their last paid day (or of a later move to the unit). `month` is that
+    month's first day. `unrenewed` is the change in their number. `lapsed` is the change in how many
+    of them have been unpaid for longer than the programme's `lapse_months`.
+
+    For example, if a member whose fee expired on 31 March pays for another year in May, `month` is
+    1 March and `unrenewed` is -1. Add up the events for a unit and month to get the current totals.
     """
 
     unit: UnitCode

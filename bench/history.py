@@ -40,13 +40,17 @@ DEPARTURES, PROSPECTS, ACTIVITIES = 0.12, 0.1, 0.15
 
 @contextmanager
 def start_party(home: Path, years: int) -> Iterator[System]:
-    """Start all services with `years` of history, this year's targets and the three CHAIRS."""
+    """Start all services with `years` of history, this year's targets and the three CHAIRS.
+
+    With no years, the chairs are the only members.
+    """
     with start_system(home, SERVICES) as system, gateway(home, services=system.ports) as (url, _):
         # Passkeys need a host name.
         system.settings = {"SAMTAL_PUBLIC_ADDRESS": url.replace("127.0.0.1", "localhost")}
         system.stop(*SERVICES)
         start = time.perf_counter()
-        History(system.databases, years).fill()
+        if years:
+            History(system.databases, years).fill()
         print(f"  filled {years} year(s): {time.perf_counter() - start:.0f} s", file=sys.stderr)
         system.start(*SERVICES)
         for unit in CHAIRS.values():

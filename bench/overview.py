@@ -1,8 +1,12 @@
-"""Measures how soon the overview is complete in a large party, after an election year."""
+"""Measures how soon the overview is complete in a large party, after an election year.
+
+A party with three members takes turns with it, which shows how much of the time is due to the size.
+"""
 
 import re
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 from statistics import median
@@ -27,12 +31,15 @@ MENU_COUNTS = re.compile(r"/(counts|summary|consultations)\?")
 
 
 def measure(home: Path) -> Results:
-    with start_party(home, years=1) as system, browser.launched() as chromium:
+    with browser.launched() as chromium, ExitStack() as stack:
         visits: dict[str, Callable[[], float]] = {}
-        for chair, unit in CHAIRS.items():
-            context = open_as_chair(chromium, system, unit)
-            visits[chair] = partial(time_overview, context)
-            visits[f"{chair}, first"] = partial(time_overview, context, is_first=True)
+        for size, years in {"large": 1, "small": 0}.items():
+            (home / size).mkdir()
+            system = stack.enter_context(start_party(home / size, years))
+            for chair, unit in CHAIRS.items():
+                context = open_as_chair(chromium, system, unit)
+                visits[f"{size}, {chair}"] = partial(time_overview, context)
+                visits[f"{size}, {chair}, first"] = partial(time_overview, context, is_first=True)
         return {"members": MEMBERS, "milliseconds": interleave(visits, ROUNDS)}
 
 
@@ -71,5 +78,7 @@ def rows(results: Results) -> Iterator[Row]:
     times = results["milliseconds"]
     for chair in CHAIRS:
         label = f"the overview of the {chair}'s chair, with {results['members']:,} members in all"
-        yield limit_row(label, median(times[chair]), 1000, "ms")
-        yield limit_row("… first visit", median(times[f"{chair}, first"]), 1000, "ms")
+        for name, visit in ((label, chair), ("… first visit", f"{chair}, first")):
+            row = limit_row(name, median(times[f"large, {visit}"]), 1000, "ms")
+            small = median(times[f"small, {visit}"])
+            yield row._replace(result=f"{row.result} (three members: {small:,.0f})")

@@ -2,6 +2,7 @@
 
 x-node: &node
   command: [bash, /etc/samtal/start-node]
+  healthcheck: {interval: 5s, timeout: 60s, retries: 60}
 
 x-pair: &pair
   deploy: {replicas: 2}

@@ -47,10 +47,11 @@ class RpcClient(DependencyProvider):
             self._channels.close()
 
     def get_dependency(self, worker_ctx: Any) -> Callable[..., Any]:
-        return partial(self._call, worker_ctx)
+        # A reference to the worker itself would form a cycle, which keeps its arguments in memory.
+        return partial(self._call, worker_ctx.context_data)
 
-    def _call(self, worker_ctx: Any, method: str, token: str, /, **arguments: Any) -> Any:
-        data = worker_ctx.context_data | {"auth_token": token}
+    def _call(self, context: dict[str, Any], method: str, token: str, /, **arguments: Any) -> Any:
+        data = context | {"auth_token": token}
         data |= {"caller": None, "client": None, "pause": None}
         headers = {f"nameko.{key}": value for key, value in data.items() if value is not None}
         payload = json.dumps({"args": [], "kwargs": arguments})

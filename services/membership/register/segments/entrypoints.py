@@ -33,7 +33,8 @@ class StoppingProvider(DependencyProvider):
     """Provides `self.stopping()`, which is true while the service is shutting down."""
 
     def get_dependency(self, worker_ctx: Any) -> Callable[[], bool]:
-        return lambda: bool(worker_ctx.entrypoint.should_stop.ready())
+        job = worker_ctx.entrypoint  # The function must not keep the worker in memory.
+        return lambda: bool(job.should_stop.ready())
 
 
 class StandstillProvider(DependencyProvider):

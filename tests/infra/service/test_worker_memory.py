@@ -1,0 +1,27 @@
+"""A finished worker, and so its batch of events, is freed without the garbage collector."""
+
+import weakref
+from pathlib import Path
+
+import pytest
+from nameko.containers import ServiceContainer, WorkerContext
+
+from infra import config
+from infra.workers import container_config
+from samtal.installation.run import service_class
+
+
+@pytest.mark.parametrize("name", config.SERVICES)
+def test_dependencies_do_not_refer_to_their_worker(
+    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    container = ServiceContainer(service_class(name), container_config(config.load(), name))
+    for extension in container.extensions - container.entrypoints:
+        extension.setup()
+
+    for provider in container.dependencies:
+        worker = WorkerContext(container, None, next(iter(container.entrypoints)))
+        _dependency, reference = provider.get_dependency(worker), weakref.ref(worker)
+        del worker
+        assert reference() is None, provider.attr_name

@@ -316,14 +316,15 @@ def has_changes(session: Session) -> bool:
 
 
 def publish_commitments(session: Session) -> bool:
-    """Recheck some queued units' duties, and publish changes. Returns False if none is queued."""
+    """Recheck some queued units' duties, and publish changes. Returns False if none is ready."""
     advisory_lock(session, AdvisoryLock.COMMITMENT_PUBLICATION)
     changed = (FactChange.unit, FactChange.year)
-    oldest = session.execute(select(*changed).order_by(*changed).limit(MAX_CHANGES)).all()
+    # Units that another transaction is changing stay queued for the next run, because waiting for
+    # them could deadlock. The reads below see all writes that queued the other units.
+    queued = select(*changed).order_by(*changed).with_for_update(skip_locked=True)
+    oldest = session.execute(queued.limit(MAX_CHANGES)).all()
     if not oldest:
         return False
-    # This delete waits for transactions that change these units, so the reads below see their
-    # writes.
     session.execute(delete(FactChange).where(tuple_(*changed).in_([tuple(row) for row in oldest])))
     for year in sorted({row.year for row in oldest}):
         _publish_year(session, [row.unit for row in oldest if row.year == year], year)

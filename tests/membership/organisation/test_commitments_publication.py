@@ -3,7 +3,7 @@
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import delete
+from sqlalchemy import delete, select, text
 
 from infra.database import Database
 from services.membership.commitment_queue import EVER, FactChange, note_changes
@@ -131,3 +131,16 @@ def test_existing_role_fulfils_commitment_after_change_is_recorded(
     with database.transaction() as session:
         note_changes(session, [("1280", EVER)])
     assert publish_changes(database) == [("fulfilled", "union.appoint_leaders", "2025-03-01")]
+
+
+def test_job_leaves_a_unit_that_is_being_changed_for_later(small_postgresql: Database) -> None:
+    with small_postgresql.transaction() as session:
+        session.execute(delete(FactChange))
+        note_changes(session, [("1280", EVER), ("skane", EVER)])
+
+    with small_postgresql.transaction() as writer:
+        note_changes(writer, [("skane", EVER)])
+        with small_postgresql.transaction() as job:
+            job.execute(text("SET LOCAL lock_timeout = '5s'"))
+            assert publish_commitments(job)
+            assert job.scalars(select(FactChange.unit)).all() == ["skane"]

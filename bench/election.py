@@ -1,5 +1,9 @@
-"""Posts an election year's data in batches, then checks every unit's goal totals."""
+"""Posts an election year's data in batches, then checks every unit's goal totals.
 
+BENCH_MEMBERS sets another number of joins, in whole thousands, and scales the conversations too.
+"""
+
+import os
 import re
 import time
 from collections import Counter
@@ -17,8 +21,8 @@ from infra import clock
 from infra.config import SERVICES
 from infra.domain.programme.vocabulary import ARENAS
 
-CONVERSATIONS = 1_600_000
-JOINS = 100_000
+JOINS = int(os.environ.get("BENCH_MEMBERS") or 100_000)
+CONVERSATIONS = 16 * JOINS
 BATCH_SIZE = 1000
 CLIENTS = 3
 

@@ -136,7 +136,7 @@ export function formatValue(goal, value) {
 export const carriedNote = (year) =>
   year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
 
-/** Returns the key of the text that introduces a goal's target. @param {Pick<Goal, "key" | "kind">} goal */
+/** Returns the key of the text that introduces a goal's target. @param {{key: string, kind: string}} goal */
 export function targetText({ key, kind }) {
   if (kind === "ceiling") return "goals.at_most";
   const { must_exceed, must_grow } = programme.goals[key] ?? {};

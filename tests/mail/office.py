@@ -139,7 +139,8 @@ class Office:
 
     def person(self, prefix: str = "", **changes: Any) -> Recipient:
         values = {"unit": "1280", "first_name": "Åsa", "address_id": uuid4()}
-        values |= {"person_id": uuid4(), "email": f"{prefix}{uuid4().hex}@example.se"}
+        # Test servers react to the prefix. Without the "x", hexadecimal digits could spell "dead".
+        values |= {"person_id": uuid4(), "email": f"{prefix}x{uuid4().hex}@example.se"}
         recipient = Recipient(**values | changes)
         self.others.people[recipient.person_id] = recipient
         return recipient

@@ -14,6 +14,8 @@ RUN_ELSEWHERE = {
     "samtal connection change",  # tests/samtal/integrations/test_connection.py
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
     "samtal token",  # tests/deploy/test_tutorial.py
+    "samtal training open-obligations",  # tests/samtal/party/test_open_obligations.py
+    "samtal webhook replay atlas",  # tests/samtal/integrations/test_webhook.py
 }
 
 

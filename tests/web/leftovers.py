@@ -23,6 +23,9 @@ LEFTOVER = re.compile(
     r"|\b[a-z_]{2,}\.(?!org\b|ie\b|csv\b|xlsx\b|ics\b|example\b)[a-z_]{2,}\b"
 )
 
+LINK_TOKEN = re.compile(r"(?<=#\w=)[\w-]{20,}")
+"""The random part of a link, which could spell a leftover such as "SE-" by chance."""
+
 READ_PAGE = """() => {
   const texts = [document.title];
   const attributes = ["aria-label", "placeholder", "title", "alt"];
@@ -46,7 +49,7 @@ class Leftovers:
         self.places: dict[str, str] = {}
 
     def read_text(self, text: str, place: str) -> None:
-        for line in text.splitlines():
+        for line in LINK_TOKEN.sub("", text).splitlines():
             if match := LEFTOVER.search(line):
                 self.places.setdefault(f"[{match[0]}] {line.strip()}", place)
 

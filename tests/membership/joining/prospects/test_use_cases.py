@@ -1,5 +1,6 @@
 """Tests registering and contacting prospects, who then join or decline."""
 
+import re
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -70,6 +71,8 @@ def test_prospect_personal_data_is_never_stored_in_plaintext(
     with database.read_only() as session:
         dump = repr(session.execute(text("SELECT * FROM prospect")).all())
         dump += repr(session.execute(text("SELECT * FROM outbox")).all())
+    # Strip ids and microseconds, which could contain the birth year by chance.
+    dump = re.sub(r"[0-9a-f-]{32,}|:\d\d\.\d+", " ", dump)
     for secret in ("Sigbritt", "hemlig", "0701112233", "Kommunal", "1987"):
         assert secret not in dump
     opened = vault.decrypt(prospect.personal or b"")

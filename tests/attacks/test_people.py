@@ -96,6 +96,9 @@ ONLY = {
 }
 """Who may use the most dangerous routes, whichever scopes those ask for."""
 
+ROUTES_PER_TOKEN = 30
+"""On a busy machine, a person's token could expire before all routes of a service are tried."""
+
 ENROL_SELF = "training POST /me/enrolments/{session_id}"
 """Its id is that of an open session, which belongs to no member."""
 
@@ -156,8 +159,9 @@ def test_token_has_its_rights_and_none_in_other_branches(given: Given, api: Api,
             for op in ops:
                 # This can take longer than a person's token lives.
                 given.unsent(op)
-            token = new_token()
-            faults += [fault(given, op, who, token) for op in ops]
+            for start in range(0, len(ops), ROUTES_PER_TOKEN):
+                token, batch = new_token(), ops[start : start + ROUTES_PER_TOKEN]
+                faults += [fault(given, op, who, token) for op in batch]
     assert not any(faults), "\n".join(filter(None, faults))
 
 

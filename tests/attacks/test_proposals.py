@@ -56,7 +56,7 @@ def test_proposal_and_its_mail_leave_no_trace_of_the_author(embedded: System) ->
         assert "/me/proposals" not in embedded.running["campaign"].log.read_text(encoding="utf-8")
         export = as_chair(f"membership GET /members/{author.member_id}/export")
         assert "proposal" not in str([export, as_chair("mail GET /messages")])
-        own_export = ok(send(embedded, token, "membership GET /me/export"))
+        own_export = ok(send(embedded, author.session()["token"], "membership GET /me/export"))
         assert [each["answer"] for each in own_export["campaign"]["proposals"]] == [ANSWER] * 2
 
 

@@ -32,14 +32,14 @@ def goals(system: System) -> list[Any]:
 
 
 def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officers) -> None:
-    registrar, above = officer("registrar"), officer("chair", DISTRICT).session()["token"]
+    registrar, above = officer("registrar"), officer("chair", DISTRICT)
     old_id = Member(system, BRANCH, joined_on=TODAY).member_id
     path, before = f"/members/{old_id}", goals(system)
     lists = ("membership GET /members", "membership GET /audit", "training GET /obligations")
 
     def listing(member_id: str) -> list[bool]:
-        query = f"?unit={BRANCH}&limit=500"
-        return [member_id in str(ok(send(system, above, each + query))) for each in lists]
+        token, query = above.session()["token"], f"?unit={BRANCH}&limit=500"
+        return [member_id in str(ok(send(system, token, each + query))) for each in lists]
 
     assert listing(old_id) == [True, False, True]
 
@@ -48,15 +48,16 @@ def test_old_id_leads_nowhere_and_no_goal_moves(system: System, officer: Officer
     assert goals(system) == before
     assert (listing(old_id), listing(new["id"])) == ([False] * 3, [True, False, False])
     assert UUID(new["id"]).version == 4
+    token = above.session()["token"]
     for part in ("", "/profile", "/journey", "/history", "/export"):
-        assert send(system, above, f"membership GET {path}{part}").status_code == 403
+        assert send(system, token, f"membership GET {path}{part}").status_code == 403
         assert (
             f'"{BRANCH}"' not in send(system, system.token(), f"membership GET {path}{part}").text
         )
     withdraw = f"training POST {path}/offers/withdraw"
-    assert send(system, above, withdraw, {"kind": "member_education"}).status_code == 404
-    assert send(system, above, f"training GET {path}/courses").status_code == 404
-    entry = ok(send(system, above, f"membership GET /audit?unit={BRANCH}"))["items"][0]
+    assert send(system, token, withdraw, {"kind": "member_education"}).status_code == 404
+    assert send(system, token, f"training GET {path}/courses").status_code == 404
+    entry = ok(send(system, token, f"membership GET /audit?unit={BRANCH}"))["items"][0]
     assert (entry["kind"], entry["who"]) == ("member_pseudonymised", registrar.member_id)
 
     for method, part, body in (

@@ -22,7 +22,6 @@ from infra import clock
 from infra.database import BACKGROUND, DATABASE_ERRORS, Database
 from infra.errors import DecodeError
 from infra.events import dead_letters, inbox
-from infra.events.dead_letters import DeadLetter
 from infra.events.event import Event, decode, routing_key, type_of
 from infra.events.fast_validation import loader_of
 from infra.events.feed_table import Entry
@@ -217,29 +216,11 @@ class Subscription:
 
     def _retry_one(self, letter_id: UUID) -> None:
         started = time.perf_counter()
-        with self.database.transaction() as session:
-            letter = dead_letters.lock_due(session, letter_id)
-            if letter is None:
-                return
-            result = self._try(session, letter)
-            if isinstance(result, Exception):
-                dead_letters.record_failure(letter, result)
-        if not isinstance(result, Exception):
-            self._record_handled(result, 1, time.perf_counter() - started)
-            log.info("event_recovered", subscription=self.name, type=letter.type)
-        else:
-            log.warning(
-                "event_retry_failed",
-                subscription=self.name,
-                type=letter.type,
-                attempts=letter.attempts,
-                set_aside=letter.set_aside,
-            )
-
-    def _try(self, session: Session, letter: DeadLetter) -> ByType | Exception:
-        # The savepoint keeps the letter locked while its failure is recorded.
         try:
-            with session.begin_nested():
+            with self.database.transaction() as session:
+                letter = dead_letters.lock_due(session, letter_id)
+                if letter is None:
+                    return
                 message = self.read(letter.body, letter.type or "")
                 if isinstance(message, UndecodableMessage):
                     raise message.error
@@ -248,5 +229,22 @@ class Subscription:
         except DATABASE_ERRORS:
             raise
         except Exception as error:
-            return error
-        return new
+            self._record_failed_retry(letter_id, error)
+        else:
+            self._record_handled(new, 1, time.perf_counter() - started)
+            log.info("event_recovered", subscription=self.name, type=letter.type)
+
+    def _record_failed_retry(self, letter_id: UUID, error: Exception) -> None:
+        # This needs a transaction of its own, because the retry may have failed at its commit.
+        with self.database.transaction() as session:
+            letter = dead_letters.lock_due(session, letter_id)
+            if letter is None:
+                return
+            dead_letters.record_failure(letter, error)
+        log.warning(
+            "event_retry_failed",
+            subscription=self.name,
+            type=letter.type,
+            attempts=letter.attempts,
+            set_aside=letter.set_aside,
+        )

@@ -5,7 +5,9 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
+from sqlalchemy import event
 from sqlalchemy.exc import OperationalError
+from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.errors import DecodeError, NotFound
@@ -102,6 +104,22 @@ def test_failed_manual_retry_advances_the_backoff_schedule(
     assert letter.retry_at - letter.failed_at == RETRY_DELAYS[1]
 
 
+def test_retry_that_fails_at_commit_is_recorded(database: Database, takes: Takes) -> None:
+    def refuse(session: Session) -> None:
+        if not session.in_nested_transaction():
+            raise KeyError
+
+    def fail_at_commit(session: Session, _: object) -> None:
+        event.listen(session, "before_commit", refuse)
+
+    kept(database, takes, 1)
+    takes.subscription.add(_handler(takes, fail_at_commit))
+    make_due(database)
+    takes.subscription.retry()
+    (letter,) = letters(database)
+    assert (letter.attempts, letter.error.split()[0]) == (2, "KeyError")
+
+
 def test_dead_letter_can_be_retried_once_its_handler_exists(
     database: Database, takes: Takes
 ) -> None:
@@ -169,7 +187,7 @@ def test_database_outage_does_not_count_as_an_attempt(database: Database, takes:
 
 
 @pytest.mark.parametrize("poisoned", [False, True])
-def test_concurrent_retries_run_handler_only_once(
+def test_concurrent_retries_take_effect_only_once(
     database: Database, takes: Takes, poisoned: bool
 ) -> None:
     kept(database, takes, 1)

@@ -81,6 +81,7 @@ nav:
   - Operators:
       - operating/index.md
       - Tutorials:
+          - practice.md
           - operating/install.md
           - make-it-yours.md
       - How-to guides:

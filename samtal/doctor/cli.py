@@ -62,6 +62,9 @@ def _examine(settings: Config, *, everything: bool) -> list[Finding]:
 
 def _is_healthy(settings: Config) -> bool:
     """Whether /health answers 200, which reflects the latest checks made by `samtal watch`."""
+    # Embedded mode needs no watcher, so there may be nothing to wait for.
+    if settings.embedded:
+        return True
     try:
         Client(settings, []).get_once("access", "/health")
     except click.ClickException:

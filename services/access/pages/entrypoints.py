@@ -118,7 +118,9 @@ class PageEntrypoints(Service):
         reports a failed check or has stopped reporting.
         """
         if not status.read_status(session, is_demo=self.settings.plays_demo).is_well:
-            raise Unavailable("Samtal needs its operator's attention. Run: samtal doctor")
+            raise Unavailable(
+                "A check has failed, or `samtal watch` is not running. Run: samtal doctor"
+            )
         return Health()
 
     @route("GET", "/status", "access:settings", polled=True)

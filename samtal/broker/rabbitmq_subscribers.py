@@ -108,14 +108,20 @@ def read_grants(definitions: Mapping[str, list[dict[str, Any]]]) -> dict[str, Gr
     grants = {}
     for permissions in definitions["permissions"]:
         name = permissions["user"]
+        if POLICY_PREFIX + name not in policies:
+            continue
+        # A user without topic permissions on a readable exchange may bind every key. This happens
+        # when an exchange is recreated, because RabbitMQ 4 deletes its topic permissions with it.
+        keys = {each: ["#"] for each in EVENT_EXCHANGES if re.search(permissions["read"], each)}
+        for topics in definitions["topic_permissions"]:
+            if topics["user"] == name and topics["exchange"] in EVENT_EXCHANGES:
+                keys[topics["exchange"]] = users.names_in(topics["read"])
         events = frozenset(
-            str(topology.event_type_of(topics["exchange"], key))
-            for topics in definitions["topic_permissions"]
-            if topics["user"] == name and topics["exchange"] in EVENT_EXCHANGES
-            for key in users.names_in(topics["read"])
+            str(topology.event_type_of(exchange, key))
+            for exchange in keys
+            for key in keys[exchange]
         )
-        if POLICY_PREFIX + name in policies:
-            grants[name] = Grant(events, is_trusted=permissions["configure"] != users.NOTHING)
+        grants[name] = Grant(events, is_trusted=permissions["configure"] != users.NOTHING)
     return grants
 
 

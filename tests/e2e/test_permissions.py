@@ -83,6 +83,9 @@ class RestrictedSystem:
         self.broker.ctl("import_definitions", str(file))
         # The import must be idempotent.
         manage(self.broker, "POST", "definitions", json.loads(file.read_text(encoding="utf-8")))
+        self.add_subscribers()
+
+    def add_subscribers(self) -> None:
         others = {name: f"of {name}" for name in (*SUBSCRIBERS, CALLER, NEIGHBOUR)}
         granted = [f"campaign.{LOGGED}.v1"]
         trusted = [users.subscriber(name, granted, is_trusted=True) for name in others]
@@ -171,6 +174,8 @@ def test_queue_is_not_declared_until_exchange_exists(restricted: RestrictedSyste
         operator.channel().queue_declare("metrics.subscription", passive=True)
     operator.close()
     restricted.start("campaign", "membership")
+    # RabbitMQ 4 has deleted the subscribers' topic permissions together with the exchange.
+    restricted.add_subscribers()
     restricted.counts_one_more()
     restricted.system.settle()
 

@@ -7,6 +7,7 @@ import click
 import pytest
 
 from infra.rabbitmq import users
+from samtal.broker.rabbitmq_subscribers import Grant, read_grants
 from samtal.doctor.management import check_overflow, check_users
 
 
@@ -34,6 +35,14 @@ def test_broker_user_with_more_access_than_its_connection_is_named() -> None:
         check_users(management, client)
     client.get_once.side_effect = click.ClickException("access does not answer")
     assert check_users(management, client).startswith("not checked")
+
+
+def test_trusted_user_that_lost_its_topic_permissions_exceeds_its_grant() -> None:
+    grant = Grant(frozenset({"campaign.area_assigned.v1"}), is_trusted=True)
+    user = users.subscriber("atlas", grant.events, is_trusted=True)
+    definitions = users.definitions("/", [user], {}) | {"policies": [{"name": "subscriber-atlas"}]}
+    assert read_grants(definitions) == {"atlas": grant}
+    assert read_grants(definitions | {"topic_permissions": []})["atlas"].exceeds(grant)
 
 
 def test_foreign_queue_that_refuses_events_is_named() -> None:

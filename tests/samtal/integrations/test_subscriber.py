@@ -340,6 +340,17 @@ def test_interrupted_narrowing_is_completed_by_repeating_the_command(operator: O
     assert operator.bindings("osprey") == {"conversation_logged"}
 
 
+def test_repeating_the_command_restores_lost_topic_permissions(operator: Operator) -> None:
+    settings = operator.add("heron", "--trusted")
+    operator.management.delete("topic-permissions", VHOST, "heron")
+    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
+        connection.channel().queue_declare("heron", durable=True)
+        connection.channel().queue_bind("heron", "campaign.events", "#")
+    operator.says("add", "heron", "--trusted")
+    assert operator.bindings("heron") == set()
+    assert rabbitmq_subscribers.load_grants(operator.management)["heron"].events == {f"{LOGGED}.v1"}
+
+
 def test_restore_never_widens_a_subscriber(operator: Operator) -> None:
     management, names = operator.management, ("pine", "poplar", "privet", "plum")
     for name in names:

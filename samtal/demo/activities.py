@@ -25,6 +25,7 @@ class Subject(NamedTuple):
     place: str
     members: int
     guests: int
+    hour: int = 18
 
 
 class Activity(NamedTuple):
@@ -35,8 +36,8 @@ class Activity(NamedTuple):
 
 
 DECISION_MEETING = "decision_meeting"
-DOORS = Subject("door_knocking", "Dörrknackning", "Samling på torget", 8, 1)
-DOOR_EVENING = DOORS._replace(members=10)
+DOORS = Subject("door_knocking", "Dörrknackning", "Samling på torget", 8, 1, hour=11)
+DOOR_EVENING = DOORS._replace(members=10, hour=18)
 CIRCLE = Subject("study_circle", "Studiecirkel: skolan", "Föreningslokalen", 7, 0)
 COFFEE = Subject("social", "Fika för nya medlemmar", "Föreningslokalen", 8, 3)
 EVENINGS = (
@@ -61,7 +62,7 @@ DESCRIPTIONS = {
     "language_evening": "Öva svenska över en kopp kaffe. Alla nivåer är välkomna.",
     "maths_help": "Ta med läxan, så löser vi den tillsammans. Det kostar ingenting.",
 }
-TUESDAY, THURSDAY, SATURDAY = 1, 3, 5
+MONDAY, TUESDAY, WEDNESDAY, THURSDAY, SATURDAY = 0, 1, 2, 3, 5
 WEEK, SERIES_COUNT = timedelta(days=7), 6
 PLANNED_AHEAD = timedelta(days=56)
 TO_REPORT = 2
@@ -113,7 +114,18 @@ def generate(plan: Plan) -> list[Activity]:
         if "programme_officer" in branch.profile.roles:
             day = _next(THURSDAY, plan.day(12 + number % 12))
             activities.append(Activity(plan.id("meeting", branch.code), branch, day, EVENINGS[-1]))
-    return sorted(activities, key=lambda activity: activity.day)
+    return sorted(_stagger(activities), key=lambda activity: activity.day)
+
+
+def _stagger(activities: list[Activity]) -> list[Activity]:
+    """Start an activity earlier in the day if a later one in the list has its branch and hour."""
+    slots: dict[tuple[str, date, int], Activity] = {}
+    for activity in reversed(activities):
+        hour = activity.subject.hour
+        while (slot := (activity.branch.code, activity.day, hour)) in slots:
+            hour -= 2
+        slots[slot] = activity._replace(subject=activity.subject._replace(hour=hour))
+    return list(reversed(slots.values()))
 
 
 def _activity_weight(day: date) -> float:
@@ -138,7 +150,7 @@ def planning(plan: Plan, activity: Activity, members: list[Member]) -> Fact:
 
 def _body(plan: Plan, activity: Activity) -> dict[str, object]:
     day, subject = activity.day, activity.subject
-    starts_at = datetime.combine(day, time(11 if subject is DOORS else 18), clock.TIME_ZONE)
+    starts_at = datetime.combine(day, time(subject.hour), clock.TIME_ZONE)
     return {
         "id": activity.id,
         "unit": activity.branch.code,
@@ -174,7 +186,7 @@ def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -
 
 def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     """Plan a weekly series that avoids the holidays. The first meeting has a waiting list."""
-    days = (_next(weekday, plan.day(14)) for weekday in range(THURSDAY, -1, -1))
+    days = (_next(weekday, plan.day(14)) for weekday in (THURSDAY, WEDNESDAY, MONDAY))
     day = next(d for d in days if not any(is_holiday(d + n * WEEK) for n in range(SERIES_COUNT)))
     activity = Activity(plan.id("series"), plan.demo, day, CIRCLE)
     signups = _signups(plan, activity, members, plan.started_on)

@@ -173,6 +173,12 @@ def test_canvasses_are_in_the_calendar_and_cover_half_the_map(today: date) -> No
     assert len(worked) > len(borders["districts"]) / 2
 
 
+@on_any_day
+def test_no_unit_has_two_activities_at_once(today: date) -> None:
+    starts = Counter((each["unit"], each["starts_at"]) for each in bodies(today, "/activities"))
+    assert max(starts.values()) == 1
+
+
 def test_roles_to_try_are_filled_in_first_stages() -> None:
     first = [fact for stage in story.stages(plan_of(SUMMER, 0.0005))[:3] for fact in stage.facts]
     roles = {(r.body["role"], r.body["unit"]) for r in requests_of(first) if "role" in r.body}

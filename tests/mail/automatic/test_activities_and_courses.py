@@ -106,14 +106,14 @@ def test_participants_are_notified_of_seat_move_and_cancellation(
     confirmation = mail.wait_for_mail(first, "Du är anmäld")
     assert all(each in confirmation.text for each in ("Var: Aulan", LINK, AGENDA))
     assert LINK in entry(confirmation, "DESCRIPTION")
-    assert mail.wait_for_mail(second, "väntelistan").calendar is None
+    assert mail.wait_for_mail(second, "Du står i kö").calendar is None
 
     mail.post(occasion.service, give_up)
     seat = mail.wait_for_mail(second, "Du har fått en plats")
     assert mail.call("PATCH", occasion.service, occasion.path, {occasion.place_field: "Ladan"}).ok
     moved, still_waiting = (mail.wait_for_mail(each, "Ändrat") for each in (second, third))
     assert entry(moved, "LOCATION") == "Ladan"
-    assert "väntelistan" in still_waiting.text
+    assert "Du står i kö" in still_waiting.text
     assert (LINK in still_waiting.text, still_waiting.calendar) == (False, None)
 
     mail.post(occasion.service, f"{occasion.path}/cancel", {"reason": "weather"})
@@ -130,7 +130,7 @@ def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> No
     occasion, (person, waiter) = plan(mail), (mail.join(UNIT) for _ in range(2))
     mail.settle()
     give_up, stop_waiting = (sign_up(mail, occasion, each) for each in (person, waiter))
-    mail.wait_for_mail(waiter, "väntelistan")
+    mail.wait_for_mail(waiter, "Du står i kö")
     mail.post(occasion.service, stop_waiting)
     for _ in range(2):
         mail.post(occasion.service, give_up)

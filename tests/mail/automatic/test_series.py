@@ -51,7 +51,7 @@ def series(office: Office) -> Series:
 @pytest.mark.parametrize("kind", ["confirmation", "moved"])
 def test_message_lists_own_dates_and_marks_the_waits(series: Series, kind: str) -> None:
     content = series.read(kind, 1, 2, 0)
-    assert ["väntelista" in line for line in content.values["dates"].splitlines()] == [True, False]
+    assert ["(i kö)" in line for line in content.values["dates"].splitlines()] == [True, False]
     assert [each.uid for each in content.calendars] == ["1"]
 
 

@@ -1603,8 +1603,8 @@ export default {
   "mail.kind.week": "Tre saker den här veckan",
   "mail.kind.released": "Avanmälan eller förlorad plats",
   "mail.kind.reminder": "Påminnelse dagen före",
-  "mail.kind.seat": "Plats från väntelistan",
-  "mail.kind.waiting_list": "På väntelistan",
+  "mail.kind.seat": "Plats efter att ha stått i kö",
+  "mail.kind.waiting_list": "I kö till en plats",
   "mail.kind.welcome": "Välkommen som medlem",
 
   "leaders.answer.accepted": "Har tackat ja",

@@ -11,6 +11,7 @@ import {
   appliesTo,
   carriedNote,
   figure,
+  formatTarget,
   formatValue,
   goalBar,
   isShare,
@@ -47,7 +48,7 @@ function unitTable(goal) {
       {
         label: t("goals.target"),
         cell: ({ target, carried_from }) =>
-          target === null ? "" : html`${formatValue(goal, target)}${carriedNote(carried_from)}`,
+          target === null ? "" : html`${formatTarget(goal, target)}${carriedNote(carried_from)}`,
         sortBy: (row) => row.target,
         isNumber: true,
       },

@@ -143,6 +143,17 @@ export function targetText({ key, kind }) {
   return must_exceed || must_grow ? "goals.above_target" : "goals.of_target";
 }
 
+/**
+ * Formats a target for a column that is headed "Target": `27`, `över 27` or `högst 27`.
+ * @param {Pick<Goal, "kind"> & {key: string}} goal
+ * @param {number | null} value
+ */
+export function formatTarget(goal, value) {
+  const [text, target] = [targetText(goal), formatValue(goal, value)];
+  if (!value || text === "goals.of_target") return target;
+  return t(text === "goals.at_most" ? text : "goals.above", { target });
+}
+
 /** `61 %, mål 50 %`. A large count stands apart from its target without the comma. @param {Goal} goal */
 export function figure(goal, { isLarge = false } = {}) {
   const target = t(targetText(goal), { target: formatValue(goal, goal.target) });

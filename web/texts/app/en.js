@@ -1068,6 +1068,7 @@ export default {
   "goals.answers": "Answers",
   "goals.as_of": "{unit}, as of {day}",
   "goals.as_table": "Show as a table",
+  "goals.above": "over {target}",
   "goals.above_target": "target over {target}",
   "goals.at_most": "at most {target}",
   "goals.behind_by": "{value}, expected {expected}",

@@ -1060,6 +1060,7 @@ export default {
   "goals.answers": "Svar",
   "goals.as_of": "{unit}, till och med {day}",
   "goals.as_table": "Visa som tabell",
+  "goals.above": "över {target}",
   "goals.above_target": "mål över {target}",
   "goals.at_most": "högst {target}",
   "goals.behind_by": "{value}, väntat {expected}",

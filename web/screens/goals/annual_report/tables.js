@@ -6,6 +6,7 @@ import { bar } from "../../../parts/layout.js";
 import {
   carriedNote,
   definitionOf,
+  formatTarget,
   formatValue,
   isOffer,
   labelOf,
@@ -89,9 +90,8 @@ export const status = ({ status, value, target, provisional }) =>
 
 /** @param {Goal} goal */
 function target(goal) {
-  const value = formatValue(goal, goal.target);
   const own = goal.local_target && `${t("goals.local_target")} ${formatValue(goal, goal.local_target)}`;
-  return html`${goal.kind === "ceiling" && goal.target ? t("goals.at_most", { target: value }) : value}
+  return html`${formatTarget(goal, goal.target)}
     ${carriedNote(goal.carried_from)}${own ? html`<small>${own}</small>${carriedNote(goal.local_carried_from)}` : nothing}`;
 }
 

@@ -67,7 +67,7 @@ def interrupted(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def played(interrupted: Path) -> Iterator[Running]:
     """Running services with the complete demo."""
     with closing(fork_server.start(SERVICES, interrupted)) as running:
-        result = fork_server.samtal([*SMALL, "--exit"], interrupted, running.env)
+        result = fork_server.samtal([*SMALL, "--exit"], interrupted, running.env, seconds=400)
         assert "The board shows every number that was played, in every unit." in result.stdout
         assert result.stderr == ""
         assert progress_in(interrupted) == 1

@@ -218,10 +218,15 @@ def test_repeating_idempotent_request_changes_nothing(
 @pytest.mark.parametrize("name", [name for name in CONFLICTS if "{" not in name])
 def test_server_generates_id_when_request_omits_it(given: Given, api: Api, name: str) -> None:
     op = api.operation(name)
-    body = {k: v for k, v in given.body(op).items() if k != "id"}
-    if {"code", "word"} & set(body) or op.path == "/connections":
-        # These resources are identified by a code or name that the caller chooses.
+    body = {k: v for k, v in given.body(op).items() if k not in ("id", "retry_id")}
+    if {"code", "word", "ids"} & set(body) or op.path == "/connections":
+        # These resources exist already, or have a code or name that the caller chooses.
         assert "id" not in op.resolved(op.body or {})["properties"]
+    elif "retry_id" in op.resolved(op.body or {})["properties"]:
+        # The caller of an anonymous request cannot choose the id, so each request gets a new one.
+        answers = [api.send(op, body=body) for _ in range(2)]
+        assert [each.status_code for each in answers] == [201, 201]
+        assert answers[0].json()["id"] != answers[1].json()["id"]
     else:
         created = api.send(op, body=body)
         assert created.status_code == 201

@@ -48,8 +48,8 @@ def remember(
 
     A choice to ignore a cell's value is not stored, as it quotes the value, which may be a name.
     """
-    memory = recall(session, vault, unit)
-    memory["columns"] |= columns
+    before = recall(session, vault, unit)
+    memory = Memory(columns={**before["columns"], **columns}, answers={**before["answers"]})
     memory["answers"] |= {
         key: answer
         for key, answer in answers.items()
@@ -58,5 +58,7 @@ def remember(
     memory["answers"] = {
         key: answer for key, answer in memory["answers"].items() if answer != SKIP or ":" not in key
     }
+    if memory == before:
+        return
     row = {"id": uuid5(NAMESPACE_URL, unit or ""), "content": vault.encrypt(memory)}
     upsert_all(session, ImportMemory, [row], "content")

@@ -19,7 +19,7 @@ from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import Tree
+from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.errors import Conflict
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, UnitCode
@@ -175,6 +175,7 @@ def start_ending(session: Session, tree: Tree, request: EndingRequest) -> tuple[
     to_end = _count_to_end(session, may_end).total()
 
     def check() -> None:
+        check_open_unit(tree, request.unit, KINDS)
         if session.scalar(select(LapseEnding.id).filter_by(unit=request.unit).where(_IS_RUNNING)):
             raise Conflict("ending_running", "An earlier request is still running. Wait for it.")
         if to_end > request.count:

@@ -10,7 +10,7 @@ from marshmallow import fields, validate
 from sqlalchemy import ScalarSelect, String, delete, extract, func, or_, select, tuple_
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore
+from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore, upsert_all
 from infra.domain.date_checks import check_not_future
 from infra.domain.organisation.commitments import (
     CATALOGUE,
@@ -343,18 +343,23 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
         for unit, key, day in fulfilled_by_facts(session, units, year)
         if CATALOGUE[key].yearly == (year != EVER)
     }
+    # The changes are written together, because event handlers wait for this transaction's locks.
+    events: list[CommitmentReopened | CommitmentFulfilled] = []
+    fulfilled = []
     for unit, key in sorted(published.keys() | current.keys()):
         before, day = published.get((unit, key)), current.get((unit, key))
         if before is not None and before.fulfilled_on == day:
             continue
         if before is not None:
             reopened_on = _reopened_on(session, before, day)
-            outbox.append(session, CommitmentReopened(unit=unit, key=key, reopened_on=reopened_on))
+            events.append(CommitmentReopened(unit=unit, key=key, reopened_on=reopened_on))
+        if day is None:
             session.delete(before)
-            session.flush()
-        if day is not None:
-            outbox.append(session, CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
-            session.add(PublishedCommitment(unit=unit, year=year, key=key, fulfilled_on=day))
+        else:
+            events.append(CommitmentFulfilled(unit=unit, key=key, fulfilled_on=day))
+            fulfilled.append({"unit": unit, "year": year, "key": key, "fulfilled_on": day})
+    upsert_all(session, PublishedCommitment, fulfilled, "fulfilled_on")
+    outbox.append(session, *events)
 
 
 def _reopened_on(session: Session, before: PublishedCommitment, day: date | None) -> date:

@@ -24,7 +24,7 @@ def declare_queue(channel: amqp.Channel, queue: Queue) -> None:
 
 
 def expect_exchange(connection: amqp.Connection, name: str) -> None:
-    """Declare another service's exchange.
+    """Declare an exchange that this service does not own, such as another service's.
 
     If the broker denies permission, only check that the exchange exists. Raises amqp.NotFound if
     the exchange is missing.

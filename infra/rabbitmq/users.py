@@ -1,8 +1,8 @@
 """RabbitMQ users and their permissions, in the broker's definitions format.
 
 Each user has three name patterns: configure (declare, delete), write (publish, bind a queue) and
-read (consume, bind to an exchange). The patterns apply to both exchanges and queues. Passive
-declarations need no permission. Topic permissions further restrict the routing keys on an exchange.
+read (consume, bind to an exchange). The patterns apply to both exchanges and queues. Topic
+permissions further restrict the routing keys on an exchange.
 """
 
 import os
@@ -80,12 +80,14 @@ def service(name: str) -> User:
 
     The user owns the service's exchange and queues, and can bind to other services' exchanges. It
     can receive and answer RPC calls, but can make calls only if the service is in CALLING_SERVICES.
+    It cannot delete the shared RPC exchange, because it could then create one without topic
+    permissions, and read the calls between other services.
     """
-    queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}", RPC_EXCHANGE)
+    queues = (queue_of(name), dead_letter_queue_of(name), f"rpc-{name}")
     others = [exchange_of(other) for other in SERVICES if other != name]
     owned = _names(exchange_of(name), *queues)
-    read = _names(*queues, *others)
-    write = f"{owned}|^{SUBSCRIBER_RPC_EXCHANGE}$"
+    read = _names(*queues, RPC_EXCHANGE, *others)
+    write = f"{owned}|{_names(RPC_EXCHANGE)}|^{SUBSCRIBER_RPC_EXCHANGE}$"
     no_call = rf"^(?!({_any_of(SERVICES)})\.)"
     if name not in CALLING_SERVICES:
         topics = Topics(RPC_EXCHANGE, write=no_call, read=rf"^{name}\.")

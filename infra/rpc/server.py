@@ -24,6 +24,7 @@ from infra.errors import PROBLEMS, Problem
 from infra.formats import json
 from infra.observability import outages
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool, Nodes, connect, time_limit
+from infra.rabbitmq.declarations import expect_exchange
 from infra.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE, SUBSCRIBER_RPC_EXCHANGE
 from infra.workers import Resources, spawn_thread
 
@@ -102,9 +103,9 @@ class RpcServer(SharedExtension):
         service = self.container.service_name
         queue, self._last_tag = f"rpc-{service}", 0
         with time_limit():
+            expect_exchange(connection, RPC_EXCHANGE)
             channel = connection.channel()
             channel.auto_decode = False
-            channel.exchange_declare(RPC_EXCHANGE, "topic", durable=True, auto_delete=False)
             channel.queue_declare(queue, durable=True, auto_delete=False)
             channel.queue_bind(queue, RPC_EXCHANGE, f"{service}.*")
             channel.basic_qos(0, MAX_CALLS, False)

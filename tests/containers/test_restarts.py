@@ -24,6 +24,21 @@ def test_counts_are_exact_after_any_container_crashes(stack: Stack, caller: Call
     stack.up()
 
 
+def test_broker_restart_restores_deleted_rpc_exchange(stack: Stack, caller: Caller) -> None:
+    def calls_are_answered() -> bool:
+        return bool(caller.get(f"/mail/week?unit={BRANCH}").json().get("missing") == [])
+
+    delete = (
+        "import os, pika; uri = open(os.environ['SAMTAL_AMQP_URI_FILE']).read().strip(); "
+        "pika.BlockingConnection(pika.URLParameters(uri)).channel().exchange_delete('nameko-rpc')"
+    )
+    stack.compose("run", "--rm", "--no-deps", "migrate", "python", "-c", delete)
+    assert not calls_are_answered()
+    stack.compose("restart", "rabbitmq")
+    stack.up()
+    eventually(calls_are_answered, "the services answer each other's calls")
+
+
 def test_data_survives_compose_down_and_up(stack: Stack, caller: Caller) -> None:
     eventually(lambda: caller.get("/metrics/freshness").json().get("current"), "all is counted")
     total = caller.counted() + 7

@@ -311,6 +311,7 @@ FORBIDDEN: dict[str, tuple[str, str, dict[str, Any]]] = {
     "purge another's queue": ("membership", "queue_purge", {"queue": "metrics.subscription"}),
     "delete another's queue": ("membership", "queue_delete", {"queue": "metrics.subscription"}),
     "delete another's exchange": ("membership", "exchange_delete", {"exchange": "campaign.events"}),
+    "replace the shared RPC exchange": ("campaign", "exchange_delete", {"exchange": "nameko-rpc"}),
     "listen to another's calls": ("membership", "queue_bind", listen("metrics.*")),
     "listen to all calls": ("membership", "queue_bind", listen("#")),
     "call another's methods": (

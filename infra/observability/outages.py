@@ -7,6 +7,7 @@ from threading import Lock
 
 import structlog
 from amqp import AMQPError
+from psycopg2.errors import DeadlockDetected
 
 from infra.database import DATABASE_ERRORS
 from infra.observability.remedies import STOPPED, is_compose, start_command
@@ -51,7 +52,11 @@ class Dependency:
         """Record a failure, and log the start of an outage if none is in progress.
 
         A retry loop passes itself as `reporter`. The outage then lasts until that loop succeeds.
+        A deadlock is logged separately, because a database that detects one is running.
         """
+        if isinstance(getattr(error, "orig", None), DeadlockDetected):
+            log.warning("transaction_deadlocked", service=self._fields["service"])
+            return
         if self._is_explained():
             return
         with self._lock:

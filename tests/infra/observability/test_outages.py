@@ -5,6 +5,7 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from psycopg2.errors import DeadlockDetected
 from sqlalchemy.exc import IntegrityError, OperationalError
 from structlog.testing import capture_logs
 
@@ -88,7 +89,7 @@ def test_alternating_failures_and_successes_are_one_outage(
 @pytest.mark.parametrize(
     ("error", "logged"),
     [
-        (OperationalError("SELECT 1", {}, Exception("deadlock\nDETAIL: Åsa")), "deadlock"),
+        (OperationalError("SELECT 1", {}, Exception("timeout\nDETAIL: Åsa")), "timeout"),
         (IntegrityError("INSERT", {}, KeyError("Key (name)=(Åsa)")), "KeyError"),
         (ValueError("Åsa"), "ValueError"),
     ],
@@ -98,6 +99,13 @@ def test_outage_line_quotes_no_data(
 ) -> None:
     dependency.failed(error)
     assert lines[0]["error"] == logged
+
+
+def test_deadlock_is_logged_but_is_no_outage(dependency: Dependency, lines: Lines) -> None:
+    dependency.failed(OperationalError("SELECT 1", {}, DeadlockDetected("DETAIL: Åsa")))
+    assert not dependency.is_down
+    assert summary(lines) == [("transaction_deadlocked", None)]
+    assert "Åsa" not in str(lines)
 
 
 @pytest.mark.parametrize("cause", [outages.database, outages.broker])

@@ -34,6 +34,7 @@ const programme = {
     votes: ["Röster"],
   },
   guides: [],
+  topics: { skola: { sv: "skola", en: "schools" } },
   obligations: {},
   levels: { branch: { the: { sv: "arbetarekommunen", en: "the branch" } } },
   roles: {

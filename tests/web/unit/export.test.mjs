@@ -17,3 +17,7 @@ test("export escapes markup", () => {
 test("export translates enum values but not free text", () => {
   assert.match(exportOf({ wish: "know_more", name: "know_more" }), /<td>Veta mer<.*<td>know_more</);
 });
+
+test("export translates the programme's interests, and keeps the party's own", () => {
+  assert.match(exportOf({ language: "en", interests: ["skola", "körsång"] }), /<td>schools, körsång</);
+});

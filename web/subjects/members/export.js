@@ -18,6 +18,14 @@ const INSTANT = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)$/;
 /** The fields whose values are words from fixed lists. What people wrote is never translated. */
 const WITH_WORDS =
   /^(answer|arena|as|choice|gender|kind|departure_reason|leaving_reason|method|offices|roles|reason|role|source|joined_precision|sphere|state|status|tasks|outcome|cause|what|wish)$/;
+/** The fields whose words the programme translates. @type {Record<string, typeof programme.topics>} */
+const NAMED_BY_PROGRAMME = {
+  interests: programme.topics,
+  topic: programme.topics,
+  topics: programme.topics,
+  competences: programme.competences,
+  kind: programme.course_kinds,
+};
 
 /** @param {unknown} value @returns {value is Row} */
 const isRow = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
@@ -55,7 +63,8 @@ function describe(reader, field, value) {
   if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);
   if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, region);
   if (field.endsWith("unit") || field === "identified_by") return units[text] ?? text;
-  return (WITH_WORDS.test(field) && wordFor(text, language)) || text;
+  const named = NAMED_BY_PROGRAMME[field]?.[text]?.[language];
+  return (WITH_WORDS.test(field) && wordFor(text, language)) || named || text;
 }
 
 /** @type {(reader: Reader, row: Row) => [string, string][]} */

@@ -39,10 +39,14 @@ function arrange({ figures, week, year, checklist, support, coming, path, topics
   if (narrow.matches) return [week, year, checklist, figures, support, coming, path, topics];
   const isWeekAside = isAbove || checklist;
   const isComingAside = isWeekAside || !year;
+  // The map leaves room below it, while the week already fills the narrow column.
+  const isYearAside = !isAbove || checklist;
+  const wide = [checklist, support, !isWeekAside && week, !isYearAside && year, !isComingAside && coming, path];
+  const aside = [isWeekAside && week, isYearAside && year, isComingAside && coming, topics];
   return html`${figures}
     <div class="overview-columns">
-      <div class="stack">${[checklist, support, isWeekAside ? null : week, isComingAside ? null : coming, path]}</div>
-      <div class="stack">${[isWeekAside ? week : null, year, isComingAside ? coming : null, topics]}</div>
+      <div class="stack">${wide.map((card) => card || null)}</div>
+      <div class="stack">${aside.map((card) => card || null)}</div>
     </div>`;
 }
 

@@ -62,7 +62,9 @@ class Correspondent(Reporter):
         if len(self._readers) == MEMBERS_IN_BRANCH:
             self._branch, self._readers = self._home(), []
         (start,) = self._random.choices(list(ENDINGS), (12, 1, 1, 1))
-        member = self._member() | {"unit": self._branch, "joined_on": str(clock.today())}
+        # A fault sets the services' clock back an hour, so just after midnight they refuse today.
+        day = clock.day_of(clock.now() - timedelta(hours=1) - CLOCK_LAG)
+        member = self._member() | {"unit": self._branch, "joined_on": str(day)}
         self._ask(
             "membership", "/members", member | {"email": f"{start}.{member['id']}@example.se"}
         )

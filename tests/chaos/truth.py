@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from infra import clock
 from infra.domain.programme.current import PROGRAMME
 
-YEARS = (2025, 2026)
+YEARS = range(2025, clock.today().year + 1)
 SPLIT = {
     "conversations": "conversations",
     "members_recruited": "recruited",

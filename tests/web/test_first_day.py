@@ -93,7 +93,7 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     expect_steps_done(page, system, 0)
     expect(page.get_by_text("Inget väntar på er den här veckan.")).to_be_visible()
     expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
-    expect(page.locator("main svg")).to_have_count(0)
+    expect(page.locator("main svg:not(.icon)")).to_have_count(0)
     check(page)
     follow(page, "Ange namn")
     page.get_by_label("Partiets namn").fill("Exempelpartiet")

@@ -4,8 +4,8 @@
 import icons from "../lib/lucide/icons.js";
 import { html } from "./html.js";
 
-/** @param {IconName} name */
-export function icon(name) {
-  const mask = `mask-image: url("data:image/svg+xml,${encodeURIComponent(icons[name])}")`;
-  return html`<span class="icon" .style=${`-webkit-${mask}; ${mask}`}></span>`;
-}
+/**
+ * Draws a decorative icon in the text's colour. It is inline, because the browser builds a whole document for each SVG image.
+ * @param {IconName} name
+ */
+export const icon = (name) => html`<svg class="icon" viewBox="0 0 24 24" aria-hidden="true">${icons[name]}</svg>`;

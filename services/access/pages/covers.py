@@ -126,8 +126,7 @@ def ground_of(icon: str, variant: int) -> str:
 @cache
 def read_icons() -> dict[str, str]:
     """Return the shapes of the application's icons by name, as SVG elements on a 24 by 24 grid."""
-    source = ICONS_FILE.read_text().replace('\\"', '"')
-    return dict(re.findall(r'"([\w-]+)": "<svg[^>]*>(.*)</svg>"', source))
+    return dict(re.findall(r'"([\w-]+)": svg`(.*)`', ICONS_FILE.read_text()))
 
 
 def _polygons(layout: Layout, ground: str, variant: int) -> Iterator[tuple[list[Point], str]]:

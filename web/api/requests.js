@@ -121,11 +121,11 @@ function translateField(key, value) {
   return isRoot ? fillNames("{Party.the}") : value;
 }
 
-/** @param {Response} response */
+/** Built-in texts are stored in the first language, so only other readers need the slower parsing. @param {Response} response */
 export const readJson = (response) =>
   response
     .text()
-    .then((text) => JSON.parse(text, translateField))
+    .then((text) => JSON.parse(text, language === programme.languages[0] ? undefined : translateField))
     .then(toEnglish, unreachable);
 
 /**

@@ -68,7 +68,12 @@ async function openSignedIn(route, context) {
   if (!unit) show(frame(notFound));
   else if (!canOpen(session, route) || (needsReach && unit !== session.unit && !isKept(unit.code)))
     show(frame(noAccess));
-  else show(frame(screen.default({ ...context, session, unit })));
+  else {
+    const view = frame(screen.default({ ...context, session, unit }));
+    // Let the screen's requests leave first, so that the services work while the browser draws.
+    await new Promise((resume) => setTimeout(resume));
+    show(view);
+  }
 }
 
 /** @param {unknown} error */

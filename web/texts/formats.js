@@ -77,10 +77,17 @@ export function instantOf(day, time = "00:00") {
   return new Date(wanted - (hasChanged ? after : before)).toISOString();
 }
 
-const numbers = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
+// The first use of a locale is slow, so these are created when a screen is drawn, after it has requested its data.
+/** @type {Intl.NumberFormat | undefined} */
+let numbers;
+/** @type {Intl.Collator | undefined} */
+let collator;
 
 /** @param {number} value */
-export const formatNumber = (value) => numbers.format(value);
+export function formatNumber(value) {
+  numbers ??= new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
+  return numbers.format(value);
+}
 
 /** `61 %` for 0.61. @param {number} share */
 export const formatShare = (share) => share.toLocaleString(locale, { style: "percent" });
@@ -94,8 +101,14 @@ export function formatPhone(number) {
   return format ? digits.replace(new RegExp(format.pattern), format.template) : number;
 }
 
-/** Names follow the alphabet of the programme's first language, whatever the reader's is. */
-export const compareTexts = new Intl.Collator(programme.languages[0], { numeric: true }).compare;
+/**
+ * Names follow the alphabet of the programme's first language, whatever the reader's is.
+ * @type {(first: string, second: string) => number}
+ */
+export function compareTexts(first, second) {
+  collator ??= new Intl.Collator(programme.languages[0], { numeric: true });
+  return collator.compare(first, second);
+}
 
 /** A language's name, in the reader's language. @param {string} code */
 export const languageName = (code, reader = locale) =>

@@ -14,6 +14,7 @@ from infra.domain.texts import ADDRESSES, CATALOGUES, TEXTS
 from infra.errors import NotFound
 from infra.http import Raw
 from infra.map_tiles import MapTiles
+from services.access.pages.preloads import find_screen, list_modules
 from services.access.pages.programme import MAP, programme_tag
 
 POLICY = (
@@ -45,11 +46,7 @@ WORKER = "screens/volunteer/worker.js"
 VOLUNTEER_PAGE = "screens/volunteer/page.html"
 FRAMELESS_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/sign_in/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
-PRELOADED = re.compile(
-    r"((api|frame|parts|lib/lit-html|lib/lucide)/.*|routes|canvass/colours"
-    r"|texts/(\w+|(common|stored)/index))\.js"
-)
-"""The modules that every screen needs, preloaded to avoid a round trip per level of imports."""
+MAIN_MODULE = "frame/main.js"
 
 
 @cache
@@ -99,8 +96,9 @@ def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Ra
         return read_files(is_demo)[FRAMELESS_PAGES[path]]
     prefix = path.removeprefix("/").partition("/")[0]
     if path == "/" or prefix in _route_prefixes(is_demo):
-        return _build_frame(tiles if prefix == "doors" else None, is_demo)
-    return replace(_build_frame(None, is_demo), status=404, tag=None)
+        screen = find_screen(text_of(read_files(is_demo)["routes.js"]), path)
+        return _build_frame(screen, tiles if prefix == "doors" else None, is_demo)
+    return replace(_build_frame(None, None, is_demo), status=404, tag=None)
 
 
 def text_of(file: Raw) -> str:
@@ -151,10 +149,16 @@ def _build_worker(files: dict[str, Raw]) -> Raw:
 
 
 @cache
-def _build_frame(tiles: MapTiles | None, is_demo: bool) -> Raw:
-    """Build the HTML page that loads every screen. Its only external content can be map tiles."""
+def _build_frame(screen: str | None, tiles: MapTiles | None, is_demo: bool) -> Raw:
+    """Build the HTML page that can load any screen, and that preloads the module `screen`.
+
+    The page's only external content can be map tiles.
+    """
     files = read_files(is_demo)
-    names = filter(PRELOADED.fullmatch, files)
+    entries = [MAIN_MODULE, screen] if screen else [MAIN_MODULE]
+    names = dict.fromkeys(
+        name for entry in entries for name in list_modules(entry, lambda each: text_of(files[each]))
+    )
     head = [f'<link rel="modulepreload" href="/web/{name}">' for name in names]
     policy = POLICY
     if tiles:

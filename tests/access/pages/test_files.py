@@ -4,10 +4,11 @@ import gzip
 import posixpath
 import re
 
+import pytest
 import requests
 
 from infra.config import SERVICES
-from services.access.pages.files import WORKER, read_files
+from services.access.pages.files import WORKER, find_page, read_files, text_of
 from tests.conftest import System
 
 UTE = "screens/volunteer/page.html"
@@ -64,6 +65,25 @@ def test_public_pages_load_only_their_own_texts() -> None:
     loaded = set().union(*(files_of(name, STATIC_IMPORT) for name in ["frame/main.js", *screens]))
     catalogues = {name for name in loaded if re.fullmatch(r"texts/\w+/index\.js", name)}
     assert catalogues == {"texts/common/index.js", "texts/public/index.js"}
+
+
+@pytest.mark.parametrize(
+    ("path", "screen"),
+    [
+        ("/", "screens/overview/page.js"),
+        ("/goals/targets", "screens/goals/targets/page.js"),
+        ("/link/1280", "screens/public/links/page.js"),
+        ("/svara", "screens/public/answer/page.js"),
+        ("/goals/nowhere", "frame/main.js"),
+    ],
+)
+def test_page_preloads_the_modules_of_its_screen_and_no_others(path: str, screen: str) -> None:
+    page = text_of(find_page(path, None))
+    preloaded = re.findall(r'"modulepreload" href="/web/@\w+/([^"]+)"', page)
+    needed = files_of("frame/main.js", STATIC_IMPORT) | files_of(screen, STATIC_IMPORT)
+    # STATIC_IMPORT does not find the imports of minified libraries.
+    needed |= {"lib/lit-html/directive.js", "lib/lit-html/directive-helpers.js"}
+    assert sorted(preloaded) == sorted(name for name in needed if name.endswith("js"))
 
 
 def test_worker_has_a_version_and_controls_one_page(embedded: System) -> None:

@@ -1,0 +1,38 @@
+"""Finds the modules that a screen imports, so that its page can request them all at once.
+
+Without preloading, the browser needs one round trip for each level of imports. A module that is
+missed here is therefore loaded later, but nothing breaks.
+"""
+
+import posixpath
+import re
+from collections.abc import Callable
+
+from infra.domain.texts import ADDRESSES
+
+STATIC_IMPORT = re.compile(r'(?<!@)\b(?:import|export)[\w\s{},*$]*"(\.[^"]+)";')
+"""A static import or re-export. Dynamic imports, and type imports in comments, do not match."""
+
+ROUTE = re.compile(r'path: "([^"]+)",.*?screen: \(\) => import\("\./([^"]+)"\)', re.DOTALL)
+
+
+def find_screen(routes: str, path: str) -> str | None:
+    """Return the module that draws a URL path, given the source of `web/routes.js`, or None."""
+    for name, address in ADDRESSES.items():
+        routes = routes.replace(f"path: addresses.{name},", f'path: "{address}",')
+    for template, module in ROUTE.findall(routes):
+        pattern = re.sub(r"\{[a-z]+\}", "[^/]+", template.replace("{id}", r"[\w-]{36}"))
+        if re.fullmatch(pattern, path):
+            return str(module)
+    return None
+
+
+def list_modules(entry: str, read_source: Callable[[str], str]) -> list[str]:
+    """Return `entry` and the modules that it imports, directly or not, as paths in `web/`."""
+    modules = [entry]
+    for module in modules:
+        for relative in STATIC_IMPORT.findall(read_source(module)):
+            imported = posixpath.normpath(posixpath.join(posixpath.dirname(module), relative))
+            if imported not in modules:
+                modules.append(imported)
+    return modules

@@ -14,6 +14,7 @@ from werkzeug.wrappers import Request, Response
 
 from infra.config import SERVICES
 from infra.error_codes import ERROR_CODES
+from services.access.pages.files import current_version, find_file
 from services.mail.mailings.schemas import MAX_BODY
 from tests.samtal.doctor.test_cli import serve
 from tests.servers import free_ports
@@ -118,6 +119,28 @@ def test_each_path_reaches_its_service_without_the_prefix(tmp_path: Path) -> Non
         ports = {name: int(address.partition(":")[2]) for name, address in addresses.items()}
         url, _ = stack.enter_context(gateway(tmp_path, services=ports))
         assert {path: requests.get(url + path, timeout=60).text for path in expected} == expected
+
+
+def test_gateway_caches_each_file_of_the_running_version_once(tmp_path: Path) -> None:
+    served = []
+
+    @Request.application
+    def access(request: Request) -> Response:
+        served.append(request.path)
+        file = find_file(request.path.removeprefix("/web/"))
+        return Response(file.body, headers={**file.headers, "Vary": "Accept-Encoding"})
+
+    current, other = (f"/web/@{version}/routes.js" for version in (current_version(False), "other"))
+    with serve(access) as address:
+        ports = dict.fromkeys(SERVICES, int(address.partition(":")[2]))
+        with gateway(tmp_path, services=ports) as (url, _):
+            disguised = current.replace("routes", "api%2F..%2Froutes")
+            for number, path in enumerate((disguised, other, other, current)):
+                headers = {"Accept-Encoding": f"gzip, invented-{number}"}
+                response = requests.get(f"{url}{path}?{number}", headers=headers, timeout=60)
+                assert response.content == find_file("routes.js").body
+                assert response.headers["X-Content-Type-Options"] == "nosniff"
+    assert served == [current, other, other]
 
 
 @pytest.mark.parametrize(("tls", "client"), [("off", "127.0.0.1"), ("proxy", "10.1.2.3")])

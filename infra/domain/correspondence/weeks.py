@@ -8,6 +8,7 @@ from uuid import UUID
 
 from infra.domain.tree import Tree
 from infra.validation.fields import Text, UnitCode
+from infra.validation.schema import UNSET
 
 
 def year_turn_ends_on(today: date) -> date:
@@ -17,10 +18,15 @@ def year_turn_ends_on(today: date) -> date:
 
 @dataclass(frozen=True, kw_only=True)
 class WeekRequest:
-    """A request for the data for `unit`'s weekly mail. `children` adds its open child units."""
+    """A request for the data for `unit`'s weekly mail. `children` adds its open child units.
+
+    With `skip_branch_work`, the services leave out the people who await a call or a course, and
+    the goals' paces. The field is not sent by default, because version 1.0.0rc1 refuses it.
+    """
 
     unit: UnitCode
     children: bool = False
+    skip_branch_work: bool = UNSET
 
     def units(self, tree: Tree) -> list[str]:
         below = tree.children(self.unit) if self.children else ()

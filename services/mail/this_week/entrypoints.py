@@ -10,9 +10,9 @@ class WeekEntrypoints(MailBase):
     @route("GET", "/week", "membership:read")
     def get_week(self, tree: Tree, query: UnitQuery) -> WeekResponse:
         """Get what a unit should do this week. Actions that the caller's roles allow come first."""
-        person = self.caller.person
-        week = read_week(self.lookups(), tree, query.unit)
-        return adapt_week(week, tree.check_known(query.unit).kind, person.roles if person else ())
+        roles = self.caller.person.roles if self.caller.person else ()
+        week = read_week(self.lookups(), tree, query.unit, roles)
+        return adapt_week(week, tree.check_known(query.unit).kind, roles)
 
     @route("GET", "/week/undone", "membership:read")
     def get_undone(self, tree: Tree, query: UnitQuery) -> UndoneResponse:

@@ -43,10 +43,21 @@ Responses = dict[Source, Any]
 """Each service's response, or None if it was unavailable."""
 
 
-def read_week(lookups: Lookups, tree: Tree, unit: str) -> WeekResponse:
+def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = ()) -> WeekResponse:
+    """Return a unit's suggested actions and yearly chores, for a reader with these roles.
+
+    Counting the work of all branches is slow, so a district's or the party's week includes it only
+    if the reader has a role that may specialise in it.
+    """
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
     sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]
-    responses = _fetch_all(lookups, WeekRequest(unit=unit), sources)
+    request = WeekRequest(unit=unit)
+    if is_local or _specialities(roles):
+        responses = _fetch_all(lookups, request, sources)
+    else:
+        responses = _fetch_all(lookups, replace(request, skip_branch_work=True), sources)
+        # During a rolling upgrade, a replica of version 1.0.0rc1 accepts only the plain request.
+        responses |= _fetch_all(lookups, request, _missing(responses))
     facts = _facts(tree, unit, responses)
     missing = _missing(responses)
     chores: list[Chore] = []
@@ -66,9 +77,8 @@ def adapt_week(week: WeekResponse, unit_kind: str, roles: Collection[str]) -> We
     such as a district's welcome officer, so that the leaders see their own level's actions.
     """
     things = week.things
-    specialities = [role for role in roles if role not in LEADERS]
     if unit_kind in ABOVE_BRANCHES:
-        own = {each.kind for each in sort_for_roles(things, specialities) if each.may_act}
+        own = {each.kind for each in sort_for_roles(things, _specialities(roles)) if each.may_act}
         things = [each for each in things if each.kind not in BRANCH_WORK or each.kind in own]
     is_leader = any(role in LEADERS for role in roles)
     return replace(
@@ -89,6 +99,10 @@ def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
         things = things_to_do(_facts(tree, code, responses))
         items.append(UndoneOfUnit(unit=code, things=[each for each in things if each.is_undone]))
     return UndoneResponse(items=items, missing=_missing(responses))
+
+
+def _specialities(roles: Collection[str]) -> list[str]:
+    return [role for role in roles if role not in LEADERS]
 
 
 def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Responses:

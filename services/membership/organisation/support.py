@@ -300,7 +300,7 @@ def get_support_need(session: Session, tree: Tree, unit: str, today: date) -> Un
     own = tree.check_known(unit)
     children = [node for code in tree.children(unit) if (node := tree.get(code)) and node.open]
     nodes = [own, *(node for node in children if node.kind in FOLLOWED_UP_KINDS)]
-    activities = _activities(session, tree, [node.code for node in nodes], today - YEAR)
+    activities = _activities(session, tree, unit, [node.code for node in nodes], today - YEAR)
     need, *below = (_need(node, activities[node.code], today) for node in nodes)
     return UnitNeedResponse(**vars(need), children=sorted(below, key=_neediest_first))
 
@@ -331,15 +331,18 @@ def _neediest_first(need: NeedResponse) -> tuple[bool, int, float, str]:
 
 
 def _activities(
-    session: Session, tree: Tree, units: list[str], since: date
+    session: Session, tree: Tree, top: str, units: list[str], since: date
 ) -> dict[str, UnitActivity]:
-    """Return the activity of each unit and its descendants after `since`, by unit code."""
+    """Return the activity of each unit and its descendants after `since`, by unit code.
+
+    All `units` are within the unit `top`.
+    """
     activities = {unit: UnitActivity() for unit in units}
     by_unit = defaultdict(list)
     for unit, activity in activities.items():
         for code in tree.subtree(unit):
             by_unit[code].append(activity)
-    for unit, members, change, joined_on in session.execute(_member_counts(by_unit, since)):
+    for unit, members, change, joined_on in session.execute(_member_counts(tree, top, since)):
         for activity in by_unit[unit]:
             activity.members += members
             activity.change += change
@@ -385,8 +388,8 @@ def _last_signs_of_life(session: Session, units: Collection[str], since: date) -
     return session.execute(query.where(Unit.code.in_(units)))
 
 
-def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
-    """Select the member count, net growth and latest join date of each unit.
+def _member_counts(tree: Tree, top: str, since: date) -> CompoundSelect[Any]:
+    """Select the member count, net growth and latest join date of each unit within `top`.
 
     `since` is the date from which growth is measured. Past counts are not stored, so growth is
     computed from the members who joined, left or moved.
@@ -399,12 +402,13 @@ def _member_counts(units: Collection[str], since: date) -> CompoundSelect[Any]:
         query = select(unit, literal(0), sign * func.count(), last_joined_on)
         if unit.class_ is not Member:
             query = query.join_from(unit.class_, Member, Member.id == unit.class_.member_id)
+        query = query.where(is_within(unit, tree, top), day > since)
         # Skip merged members, because they are duplicates and would be counted twice.
-        return query.where(unit.in_(units), day > since, Member.status != "merged").group_by(unit)
+        return query.where(Member.status != "merged").group_by(unit)
 
-    now = select(Member.unit, func.count(), literal(0), NO_DAY)
+    now = select(Member.unit, func.count(), literal(0), NO_DAY).group_by(Member.unit)
     return union_all(
-        now.where(Member.unit.in_(units), Member.status == "member").group_by(Member.unit),
+        now.where(is_within(Member.unit, tree, top), Member.status == "member"),
         changes(1, Member.joined_unit, Member.joined_on).where(~Member.has_code_name),
         changes(-1, Member.unit, Member.left_on).where(Member.status.in_(("left", "erased"))),
         changes(1, PastMembership.unit, PastMembership.joined_on),

@@ -20,6 +20,7 @@ from infra.http import Raw, exports, route
 from infra.rpc.internal import internal
 from infra.service import Provider
 from infra.service.job import job
+from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import UNSET, from_attributes
 from services.metrics.counting.commitments import open_commitments
 from services.metrics.dependencies import WithLag
@@ -56,6 +57,7 @@ from services.metrics.goals.targets.schemas import (
     TargetResponse,
     TargetsChange,
     TargetsResponse,
+    TargetsStatus,
     WithdrawalQuery,
 )
 from services.metrics.reports.annual_report import find_last_report, year_to_freeze
@@ -187,6 +189,11 @@ class GoalEntrypoints(WithLag):
         reader = GoalReader(session, tree, requested_period(query.year))
         return queries.describe_targets(reader, query.unit)
 
+    @route("GET", "/targets/status", "metrics:read")
+    def get_targets_status(self, session: Session, query: UnitQuery) -> TargetsStatus:
+        """Whether a unit has been given a target for any goal and year."""
+        return TargetsStatus(has_targets=queries.has_targets(session, query.unit))
+
     @route("PATCH", "/targets/<int:year>/<unit>", "metrics:targets")
     def change_targets(
         self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
@@ -287,7 +294,7 @@ class GoalEntrypoints(WithLag):
             goals = [
                 reader.goals([body.unit], goal)[body.unit][0]
                 for goal in goals_of(tree.check_known(body.unit).kind, today.year)
-                if goal.main and goal.counter in WEEKLY_COUNTERS
+                if goal.main and goal.counter in WEEKLY_COUNTERS and not body.skip_branch_work
             ]
         return GoalPaces(
             items=[_pace_of(each) for each in goals if each.target and each.status != "too_early"],

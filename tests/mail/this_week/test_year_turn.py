@@ -2,14 +2,18 @@
 
 from datetime import date
 from typing import Any
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
 
 from infra.domain.correspondence import weeks
-from services.mail.this_week.queries import adapt_week
+from infra.errors import Unavailable
+from infra.validation.schema import dump
+from services.mail.this_week.queries import adapt_week, read_week
 from services.mail.this_week.rules import Thing, WeekResponse
 from services.mail.this_week.year_turn import Chore, list_chores
+from tests.mail.office import TREE
 
 TODAY = date(2027, 3, 20)
 
@@ -93,6 +97,24 @@ def test_only_specialists_above_the_branches_see_the_branches_work(
 ) -> None:
     kinds = {each.kind for each in adapt_week(WEEK, unit_kind, roles).things}
     assert kinds == {"support_branches", *(["call_newcomers"] if sees_calls else [])}
+
+
+@pytest.mark.parametrize(
+    ("unit", "roles", "options"),
+    [
+        ("1280", ["chair"], [{}]),
+        ("SE", ["chair", "welcome_officer"], [{}]),
+        ("SE", ["chair"], [{"skip_branch_work": True}, {}]),
+    ],
+)
+def test_leader_above_branches_skips_their_work_unless_a_service_refuses(
+    unit: str, roles: list[str], options: list[dict[str, bool]]
+) -> None:
+    refusing = Mock(week=Mock(side_effect=Unavailable))
+    read_week(refusing, TREE, unit, roles)
+    calls = [call.args for call in refusing.week.call_args_list]
+    sent = [dump(weeks.WeekRequest, body) for source, body, _ in calls if source == "membership"]
+    assert sent == [{"unit": unit, "children": False, **each} for each in options]
 
 
 def test_only_leaders_get_the_chores() -> None:

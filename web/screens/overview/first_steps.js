@@ -6,7 +6,7 @@ import { addressOf } from "../../parts/address.js";
 import { organisation } from "../../parts/organisation.js";
 import { readNotice } from "../../parts/privacy_notice.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
-import { addDays, thisYear, today } from "../../texts/formats.js";
+import { addDays, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
 import { roleInSentence } from "../../texts/roles.js";
 
@@ -70,16 +70,6 @@ async function readChairsStep(unit) {
   };
 }
 
-async function hasTargets() {
-  // Without last year, the list would return on New Year's Day, if the only target was for an election year.
-  // The years are read in turn, since each request is costly in a large party and the first is usually enough.
-  for (const year of [thisYear(), thisYear() + 1, thisYear() - 1]) {
-    const { items } = await get("/metrics/targets", { query: { unit: PARTY, year } });
-    if (items.some((each) => each.target_from === "set" || each.carried_from)) return true;
-  }
-  return false;
-}
-
 /** @type {(chair: string | null | undefined) => Promise<Step[]>} */
 export async function readPartySteps(chair) {
   const [register, joining, recipients, chairs, targets, contact, notice] = await Promise.all([
@@ -88,7 +78,7 @@ export async function readPartySteps(chair) {
     getAll("/membership/harassment-contacts", {}),
     // A later vacancy must not bring the checklist back. The card about support shows it.
     isEstablished(PARTY).then((isOld) => (isOld ? null : readChairsStep(PARTY))),
-    hasTargets(),
+    get("/metrics/targets/status", { query: { unit: PARTY } }),
     readContactStep(PARTY),
     readNotice(),
   ]);
@@ -101,7 +91,7 @@ export async function readPartySteps(chair) {
     { key: "privacy", isDone: notice.is_reviewed, address: "/settings?tab=privacy" },
     { key: "recipients", isDone: hasRecipients, address: "/settings?tab=recipients" },
     ...(chairs ? [chairs] : []),
-    { key: "targets", isDone: targets, address: "/goals/targets" },
+    { key: "targets", isDone: targets.has_targets, address: "/goals/targets" },
   ];
 }
 

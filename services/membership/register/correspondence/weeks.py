@@ -48,6 +48,8 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
     statements = _statements(tree, request)
     if not vacancies:
         del statements["willing"]  # They are only suggested for a vacant role.
+    if request.skip_branch_work:
+        del statements["newcomers"], statements["prospects"], statements["owed"]
     groups = {name: _by_unit(session, each) for name, each in statements.items()}
     ends = select(HeldRole.unit, HeldRole.role, func.max(HeldRole.ended_on)).where(
         HeldRole.unit.in_(vacancies), HeldRole.role.in_(REQUIRED_ROLES), ~HeldRole.voided

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from sqlalchemy import exists, or_, select
+from sqlalchemy.orm import Session
 
 from infra.database.paging import page
 from infra.domain.tree import ROOT
@@ -12,7 +13,7 @@ from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS, goals_of
 from services.metrics.goals.targets import schemas
-from services.metrics.goals.targets.models import Target, TargetChange
+from services.metrics.goals.targets.models import Target, TargetChange, effective_targets
 
 
 def describe_targets(reader: GoalReader, unit: str) -> schemas.TargetsResponse:
@@ -72,10 +73,16 @@ def describe_register(reader: GoalReader, unit: str) -> schemas.RegisterResponse
     )
 
 
+def has_targets(session: Session, unit: str) -> bool:
+    """Return whether the unit has been assigned a target for any goal and year."""
+    is_assigned = exists().where(Target.unit == unit, ~Target.local, Target.value.is_not(None))
+    return bool(session.scalar(select(is_assigned)))
+
+
 def is_set_up(reader: GoalReader) -> bool:
     """Return whether Samtal is in use: the party has several members, and some target is set."""
-    has_targets = reader.session.scalar(select(exists().select_from(Target)))
-    return bool(has_targets) and count_members(reader, [ROOT])[ROOT] > 1
+    is_any_set = reader.session.scalar(select(exists().select_from(Target)))
+    return bool(is_any_set) and count_members(reader, [ROOT])[ROOT] > 1
 
 
 def year_to_set_targets(reader: GoalReader, unit: str) -> int | None:
@@ -100,10 +107,11 @@ def has_divided_targets(reader: GoalReader, unit: str, year: int) -> bool | None
     if kind not in ("party", "district"):
         return None
     below = [code for code in tree.children(unit) if tree.check_known(code).open]
-    targets = replace(reader, period=Period(year, today)).targets([unit, *below])
+    goals = [goal for goal in goals_of(kind, year) if goal.main and goal.is_divisible]
+    targets = effective_targets(reader.session, tree, [unit, *below], Period(year, today), goals)
     divided = []
-    for goal in goals_of(kind, year):
-        has_target = goal.main and goal.is_divisible and targets.target(goal, unit)
+    for goal in goals:
+        has_target = targets.target(goal, unit)
         if has_target and (kind == "party" or targets.origin(goal, unit) == "set"):
             divided.append(any(targets.origin(goal, code) == "set" for code in below or [unit]))
     return all(divided) if divided else None

@@ -224,6 +224,12 @@ class RegisterResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
+class TargetsStatus:
+    has_targets: bool
+    """Whether somebody has set a target. The programme's defaults and local targets don't count."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class TargetsResponse:
     unit: UnitCode
     year: int

@@ -15,7 +15,11 @@ from services.metrics.goals.board import GoalReader
 from services.metrics.goals.pace import Period
 from services.metrics.goals.programme import GOALS
 from services.metrics.goals.targets.breakdown import set_parts, withdraw_target
-from services.metrics.goals.targets.queries import has_divided_targets, year_to_set_targets
+from services.metrics.goals.targets.queries import (
+    has_divided_targets,
+    has_targets,
+    year_to_set_targets,
+)
 from services.metrics.goals.targets.schemas import PartRequest, PartsRequest
 from services.metrics.goals.targets.use_cases import set_target
 from services.metrics.reports.annual_report import (
@@ -236,3 +240,10 @@ def test_year_of_installation_is_frozen_even_if_only_members_joined(metrics: Met
     count(metrics, "members_recruited", date(2026, 3, 1), u1001=1)
     with metrics.database.read_only() as session:
         assert year_to_freeze(session, load_tree(session), "1001", NEW_YEAR) == 2026
+
+
+def test_unit_has_targets_once_one_is_assigned_to_it_for_any_year(metrics: Metrics) -> None:
+    give(metrics, RECRUITED, 2022, "SE", 100)
+    give(metrics, RECRUITED, 2027, "1280", 10, local=True)
+    with metrics.database.read_only() as session:
+        assert [unit for unit in ("SE", "skane", "1280") if has_targets(session, unit)] == ["SE"]

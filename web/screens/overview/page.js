@@ -91,8 +91,9 @@ export default function overview(context) {
   const banner = loadBanner(context, isOwn);
   const figures = mainFigures(board);
   const things = week && weekCard(unit, week);
-  const steps = mayRead("access:settings") ? firstDay(context) : null;
+  // This card has the slowest request, which should not queue behind the checklist's many small ones.
   const support = isAbove ? supportCard(context, board, week) : null;
+  const steps = mayRead("access:settings") ? firstDay(context) : null;
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAbove) : null;
   const path = !isAbove && mayRead("membership:read") ? pathCard(context) : null;
   const topics = !isAbove && mayRead("campaign:read") ? topicsCard(context) : null;

@@ -63,8 +63,8 @@ def list_figures(system: System, chromium: Browser) -> dict[str, Figure]:
 
     figures = {"disk space": once(megabytes_used, "MB")}
     for chair, unit in CHAIRS.items():
-        context = open_as_chair(chromium, system, unit)
-        figures[f"the {chair}'s overview"] = Figure(partial(time_overview, context))
+        reader = open_as_chair(chromium, system, unit)
+        figures[f"the {chair}'s overview"] = Figure(partial(time_overview, reader))
         figures[f"the {chair}'s goal board"] = Figure(partial(time_goal_board, system, unit))
     return figures | {
         "a search for a common name": Figure(partial(time_search, system, "an")),

@@ -10,21 +10,42 @@ from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 from statistics import median
+from typing import NamedTuple
 
-from playwright.sync_api import Browser, BrowserContext
+from playwright.sync_api import Browser
 
 from bench.history import MEMBERS, start_party
 from bench.results import Results, Row, interleave, limit_row
-from bench.screens import CHAIRS, CONTENT_OBSERVER, sign_in, site_of, time_shown
+from bench.screens import CHAIRS, CONTENT_OBSERVER, sign_in, site_of
 from bench.system import System
+from bench.unrecorded_tab import Profile
 from tests.support import browser
 
-ROUNDS = 5
+ROUNDS = 15
 FETCHES = """performance.getEntriesByType("resource")
   .filter((each) => each.initiatorType === "fetch")
   .filter((each, _, all) => all.find((first) => first.name === each.name) === each)
   .map((each) => each.toJSON())"""
 """A script that lists the page's requests for data, without the repeats that keep it live."""
+
+COMPLETION = """{
+  const shown = new Promise((resolve) => { console.log = resolve; });
+  const [send, requests] = [fetch, []];
+  globalThis.fetch = (...parts) => {
+    requests.push(send(...parts));
+    return requests.at(-1);
+  };
+  globalThis.completion = shown.then(async (line) => {
+    while (requests.length) {
+      await Promise.all(requests.splice(0));
+      await new Promise((resume) => setTimeout(resume, 500));
+    }
+    return line;
+  });
+}"""
+"""A script whose `completion` gives CONTENT_OBSERVER's line, once the requests have stopped."""
+
+HAS_WHOLE_WEEK = 'document.querySelector(".week:not(:has(.ds-alert))") !== null'
 
 MENU_COUNTS = re.compile(r"/(counts|summary|consultations)\?")
 """The requests for the numbers in the menu, which are sent after any screen has loaded."""
@@ -37,41 +58,47 @@ def measure(home: Path) -> Results:
             (home / size).mkdir()
             system = stack.enter_context(start_party(home / size, years))
             for chair, unit in CHAIRS.items():
-                context = open_as_chair(chromium, system, unit)
-                visits[f"{size}, {chair}"] = partial(time_overview, context)
-                visits[f"{size}, {chair}, first"] = partial(time_overview, context, is_first=True)
+                reader = open_as_chair(chromium, system, unit)
+                visits[f"{size}, {chair}"] = partial(time_overview, reader)
+                visits[f"{size}, {chair}, first"] = partial(time_overview, reader, is_first=True)
         return {"members": MEMBERS, "milliseconds": interleave(visits, ROUNDS)}
 
 
-def open_as_chair(chromium: Browser, system: System, unit: str) -> BrowserContext:
+class Chair(NamedTuple):
+    profile: Profile
+    site: str
+
+
+def open_as_chair(chromium: Browser, system: System, unit: str) -> Chair:
     """Return a browser profile in which the unit's chair has signed in and seen the overview."""
     access = system.services["access"]
-    context = chromium.new_context(base_url=site_of(access), locale="sv-SE")
-    context.add_init_script(CONTENT_OBSERVER)
-    with context.new_page() as page:
-        sign_in(page, access, unit)
-    time_overview(context)
-    return context
+    with chromium.new_context(base_url=site_of(access)) as context:
+        sign_in(context.new_page(), access, unit)
+        chair = Chair(Profile(chromium, context), site_of(access))
+    time_overview(chair)
+    return chair
 
 
-def time_overview(context: BrowserContext, *, is_first: bool = False) -> float:
+def time_overview(chair: Chair, *, is_first: bool = False) -> float:
     """Return the milliseconds until the overview is drawn and all its data has arrived.
 
-    Both are needed, because some parts, such as the curves, show no sign that they are loading.
+    Both are needed, because some parts, such as the checklist, show no sign that they are loading.
     """
-    with context.new_page() as page:
+    profile = chair.profile
+    with profile.new_tab():
+        profile.add_script(COMPLETION + CONTENT_OBSERVER)
         if is_first:
-            context.new_cdp_session(page).send("Network.clearBrowserCache")
-        with page.expect_response("**/mail/week?*") as week:
-            shown = time_shown(page, "/")
-        page.wait_for_load_state("networkidle")
-        fetches = [each for each in page.evaluate(FETCHES) if not MENU_COUNTS.search(each["name"])]
+            profile.send("Network.clearBrowserCache")
+        profile.send("Page.navigate", url=chair.site)
+        _, outcome, shown = profile.evaluate("completion").split()
+        fetches = [e for e in profile.evaluate(FETCHES) if not MENU_COUNTS.search(e["name"])]
         failed = [each["name"] for each in fetches if each["responseStatus"] >= 400]
-        if missing := failed or week.value.json()["missing"]:
-            raise AssertionError(f"The overview lacks the data of {missing}.")
+        if outcome != "shown" or failed or not profile.evaluate(HAS_WHOLE_WEEK):
+            text = profile.evaluate("document.body.innerText")
+            raise AssertionError(f"The overview is incomplete. Failed requests: {failed}\n{text}")
     slowest = max(fetches, key=lambda each: each["duration"])
     print(f"    slowest request: {slowest['duration']:.0f} ms, {slowest['name']}", file=sys.stderr)
-    return float(max(shown, *(each["responseEnd"] for each in fetches)))
+    return float(max(float(shown), *(each["responseEnd"] for each in fetches)))
 
 
 def rows(results: Results) -> Iterator[Row]:

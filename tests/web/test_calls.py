@@ -65,6 +65,8 @@ def press(page: Page, name: str) -> None:
 
 
 def open_list(page: Page, label: str, count: int) -> None:
+    # The counts can add entries, which would move the link during the click.
+    expect(page.locator(".dropdown.lists .count").first).to_be_attached()
     choose_list(page, label)
     expect(page.get_by_role("button", name=f"Lista: {label} ({count})")).to_be_visible()
 

@@ -3,11 +3,12 @@
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, Route, expect
 
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.support.process import eventually
 from tests.support.workbooks import cells
 from tests.web.conftest import check, expect_on_board, sign_in
 from tests.web.menus import choose_more
@@ -94,3 +95,21 @@ def test_treasurer_keeps_samtal_and_the_fee_system_in_step(
         if is_undone:
             click(page, "Ångra")
     expect_on_board(page, embedded, members_total=8, members_left=1)
+
+
+def test_focused_list_stays_the_same_when_counts_add_another(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "treasurer", "1440")
+    held: list[Route] = []
+
+    def hold(route: Route) -> None:
+        held.append(route)
+
+    page.route("**/membership/fees/counts?*", hold)
+    page.goto("/fees")
+    menu = page.locator(".dropdown.lists")
+    menu.get_by_role("button").click()
+    menu.get_by_role("link", name="Ingen betalning").focus()
+    eventually(lambda: page.title() and held, "the counts are requested")
+    held[0].fulfill(json=held[0].fetch().json() | {"lapsed": 2})
+    expect(menu.get_by_role("link", name="Förfallna")).to_be_visible()
+    assert "Ingen betalning" in menu.locator(":focus").inner_text()

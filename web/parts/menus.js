@@ -3,7 +3,7 @@
 import { t } from "../texts/common/index.js";
 import { formatNumber } from "../texts/formats.js";
 /** @import { Content } from "../types.js" */
-import { html, keyed, nothing } from "./html.js";
+import { html, keyed, nothing, repeat } from "./html.js";
 import { icon } from "./icon.js";
 
 const MARGIN_PX = 8;
@@ -76,7 +76,7 @@ export function moreMenu(entries, about) {
 }
 
 /**
- * Chooses one list among several.
+ * Chooses one list among several. The links are keyed, because counts that arrive later can add entries to an open menu.
  * @param {string} label
  * @param {{label: string, address: string, isCurrent: boolean, count?: number | undefined}[]} entries
  */
@@ -87,7 +87,9 @@ export function listMenu(label, entries) {
   return html`<div class="dropdown lists">
     <button class="ds-button" type="button" data-variant="secondary" aria-expanded="false"
       aria-label=${current ? `${label}: ${text}` : nothing}>${text}${icon("chevron-down")}</button>
-    <div>${entries.map(
+    <div>${repeat(
+      entries,
+      (entry) => entry.address,
       (entry) => html`<a class="entry" href=${entry.address} aria-current=${entry.isCurrent ? "page" : nothing}
         data-count=${entry.count ?? nothing}><span>${entry.label}</span>
         ${entry.count === undefined ? nothing : html`<span class="count">${formatNumber(entry.count)}</span>`}</a>`,

@@ -7,6 +7,7 @@ missed here is therefore loaded later, but nothing breaks.
 import posixpath
 import re
 from collections.abc import Callable
+from functools import cache
 
 from infra.domain.texts import ADDRESSES
 
@@ -18,13 +19,20 @@ ROUTE = re.compile(r'path: "([^"]+)",.*?screen: \(\) => import\("\./([^"]+)"\)',
 
 def find_screen(routes: str, path: str) -> str | None:
     """Return the module that draws a URL path, given the source of `web/routes.js`, or None."""
+    screens = _parse_routes(routes)
+    return next((module for pattern, module in screens if pattern.fullmatch(path)), None)
+
+
+@cache
+def _parse_routes(routes: str) -> list[tuple[re.Pattern[str], str]]:
+    """Return each route's path pattern and the module of its screen."""
+    screens = []
     for name, address in ADDRESSES.items():
         routes = routes.replace(f"path: addresses.{name},", f'path: "{address}",')
     for template, module in ROUTE.findall(routes):
         pattern = re.sub(r"\{[a-z]+\}", "[^/]+", template.replace("{id}", r"[\w-]{36}"))
-        if re.fullmatch(pattern, path):
-            return str(module)
-    return None
+        screens.append((re.compile(pattern), module))
+    return screens
 
 
 def list_modules(entry: str, read_source: Callable[[str], str]) -> list[str]:

@@ -121,7 +121,10 @@ function translateField(key, value) {
   return isRoot ? fillNames("{Party.the}") : value;
 }
 
-/** Built-in texts are stored in the first language, so only other readers need the slower parsing. @param {Response} response */
+/**
+ * Parses a JSON response, and translates its built-in texts unless they are already in the reader's language.
+ * @param {Response} response
+ */
 export const readJson = (response) =>
   response
     .text()

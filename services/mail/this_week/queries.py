@@ -47,7 +47,7 @@ def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = 
     """Return a unit's suggested actions and yearly chores, for a reader with these roles.
 
     Counting the work of all branches is slow, so a district's or the party's week includes it only
-    if the reader has a role that may specialise in it.
+    if the reader has a role other than a leader's, such as welcome officer.
     """
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
     sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]

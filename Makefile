@@ -1,21 +1,20 @@
 MAKEFLAGS += --no-print-directory
-# The files or folders that test, test-host or containers runs, in place of its own.
+# Limits a test target to these folders. A file or a test that is named here runs whatever its kind.
 TESTS ?=
 PYTEST_ARGS ?=
 CHAOS_ARGS ?=
 MUTANTS_ARGS ?=
-# The rules of every service, the README's example, one pass through RabbitMQ and PostgreSQL, and one story in a browser.
-SHORT_TESTS = tests/access tests/campaign tests/infra tests/mail tests/membership tests/metrics tests/samtal tests/training \
-	tests/scripts tests/deploy/test_readme.py tests/e2e/test_smoke.py \
-	tests/web/test_calls.py::test_officer_calls_invites_and_gives_newcomer_a_mentor
+# Runs a command once no other heavy run is under way. Tests of whole folders and benchmarks wait by themselves.
+IN_TURN = .venv/bin/python -m tests.support.machine_lock
 # The tests start hundreds of processes: each would compile the project anew where this is set.
 export PYTHONDONTWRITEBYTECODE =
 
-.PHONY: help setup run test test-all test-host containers kubernetes mutants chaos check format bench docs pictures release-backup audit lock clean
+.PHONY: help setup run test test-slow test-servers test-browser test-containers test-all coverage
+.PHONY: kubernetes mutants chaos check format bench docs pictures release-backup audit lock clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-16s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-17s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 setup: ## create .venv with the development dependencies
 	@scripts/setup
@@ -24,32 +23,41 @@ run: ## start all services in one process, and fill in the demo
 	@scripts/setup run
 	@.venv/bin/samtal demo
 
-test: setup ## run the short tests; TESTS=tests/metrics runs a part of them
-	@scripts/servers-install test
-	@scripts/run-tests -m "not long or smoke" $(or $(TESTS),$(SHORT_TESTS)) $(PYTEST_ARGS)
+# These tests hardly wait, so more workers than processors would only repeat the collection.
+test: setup ## run the quick tests, which need only Python; TESTS=tests/metrics runs a part of them
+	@scripts/run-tests --kind quick --numprocesses logical --maxprocesses 4 $(TESTS) $(PYTEST_ARGS)
 
-test-all: setup ## run all tests, including upgrades and faults; with Docker, also the containers
-	@failed=0; \
-	if docker version >/dev/null 2>&1 && docker compose version >/dev/null 2>&1; then $(MAKE) containers TESTS= || failed=1; \
-	else echo "No Docker engine with Compose answers, so the compose files are not tested."; fi; \
-	$(MAKE) test-host TESTS= || failed=1; \
-	exit $$failed
+test-slow: setup ## run the slow tests that need only Python
+	@scripts/run-tests --kind slow $(TESTS) $(PYTEST_ARGS)
 
-test-host: setup ## run all tests except those of the containers
+test-servers: setup ## run the tests that need PostgreSQL, RabbitMQ or another program
+	@scripts/servers-install servers
+	@scripts/run-tests --kind servers $(TESTS) $(PYTEST_ARGS)
+
+test-browser: setup ## run the tests that need a browser
+	@scripts/servers-install browser
+	@scripts/run-tests --kind browser $(TESTS) $(PYTEST_ARGS)
+
+test-containers: setup ## run the tests that need Docker
+	@scripts/servers-install
+	@$(IN_TURN) tests/containers/images/provide
+	@$(IN_TURN) scripts/run-tests --numprocesses 0 --kind containers $(or $(TESTS),tests/containers) $(PYTEST_ARGS)
+
+# The containers have a run of their own, since they need one process and the machine's clock, and would disturb Chromium.
+test-all: setup ## run the tests of all kinds, with more generated examples
 	@scripts/servers-install
 	@failed=0; \
+	$(if $(TESTS),,$(MAKE) test-containers || failed=1;) \
 	servers=$$(scripts/current-servers) || failed=1; \
-	SERVERS=$$servers EXAMPLES=more scripts/run-tests --ignore tests/containers $(TESTS) $(PYTEST_ARGS) || failed=1; \
+	SERVERS=$$servers EXAMPLES=more scripts/run-tests --kind quick --kind slow --kind servers --kind browser $(TESTS) $(PYTEST_ARGS) || failed=1; \
 	exit $$failed
 
-containers: setup ## test the Compose files with Docker
-	@tests/containers/images/provide
-	@docker compose version
-	@TEST_CLOCK_OFFSET_SECONDS=0 scripts/run-tests --numprocesses 0 $(or $(TESTS),tests/containers) $(PYTEST_ARGS)
+coverage: ## run the quick tests, and report which lines they execute in build/coverage
+	@$(MAKE) test PYTEST_ARGS="--cov --cov-report term:skip-covered --cov-report html $(PYTEST_ARGS)"
 
 kubernetes: setup ## try the manifests on a real Kubernetes node, as root; not part of test-all
-	@tests/containers/images/provide
-	@.venv/bin/python -m tests.kubernetes
+	@$(IN_TURN) tests/containers/images/provide
+	@$(IN_TURN) .venv/bin/python -m tests.kubernetes
 
 mutants: setup ## run mutation tests on the risky modules; MUTANTS_ARGS="--far"
 	@scripts/servers-install
@@ -58,12 +66,12 @@ mutants: setup ## run mutation tests on the risky modules; MUTANTS_ARGS="--far"
 chaos: setup ## inject faults at random times; CHAOS_ARGS="--seed 1 --only NAME"
 	@scripts/servers-install
 	@EXAMPLES=all .venv/bin/pytest --quiet -m tried
-	@GENERATED_CASES=10000 .venv/bin/pytest --quiet tests/contract/test_generated.py
+	@GENERATED_CASES=10000 $(IN_TURN) .venv/bin/pytest --quiet tests/contract/test_generated.py
 	@.venv/bin/python -m tests.chaos $(CHAOS_ARGS)
 
 # The steps of check, slowest first, so that the short ones fill the gaps. Each also runs alone: make check-types.
 CHECKS = check-web check-types check-generated check-release check-imports check-web-unit check-swedish check-documents \
-	check-migrations check-services check-format check-lint
+	check-migrations check-services check-dependencies check-format check-lint
 .PHONY: $(CHECKS) node-packages
 # One step per processor. GNU make before 4.0 would mix the steps' output, so it runs them one after another.
 IN_PARALLEL = $(if $(filter output-sync,$(.FEATURES)),--output-sync=target --jobs=$(shell getconf _NPROCESSORS_ONLN))
@@ -82,6 +90,11 @@ check-lint:
 
 check-types:
 	.venv/bin/mypy
+
+# The second call lets the tests and tools import development packages, and leave the product's packages unused.
+check-dependencies:
+	.venv/bin/deptry infra services samtal
+	.venv/bin/deptry tests bench scripts examples --ignore DEP002,DEP004
 
 check-imports:
 	.venv/bin/lint-imports --no-cache --no-logo

@@ -30,6 +30,7 @@ from bench import (
 )
 from bench.results import Results, Row
 from infra import clock
+from tests.support.machine_lock import machine_lock
 from tests.support.process import PROJECT
 
 RESULTS = PROJECT / "bench/results.json"
@@ -105,4 +106,5 @@ def render_table(results: dict[str, Results]) -> str:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    with machine_lock():
+        sys.exit(main(sys.argv[1:]))

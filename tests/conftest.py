@@ -15,11 +15,17 @@ from infra.config import SERVICES
 from infra.observability import outages
 from tests.servers import PostgresServer, RabbitServer, free_ports, managed, postgres
 from tests.support import fork_server
-from tests.support.process import Running, eventually
+from tests.support.example_counts import EXAMPLES
+from tests.support.process import SHARED, Running, eventually
 
-# A slow machine must not fail a test. In CI, Hypothesis turns its deadlines off by itself.
-settings.register_profile("unhurried", deadline=None, suppress_health_check=[HealthCheck.too_slow])
-settings.load_profile("unhurried")
+# Neither a slow machine nor chance may fail a test, so only `make chaos` draws new examples.
+settings.register_profile(
+    "repeatable",
+    deadline=None,
+    derandomize=EXAMPLES != "all",
+    suppress_health_check=[HealthCheck.too_slow],
+)
+settings.load_profile("repeatable")
 
 # Use the same thresholds as the `samtal` command. With the defaults, garbage collection took 14 %
 # of the run time.
@@ -69,11 +75,17 @@ class System:
         """Send a request. See `Running.call`."""
         return self.running[service].call(method, service, path, body, token)
 
+    def run_jobs(self, *names: str) -> None:
+        """Run background jobs now, each in its service's process. See `Running.run_jobs`."""
+        for name in names:
+            self.running[name.partition(".")[0]].run_jobs(name)
+
     def settle(self) -> None:
-        """Wait until all services have handled every event."""
+        """Wait until all services have handled every event, and run the jobs that follow them."""
+        self._wait_for_events()
+        self.run_jobs("access", "campaign", "membership")
         # Membership also consumes what the others publish, and metrics counts what follows.
-        for service in (*SERVICES, *SERVICES):
-            eventually(lambda name=service: self._is_current(name), f"{service} is current")
+        self._wait_for_events()
 
     def settle_mail(self) -> None:
         """Also wait until mail has sent what is due, which writes to the members' access logs."""
@@ -82,7 +94,12 @@ class System:
         # A welcome is an offer of the introduction, which training and metrics then follow.
         self.settle()
 
+    def _wait_for_events(self) -> None:
+        for service in SERVICES:
+            eventually(lambda name=service: self._is_current(name), f"{service} is current")
+
     def _has_sent_all(self) -> bool:
+        self.run_jobs("mail")
         status = self.call("GET", "mail", "/status").json()
         return not (status["waiting"] or status["wait_seconds"])
 
@@ -93,7 +110,7 @@ class System:
 @pytest.fixture(scope="session")
 def embedded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     """All services in one process, with SQLite and the in-process bus."""
-    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("embedded"))
+    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("embedded"), SHARED)
     yield System(dict.fromkeys(SERVICES, running), "embedded")
     running.close()
 
@@ -130,7 +147,7 @@ def real(
     with ExitStack() as stack:
         running = {}
         for name in SERVICES:
-            running[name] = fork_server.launch([name], home, env, ports=ports)
+            running[name] = fork_server.launch([name], home, env | SHARED, ports=ports)
             stack.callback(running[name].close)
         for each in running.values():
             each.wait_ready()

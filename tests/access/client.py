@@ -1,11 +1,13 @@
 """Simulated browsers, and members who sign in with them."""
 
+import json
 import os
 from datetime import timedelta
 from ipaddress import IPv4Address
 from typing import Any
 from uuid import uuid4
 
+import jwt
 import requests
 
 from infra.clock import today
@@ -20,6 +22,19 @@ from tests.support.secret_mail import code_sent_to, invitation_sent_to
 def ok(response: requests.Response) -> Any:
     assert response.ok, response.text
     return response.json()
+
+
+def prolonged(token: str) -> str:
+    """Return the token with an hour added to its lifetime.
+
+    Unlike a renewed token, it keeps its rights and its time of issue, so a revocation still applies
+    to it. A token that the tests' key did not sign is returned unchanged.
+    """
+    try:
+        claims = json.loads(jwt.api_jws.decode(token, process.TOKEN_KEY, ["HS256"]))
+    except (jwt.InvalidAlgorithmError, jwt.InvalidSignatureError):
+        return token
+    return jwt.encode(claims | {"exp": claims["exp"] + 3600}, process.TOKEN_KEY)
 
 
 class Device:
@@ -130,16 +145,21 @@ class Member(Device):
     def use_code(self) -> requests.Response:
         return self.verify_code(self.new_code(), member_id=self.member_id)
 
-    def session(self, unit: str | None = None) -> dict[str, Any]:
-        """The session, with a new token."""
+    def issued_session(self, unit: str | None = None) -> dict[str, Any]:
+        """The session exactly as access returns it, with a new token that lasts for 45 seconds."""
         session: dict[str, Any] = ok(self.post("/access/me/token", {"unit": unit}))
         return session
+
+    def session(self, unit: str | None = None) -> dict[str, Any]:
+        """The session, with a new token that does not expire during a test on a busy machine."""
+        session = self.issued_session(unit)
+        return session | {"token": prolonged(session["token"])}
 
     def call(
         self, method: str, service: str, path: str, body: object = None, unit: str | None = None
     ) -> requests.Response:
         """Send a request with a new token."""
-        return self.system.call(method, service, path, body, self.session(unit)["token"])
+        return self.system.call(method, service, path, body, self.issued_session(unit)["token"])
 
     def new_code(self) -> str:
         ok(self.request_code(self.email))

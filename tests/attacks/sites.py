@@ -2,7 +2,6 @@
 
 import json
 import random
-import secrets
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from dataclasses import dataclass, field
@@ -26,6 +25,8 @@ Place = tuple[Path, str]
 SUBSCRIBER = "subscriber"
 """The name of a queue that receives every event."""
 
+CONTROL_WORD = word(random.Random(3))
+
 
 @dataclass
 class Site:
@@ -47,7 +48,7 @@ class Site:
     deliveries: Callable[[], Iterator[str]] = lambda: iter(())
     gateway_url: str | None = None
     said: list[str] = field(default_factory=list)
-    control: str = field(default_factory=lambda: word(random.Random(secrets.token_hex())))
+    control: str = CONTROL_WORD
 
     def ask(
         self, method: str, service: str, path: str, data: Any = None, **headers: str

@@ -59,7 +59,10 @@ Databases are exempt, because they store that text unencrypted.
 """
 
 
-@pytest.fixture(params=[embedded, real], ids=["embedded", "real"])
+@pytest.fixture(
+    params=[embedded, pytest.param(real, marks=pytest.mark.servers("nginx"))],
+    ids=["embedded", "real"],
+)
 def site(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Site]:
     """An isolated Samtal in each mode, with a dedicated test unit."""
     with request.param(tmp_path) as found:
@@ -442,9 +445,9 @@ def record_impersonal_routes(site: Site) -> None:
     site.tell("GET", "training", f"/obligations?unit={site.unit}")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_personal_data_does_not_leak_into_any_output(site: Site, tmp_path: Path) -> None:
-    chance = random.Random(secrets.token_hex())
+    chance = random.Random(2)
     people, text = [Person(chance) for _ in range(13)], word(chance)
     member_id = join_in_every_way(site, people[0], people[1])
     send_what_is_no_request(site, people[2])

@@ -31,8 +31,6 @@ def rows_naming(system: System, member_id: str) -> set[str]:
 
 def test_proposal_and_its_mail_leave_no_trace_of_the_author(embedded: System) -> None:
     with closing(Officers(embedded)) as officers:
-        # A long-standing, imported member is owed no training. Otherwise a periodic job could
-        # mark the training as overdue, and so change the author's rows, during the test.
         chair, author = officers("chair"), Member(embedded, BRANCH, source="import")
         ok(author.use_code())
         token = author.session()["token"]

@@ -18,7 +18,7 @@ from services.access.roles.scopes import scopes_of
 from tests.conftest import System
 from tests.support import fork_server
 from tests.support.api_documents import full_document
-from tests.support.process import eventually
+from tests.support.process import SHARED, eventually
 
 YEAR, DAY = 2026, "2026-04-04"
 BRANCH, OTHER_BRANCH, DISTRICT = "1280", "1281", "skane"
@@ -34,7 +34,7 @@ def worlds(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[System]]:
     with ExitStack() as stack:
         systems = []
         for reason in ("own_request", "exclusion"):
-            running = fork_server.start(SERVICES, tmp_path_factory.mktemp(reason))
+            running = fork_server.start(SERVICES, tmp_path_factory.mktemp(reason), SHARED)
             stack.callback(running.close)
             systems.append(System(dict.fromkeys(SERVICES, running), "embedded"))
             populate(systems[-1], reason)
@@ -59,9 +59,10 @@ def populate(system: System, reason: str) -> None:
 
 
 def wait_for_segments(system: System) -> None:
-    """A job publishes them some time after the joins, and not at the same time in both systems."""
+    """The job counts them once it has seen the same number of members twice."""
 
     def count() -> object:
+        system.run_jobs("membership.count_segments_soon")
         report = system.call("GET", "metrics", f"/annual-report?unit=SE&year={YEAR}").json()
         return report["figures"]["age_unknown_recruited"]
 

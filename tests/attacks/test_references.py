@@ -18,8 +18,6 @@ from tests.attacks.test_rights import FROM_ANY_UNIT, is_party_wide, place
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.given import IN_PATHS, Given
-from tests.contract.given.values import TODAY
-from tests.support.process import eventually
 
 INSTANT = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z|\d{8}T\d{6}Z")
 
@@ -101,7 +99,7 @@ def attacker(given: Given) -> Given:
     return Given(copy(given.api), "0184", "stockholms-lan")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 @pytest.mark.timeout(1800)
 @BOTH_WAYS
 def test_district_token_cannot_read_or_change_another_district(
@@ -109,9 +107,7 @@ def test_district_token_cannot_read_or_change_another_district(
 ) -> None:
     attempts = [(op, list(attacks(attacker, given, op))) for op in attacked(api)]
     reads = [(op, given.unsent(op)[0]) for op, _ in attempts if op.method == "GET"]
-    # The requests above added members, whose obligations must not become overdue meanwhile.
     given.api.system.settle()
-    eventually(lambda: has_marked_overdue(given), "training finds what is overdue")
     before = own_responses(given, reads)
     faults, accepted = [], []
     for op, requests in attempts:
@@ -193,13 +189,6 @@ def references(api: Api, op: Operation, schemas: Any) -> Iterator[tuple[str, boo
         if name not in REFERENCES:
             pytest.fail(f"Write what {name} of {op} refers to into REFERENCES in {__file__}.")
         yield name, "items" in schema
-
-
-def has_marked_overdue(given: Given) -> bool:
-    """Return whether training's job has marked every obligation whose deadline has passed."""
-    obligations = given.api.listed(given.api.operation("training GET /obligations"))
-    deadlines = [each["due_on"] for each in obligations if each["status"] == "open"]
-    return all(day >= str(TODAY) for day in deadlines if day)
 
 
 def own_responses(given: Given, reads: list[tuple[Operation, dict[str, str]]]) -> dict[str, str]:

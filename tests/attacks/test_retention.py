@@ -125,7 +125,7 @@ def counters(home: Path) -> set[tuple[object, ...]]:
     return {tuple(row) for row in query(home, "metrics", "SELECT * FROM day_counter")}
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_no_details_outlive_the_retention_periods(tmp_path: Path) -> None:
     chance = random.Random(84)
     people, text = [Person(chance) for _ in range(12)], word(chance)

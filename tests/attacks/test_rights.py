@@ -14,8 +14,6 @@ from tests.attacks.over_rpc import BOTH_WAYS, RpcApi
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.given import Given, example_of
-from tests.contract.given.values import TODAY
-from tests.support.process import eventually
 
 OPEN = {
     "/health",
@@ -316,20 +314,12 @@ def test_token_for_another_unit_is_refused(given: Given, api: Api, service: str)
             assert is_out_of_reach(op, send(api.token(op.scope, unit))), f"{op} from {unit}"
 
 
-def has_marked_overdue_at_home(given: Given) -> bool:
-    """The list is sorted by deadline, so its first page is enough."""
-    path = f"/obligations?unit={given.home}&status=open"
-    obligations = given.api.system.call("GET", "training", path).json()["items"]
-    return all(each["due_on"] >= str(TODAY) for each in obligations if each["due_on"])
-
-
 @BOTH_WAYS
 def test_unit_parameter_defaults_to_the_unit_in_the_token(given: Given, api: Api) -> None:
     lists = [op for op in api.operations if "unit" in op.query and "{" not in op.path]
     assert lists
     api.system.settle_mail()
     given.membership.settle_imports()
-    eventually(lambda: has_marked_overdue_at_home(given), "training finds what is overdue")
     for op in lists:
         if place(op) not in FROM_ANY_UNIT:
             query = {name: value for name, value in given.query(op).items() if name != "unit"}

@@ -13,7 +13,7 @@ import pytest
 from infra import clock
 from infra.domain.organisation.roles import OFFICER_ROLES
 from tests.access.authenticator import Authenticator
-from tests.access.client import Device, Member, ok
+from tests.access.client import Device, Member, ok, prolonged
 from tests.attacks.officers import (
     BRANCH,
     DISTRICT,
@@ -195,7 +195,7 @@ def test_former_chair_cannot_create_links_or_tokens_or_change_roles(
     system: System, officer: Officers
 ) -> None:
     chair, colleague = officer(CHAIR), officer(CHAIR)
-    token, phone = token_of(chair), Phone(system)
+    phone, token = Phone(system), chair.issued_session()["token"]
     chair.step_down()
     for request in (
         ("access POST /canvass-links", link_request()),
@@ -207,7 +207,7 @@ def test_former_chair_cannot_create_links_or_tokens_or_change_roles(
         (f"membership POST /roles/{chair.roles[0]['id']}/void", {}),
         (f"membership POST /roles/{colleague.roles[0]['id']}/void", {}),
     ):
-        assert send(system, token, *request).status_code == 403, request[0]
+        assert send(system, prolonged(token), *request).status_code == 403, request[0]
     assert chair.session()["unit"] is None
     assert jwt.decode(token, options={"verify_signature": False})["exp"] < time.time() + 60
 

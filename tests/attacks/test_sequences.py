@@ -312,7 +312,6 @@ def play(system: System, cast: Cast, sequences: int) -> None:
         max_examples=sequences,
         stateful_step_count=12 if EXAMPLES == "few" else 25,
         phases=[Phase.generate],
-        derandomize=EXAMPLES == "few",
         report_multiple_bugs=False,
     )
     run_state_machine_as_test(lambda: HostileBranch(system, cast), settings=chosen)  # type: ignore[no-untyped-call]

@@ -27,6 +27,7 @@ from tests.campaign.factories.organisation import add_sample_units
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.databases import copied
+from tests.support.process import SHARED
 
 
 @pytest.fixture(autouse=True)
@@ -108,7 +109,7 @@ def campaign(tmp_path_factory: pytest.TempPathFactory, sample: Sample) -> Iterat
     """The campaign service in its own process. Each test file gets a fresh one."""
     home = tmp_path_factory.mktemp("campaign")
     sqlite_database(home, sample).close()
-    running = fork_server.start(["campaign"], home)
+    running = fork_server.start(["campaign"], home, SHARED)
     yield Client(running)
     running.close()
 

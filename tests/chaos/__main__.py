@@ -18,6 +18,7 @@ from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, schedule, 
 from tests.chaos.stage import stage, watched
 from tests.chaos.traffic import traffic
 from tests.chaos.truth import Truth
+from tests.support.machine_lock import machine_lock
 
 MUTATIONS = ("no-markers", "ack-first", "send-again")
 
@@ -90,4 +91,5 @@ def _options() -> argparse.Namespace:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    with machine_lock():
+        sys.exit(main())

@@ -22,7 +22,7 @@ from tests.chaos.truth import Difference, Truth, lost_and_double
 from tests.support.databases import is_published
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.timeout(1800)
+pytestmark = [pytest.mark.timeout(1800), pytest.mark.servers("postgresql", "rabbitmq")]
 SEED = 20_261_123
 PACE = 0.3
 PLAN = [

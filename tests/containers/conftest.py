@@ -1,12 +1,10 @@
-"""Skips these tests if Docker is unavailable. `make test-all` reports the skip."""
+"""The Compose stack that the container tests share, and the order in which they use it."""
 
 from collections.abc import Iterator
 
 import pytest
 
-from tests.containers.stack import Caller, Stack, engine_answers
-
-collect_ignore_glob = [] if engine_answers() else ["test_*.py"]
+from tests.containers.stack import Caller, Stack
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

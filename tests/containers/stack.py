@@ -45,16 +45,6 @@ COMMAND_TIMEOUT_SECONDS = 900
 DAY, YEAR, BRANCH = "2025-05-01", 2025, "1280"
 
 
-def engine_answers() -> bool:
-    """Return whether a Docker engine with Compose is available."""
-    if shutil.which("docker") is None:
-        return False
-    commands = (["docker", "version"], ["docker", "compose", "version"])
-    return all(
-        subprocess.run(each, capture_output=True, check=False).returncode == 0 for each in commands
-    )
-
-
 def report(count: int = 1) -> dict[str, object]:
     return {"id": str(uuid4()), "unit": BRANCH, "arena": "door", "held_on": DAY, "count": count}
 

@@ -13,7 +13,7 @@ from infra.rabbitmq.topology import queue_of
 from tests.containers.stack import BRANCH, CLUSTER, DAY, Caller, Stack
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.timeout(1800)
+pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
 NODES = {"rabbitmq", "rabbitmq-2", "rabbitmq-3"}
 
 

@@ -12,7 +12,7 @@ from tests.containers.stack import NAME
 from tests.servers import free_ports
 from tests.support.process import PROJECT, eventually
 
-pytestmark = pytest.mark.timeout(1800)
+pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
 
 
 def test_demo_signs_in_and_is_published_on_loopback_only() -> None:

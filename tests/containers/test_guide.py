@@ -14,7 +14,7 @@ from tests.support.process import eventually
 
 __all__ = ["machine"]
 
-pytestmark = pytest.mark.timeout(1800)
+pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
 
 BLOCKS = shell_blocks()
 CHAIR = ("Petra Partsson", "petra@example.org")

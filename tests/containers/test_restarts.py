@@ -9,7 +9,7 @@ import pytest
 from tests.containers.stack import BRANCH, DAY, NAME, Caller, Stack, report
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.timeout(1800)
+pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
 CRASHING = ("campaign", "metrics", "rabbitmq", "postgres", "gateway")
 
 

@@ -20,7 +20,7 @@ from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, report
 from tests.containers.test_compose import add_subscriber
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.timeout(2400)
+pytestmark = [pytest.mark.timeout(2400), pytest.mark.extended]
 
 UPGRADE = ("scripts/upgrade", "--no-pull")
 MIGRATION_FILE = "services/campaign/migrations/versions/9999_weather.py"

@@ -121,6 +121,7 @@ def connect_fee_system(page: Page, machine: Machine) -> OAuth2Session:
     return fees
 
 
+@pytest.mark.containers("chromium", "openssl", "pebble")
 @pytest.mark.story(16)
 def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> None:
     keys, backups = machine.stack.folder / "secrets/samtal.env", machine.stack.folder / "backups"
@@ -168,6 +169,7 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> N
             fees.fetch_token()
 
 
+@pytest.mark.extended
 def test_broker_has_the_certificate_of_the_site(machine: Machine) -> None:
     broker = pika.URLParameters(machine.stack.secret("operator", "amqp_uri"))
     broker.host, broker.port = "localhost", machine.stack.ports["broker"]
@@ -178,6 +180,7 @@ def test_broker_has_the_certificate_of_the_site(machine: Machine) -> None:
         connection.channel().exchange_declare("campaign.events", passive=True)
 
 
+@pytest.mark.extended
 def test_command_reads_and_writes_the_operators_files(machine: Machine, tmp_path: Path) -> None:
     (machine.home / "new members.csv").write_text("name,unit,joined_on\nTea Lind,0180,2020-01-01\n")
     result = machine.type(f"samtal import members 'new members.csv' && samtal backup {tmp_path}")
@@ -186,6 +189,7 @@ def test_command_reads_and_writes_the_operators_files(machine: Machine, tmp_path
     assert str(backup) in result.stdout
 
 
+@pytest.mark.extended
 def test_failed_installation_changes_no_setting(machine: Machine) -> None:
     settings = machine.stack.folder / ".env"
     before = settings.read_text()
@@ -201,6 +205,7 @@ def test_failed_installation_changes_no_setting(machine: Machine) -> None:
     assert settings.read_text() == before
 
 
+@pytest.mark.extended
 def test_second_installation_keeps_settings_containers_and_chair(machine: Machine) -> None:
     def state() -> tuple[list[str], list[str]]:
         lines = (machine.stack.folder / ".env").read_text().splitlines()

@@ -110,7 +110,7 @@ class Api:
     def token(self, scopes: str = " ".join(SCOPES), unit: str = "SE") -> str:
         """Return a cached token with the given scopes and unit."""
         if (scopes, unit) not in self._tokens:
-            self._tokens[scopes, unit] = self.system.token(scopes, unit)
+            self._tokens[scopes, unit] = self.system.token(scopes, unit, seconds=24 * 3600)
         return self._tokens[scopes, unit]
 
     def token_for(self, op: Operation, scopes: str = " ".join(SCOPES), unit: str = "SE") -> str:

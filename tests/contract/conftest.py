@@ -13,28 +13,8 @@ from tests.contract.given import Given
 from tests.contract.stored import Stored
 from tests.support.process import eventually
 
-TIMERS = {
-    "membership.reading_limit_passed.v1",
-    "campaign.consultation_closed.v1",
-    "campaign.year_counted.v1",
-    "membership.role_term_changed.v1",
-    "membership.segment_counted.v1",
-    "membership.lapses_counted.v1",
-    "metrics.goal_status_changed.v1",
-    "training.obligation_overdue.v1",
-    # A background job publishes these two events shortly after the change that causes them.
-    "membership.commitment_fulfilled.v1",
-    "membership.commitment_reopened.v1",
-    # A repeated request can publish this event if another request changed the target meanwhile.
-    "metrics.target_broken_down.v1",
-}
-"""Event types that background jobs may publish at any time, independently of requests."""
-
-TABLES_OF_JOBS = {"published_commitment", "published_lapses"}
-"""Tables that background jobs write to when they publish the `TIMERS` events."""
-
-EXPIRING = {"application", "attempt", "challenge", "sign_in_code"}
-"""Tables from which a job deletes rows that earlier tests left. Only new rows are a change."""
+REPEATABLE = "metrics.target_broken_down.v1"
+"""A repeated request can publish this event if another request changed the target meanwhile."""
 
 IN_BOTH_MODES = pytest.mark.parametrize("system", ["embedded", "real"], indirect=True)
 """Marks a test whose result can differ on PostgreSQL."""
@@ -95,7 +75,7 @@ def unchanged(api: Api, stored: Stored) -> Unchanged:
         yield
         wait_until_idle(api, stored)
         news = [event for name in SERVICES for event in api.feed(name, heads[name])]
-        assert [event for event in news if event["type"] not in TIMERS] == []
+        assert [event for event in news if event["type"] != REPEATABLE] == []
         changed = {name: _changed(before[name], rows) for name, rows in held().items()}
         assert not any(changed.values()), changed
 
@@ -104,11 +84,7 @@ def unchanged(api: Api, stored: Stored) -> Unchanged:
 
 def _changed(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
     """Return the rows that differ between two snapshots, by table."""
-    changes = {
-        name: rows - before[name] if name in EXPIRING else rows ^ before[name]
-        for name, rows in after.items()
-    }
-    return {name: rows for name, rows in changes.items() if rows and name not in TABLES_OF_JOBS}
+    return {name: rows ^ before[name] for name, rows in after.items() if rows != before[name]}
 
 
 def wait_until_idle(api: Api, stored: Stored) -> None:
@@ -118,6 +94,7 @@ def wait_until_idle(api: Api, stored: Stored) -> None:
         return not any(map(stored.waits, SERVICES))
 
     def invited() -> bool:
+        api.system.run_jobs("access.send_invitations")
         holders = api.listed(api.operation("access GET /holders"))
         return all(holder["state"] != "waiting" for holder in holders)
 

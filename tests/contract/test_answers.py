@@ -97,6 +97,7 @@ def test_personal_data_is_returned_when_caller_states_a_purpose(given: Given, ap
         assert "Åsa Öberg" in response.text
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("service", SERVICES)
 @IN_BOTH_MODES
 def test_valid_request_returns_documented_response(given: Given, api: Api, service: str) -> None:
@@ -200,6 +201,7 @@ def test_request_can_be_replayed_only_with_same_body(given: Given, api: Api, nam
     assert without_progress(api.send(op, path, body)) == without_progress(first)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("service", SERVICES)
 def test_repeating_idempotent_request_changes_nothing(
     given: Given, api: Api, service: str, unchanged: Unchanged

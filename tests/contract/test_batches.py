@@ -106,6 +106,7 @@ def test_every_batch_route_is_tested(api: Api) -> None:
     assert found == {*OTHER, *TESTED_ELSEWHERE}
 
 
+@pytest.mark.extended
 def test_oversized_or_malformed_batch_is_rejected_entirely(
     batch: Batch, unchanged: Unchanged
 ) -> None:
@@ -120,13 +121,15 @@ def test_oversized_or_malformed_batch_is_rejected_entirely(
         assert (response.status_code, set(response.json()["errors"])) == (422, {"more"})
 
 
+@pytest.mark.extended
 def test_empty_batch_returns_zero_counts(batch: Batch, unchanged: Unchanged) -> None:
     with unchanged():
         expected = {"results": [], "created": 0, "exists": 0, "rejected": 0}
         assert batch.post([]).json() == expected
 
 
-@pytest.mark.long
+@pytest.mark.extended
+@pytest.mark.slow
 def test_batch_of_1000_items_returns_results_in_order(
     batch: Batch,
 ) -> None:
@@ -218,6 +221,7 @@ def test_rejected_item_does_not_reserve_its_id(batch: Batch) -> None:
     assert batch.statuses([bad, item, bad]) == ["rejected", "created", "rejected"]
 
 
+@pytest.mark.extended
 def test_existing_id_with_different_body_is_rejected(batch: Batch, unchanged: Unchanged) -> None:
     item, new = batch.item(), batch.item()
     assert batch.status_alone(item) == "created"

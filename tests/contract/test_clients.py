@@ -24,7 +24,7 @@ from tests.support.calling_guide import examples
 from tests.support.process import PROJECT
 from tests.support.workbooks import cells
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.servers("node"), pytest.mark.extended]
 
 NODE_TOOLS = PROJECT / "scripts" / "node" / "node_modules" / ".bin"
 DOCUMENTS = [f"{service}{kind}.json" for service in SERVICES for kind in ("", "-full")]

@@ -428,7 +428,7 @@ IN_THEIR_TIME = {
     "membership.segment_counted.v1",
     "metrics.goal_status_changed.v1",
 }
-"""Event types published by scheduled jobs that may not run during these tests."""
+"""Event types published by scheduled jobs that may find nothing to do during these tests."""
 
 WITHIN_SECONDS = {
     "campaign.consultation_closed.v1",
@@ -518,8 +518,23 @@ def driven(given: Given, modes: set[str]) -> Given:
     """The shared test data, after triggering each type of event once."""
     if given.api.system.mode not in modes:
         drive(given)
+        run_periodic_jobs(given.api.system)
         modes.add(given.api.system.mode)
     return given
+
+
+def run_periodic_jobs(system: System) -> None:
+    """Run the jobs that publish events, so that the tests check those events too."""
+    system.settle()
+    system.run_jobs(
+        "campaign.count_years",
+        "membership.count_lapses",
+        "membership.count_segments",
+        "membership.expire_terms",
+        "training.mark_overdue",
+    )
+    system.settle()
+    system.run_jobs("metrics.watch_statuses")
 
 
 def drive(given: Given) -> None:
@@ -906,7 +921,7 @@ def test_contract_lists_every_declared_event_type() -> None:
     "awaited",
     [
         pytest.param(WITHIN_SECONDS, id="at_once"),
-        pytest.param(WITHIN_SECONDS | ONCE_A_MINUTE, id="with_timers", marks=pytest.mark.long),
+        pytest.param(WITHIN_SECONDS | ONCE_A_MINUTE, id="with_timers"),
     ],
 )
 def test_published_event_types_match_contract_exactly(
@@ -928,14 +943,19 @@ def test_published_event_types_match_contract_exactly(
     assert not missing, (
         f"Nothing published {sorted(missing)}. "
         "Trigger each in `drive`, and check that the service appends it to the outbox. "
-        "If a job publishes it, also add it to WITHIN_SECONDS or ONCE_A_MINUTE."
+        "If a job publishes it, also add it to WITHIN_SECONDS or run it in `run_periodic_jobs`."
     )
-    eventually(lambda: awaited <= published(), f"jobs publish {sorted(awaited)}")
+
+    def jobs_have_published() -> bool:
+        api.system.run_jobs("campaign.open_and_close")
+        return awaited <= published()
+
+    eventually(jobs_have_published, f"jobs publish {sorted(awaited)}")
     assert published() <= set(EVENTS)
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_event_envelopes_and_data_match_contract(given: Given, api: Api, service: str) -> None:
+def test_event_envelopes_and_data_match_contract(driven: Given, api: Api, service: str) -> None:
     for event in api.feed(service):
         fixed = {
             "specversion": "1.0",
@@ -954,7 +974,7 @@ def test_event_envelopes_and_data_match_contract(given: Given, api: Api, service
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_every_event_matches_its_published_schema(given: Given, api: Api, service: str) -> None:
+def test_every_event_matches_its_published_schema(driven: Given, api: Api, service: str) -> None:
     published = {
         name: Draft202012Validator(document, format_checker=FormatChecker())
         for name, document in documents.committed_schemas(PROJECT).items()

@@ -100,6 +100,7 @@ def test_public_exports_are_documented_and_match_their_workbooks(given: Given, a
             assert [row[0] for row in sheet] == [row[0] for row in table], path
 
 
+@pytest.mark.servers("curl")
 def test_guide_examples_download_and_sum_correctly(given: Given, api: Api, tmp_path: Path) -> None:
     report = {"unit": "0180", "arena": "door", "held_on": "2026-05-04", "count": 3}
     assert api.system.call("POST", "campaign", "/conversations", report).status_code == 201

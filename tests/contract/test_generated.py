@@ -10,7 +10,7 @@ from tests.conftest import System
 from tests.contract.cases import send_many
 from tests.support import fork_server
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(3600), pytest.mark.extended]
 CASES = int(os.environ.get("GENERATED_CASES", "400"))
 """The number of generated requests per service. `make chaos` uses a higher number."""
 

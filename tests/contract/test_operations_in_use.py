@@ -12,6 +12,7 @@ from infra.http.openapi import list_routes
 from samtal.installation.run import service_class
 from tests.conftest import System
 from tests.samtal.in_process import operate
+from tests.support.branches import unused_branch
 from tests.support.calling_guide import examples
 from tests.support.process import PROJECT
 
@@ -100,7 +101,7 @@ def test_every_internal_operation_is_called_or_has_a_reason() -> None:
 def test_examples_for_other_systems_print_documented_output(
     embedded: System, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    unit = "1764"  # The examples change a member, so they get a branch that no other test uses.
+    unit = unused_branch()
     member = {"unit": unit, "joined_on": "2024-05-06", "source": "digital", "name": "Eva Exempel"}
     assert embedded.call("POST", "membership", "/members", member).ok
     scopes = "membership:prospect membership:read membership:write"

@@ -55,6 +55,8 @@ from tests.support.databases import new_database
 from tests.support.process import PROJECT
 from tests.training.factories import erased
 
+pytestmark = pytest.mark.slow
+
 MEMBER, PROSPECT, SOMEBODY, THING = (UUID(digit * 32) for digit in "abcd")
 VAULT = Vault(Cipher([Fernet.generate_key().decode()]), BlindIndex(b"a key for tests"))
 

@@ -36,10 +36,12 @@ def expressions(dashboard: Path) -> list[str]:
     return [one.replace("$__rate_interval", "1m").replace("$goal", "x") for one in queries]
 
 
+@pytest.mark.servers("promtool")
 def test_prometheus_configuration_is_valid() -> None:
     promtool("check", "config", PROMETHEUS / "prometheus.yml")
 
 
+@pytest.mark.servers("promtool")
 def test_each_alert_fires_when_expected() -> None:
     cases = PROJECT / "tests/deploy/alerts.yml"
     promtool("test", "rules", cases)
@@ -63,6 +65,7 @@ def test_alerts_query_only_existing_metrics() -> None:
     assert [name for rule in alerts() for name in unknown_names(rule["expr"])] == []
 
 
+@pytest.mark.servers("promtool")
 @pytest.mark.parametrize("dashboard", DASHBOARDS, ids=lambda path: path.stem)
 def test_dashboards_use_valid_promql_and_existing_metrics(dashboard: Path, tmp_path: Path) -> None:
     queries = expressions(dashboard)

@@ -8,8 +8,12 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from infra.error_codes import ERROR_CODES
 from tests.support.process import PROJECT
+
+pytestmark = pytest.mark.servers("node")
 
 SWEDISH = """export default {
   "a.count": { one: "{count} person", other: "{count} personer" },

@@ -72,6 +72,7 @@ def test_each_injected_mistake_is_reported(problems: str) -> None:
     assert [problem for *_, problem in MISTAKES if problem not in problems] == []
 
 
+@pytest.mark.servers("node")
 def test_documentation_site_builds_without_warnings(tmp_path: Path) -> None:
     # Build like `make docs`, but without --quiet, which would hide warnings.
     command = [sys.executable, "-m", "mkdocs", "build", "--site-dir", str(tmp_path)]

@@ -23,6 +23,8 @@ from tests.support.gateway import GATEWAY, gateway
 from tests.support.process import PROJECT, eventually
 from tests.support.slow_clients import crowd
 
+pytestmark = pytest.mark.servers("nginx", "openssl")
+
 
 def test_problem_documents_of_gateway_have_declared_codes() -> None:
     configuration = "".join(path.read_text("utf-8") for path in GATEWAY.glob("*.conf"))

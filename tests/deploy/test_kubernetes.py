@@ -76,7 +76,7 @@ def test_each_pod_has_same_secrets_as_in_compose(name: str) -> None:
     assert has_relay == bool(COMPOSE[name]["environment"]["SAMTAL_SMTP_URL"])
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_migration_has_settings_to_try_its_database(tmp_path: Path) -> None:
     [container] = pod_of("mail")["initContainers"]
     keys = KeyFile("secret", (Fernet.generate_key().decode(),))

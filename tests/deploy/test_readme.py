@@ -6,9 +6,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from infra.config import DEFAULT_PORTS
 from tests.conftest import System
 from tests.support.process import PROJECT, eventually
+
+pytestmark = pytest.mark.servers("curl")
 
 README = (PROJECT / "README.md").read_text("utf-8")
 

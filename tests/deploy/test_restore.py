@@ -23,6 +23,8 @@ from tests.servers.process import folder_for
 from tests.support import fork_server
 from tests.support.process import Running, eventually
 
+pytestmark = pytest.mark.servers("postgresql", "rabbitmq")
+
 VHOST = "restore"
 PUBLISHERS = ("membership", "campaign")
 SUBSCRIBERS = tuple(name for name in SERVICES if name not in PUBLISHERS)

@@ -184,6 +184,7 @@ def test_setting_that_compose_owns_is_refused_in_env(name: str) -> None:
     assert (result.returncode, f"Remove {name} from .env" in result.stderr) == (2, True)
 
 
+@pytest.mark.servers("postgresql")
 def test_no_database_role_can_exhaust_all_connections(folder: Path, server: PostgresServer) -> None:
     create_roles(server, folder)
     limits = f"SELECT rolconnlimit FROM pg_roles WHERE rolname IN {SERVICES}"
@@ -234,6 +235,7 @@ def test_each_service_signs_its_own_token(folder: Path, monkeypatch: pytest.Monk
         assert caller.unit == "SE"
 
 
+@pytest.mark.servers("postgresql")
 def test_each_service_can_connect_only_to_its_own_database(
     folder: Path, server: PostgresServer
 ) -> None:
@@ -248,6 +250,7 @@ def test_each_service_can_connect_only_to_its_own_database(
     assert all(opens(server, secrets["operator/database_url"], name) for name in SERVICES)
 
 
+@pytest.mark.servers("postgresql")
 def test_service_owns_its_tables_after_operator_runs_migrations(
     folder: Path, server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

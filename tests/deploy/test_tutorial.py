@@ -63,6 +63,7 @@ def test_tutorial_starts_with_setup_command() -> None:
     assert START.startswith(SET_UP)
 
 
+@pytest.mark.servers("curl")
 def test_each_tutorial_step_prints_documented_output(
     env: dict[str, str], ports: dict[str, int]
 ) -> None:

@@ -15,6 +15,8 @@ from tests.servers import RabbitServer
 from tests.support.calling_guide import examples
 from tests.support.ticker import check_ticker, read_settings, request_token
 
+pytestmark = pytest.mark.servers("curl")
+
 
 def output_of(command: list[str], folder: Path, env: dict[str, str]) -> str:
     result = subprocess.run(

@@ -22,6 +22,8 @@ from tests.support.databases import copied_for_all
 from tests.support.process import PROJECT, Running, eventually
 from tests.support.ticker import read_settings
 
+pytestmark = pytest.mark.servers("node", "rabbitmq")
+
 LOGGED = "campaign.conversation_logged"
 EXAMPLES = PROJECT / "examples"
 COMMANDS = {

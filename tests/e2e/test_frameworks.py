@@ -18,6 +18,8 @@ from infra.rabbitmq import users
 from tests.servers import RabbitServer
 from tests.support.process import eventually
 
+pytestmark = pytest.mark.servers
+
 VHOST, EXCHANGE, KEY = "frameworks", "campaign.events", "conversation_logged"
 ATLAS, NEIGHBOUR, PRODUCER = "fw_atlas", "fw_atlas_error", "fw_producer"
 

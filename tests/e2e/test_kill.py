@@ -18,6 +18,8 @@ from tests.support import fork_server
 from tests.support.example_counts import examples
 from tests.support.process import Running, eventually
 
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
+
 KILLS = 10
 SEED = 20_261_123
 UNITS = ("1280", "0114", "2584", "1480", "0180")

@@ -3,7 +3,11 @@
 from concurrent.futures import ThreadPoolExecutor
 from uuid import uuid4
 
+import pytest
+
 from tests.conftest import System
+
+pytestmark = pytest.mark.extended
 
 CLIENTS = 300
 

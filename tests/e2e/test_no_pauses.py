@@ -15,12 +15,13 @@ from infra import clock
 from infra.security.scopes import PUBLIC_ONLY
 from tests.conftest import System
 from tests.servers import RabbitServer
+from tests.support.branches import unused_branch
 from tests.support.process import TIMEOUT_SECONDS
 from tests.support.rpc import stock_proxy
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
-BRANCH = "2518"
+BRANCH = unused_branch()
 MEMBERS = 20
 SCOPES = f"membership:write campaign:write training:read training:write {PUBLIC_ONLY}"
 

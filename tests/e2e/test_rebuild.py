@@ -14,14 +14,14 @@ import requests
 
 from infra.config import SERVICES
 from tests.conftest import System, real_environment
-from tests.contract.conftest import TIMERS
 from tests.e2e import scripted
 from tests.samtal import in_process
 from tests.servers import free_ports
 from tests.support import fork_server
-from tests.support.commitments import settle_commitments
 from tests.support.databases import copy_empty_file
 from tests.support.process import Running, eventually
+
+pytestmark = pytest.mark.slow
 
 UNITS = ("1280", "0114", "2584", "1480", "0180")
 YEAR = 2023
@@ -131,7 +131,7 @@ def watched(system: System) -> Iterator[list[tuple[int, Any]]]:
 def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
     load(real, 1)
     register_members(real, 5)
-    settle_commitments(real)
+    real.settle()
     before, published, counted = boards(real), heads(real), counted_heads(real)
     output = in_process.operate(real.running["metrics"], "rebuild").stdout
     match = re.search(r"Rebuilt from (\d+) events\.", output)
@@ -144,7 +144,7 @@ def test_rebuild_command_reproduces_same_goal_values(real: System) -> None:
     assert boards(real) == before
     for name, head in published.items():
         news = real.call("GET", name, f"/events?after={head}").json()["items"]
-        assert {event["type"] for event in news} <= TIMERS
+        assert news == []
 
 
 def test_reports_sent_during_rebuild_are_counted_once(system: System) -> None:
@@ -196,7 +196,7 @@ def test_counters_are_unchanged_when_rebuild_is_killed(
     system, running, ports = mortal
     load(system, 1)
     register_members(system, 5)
-    settle_commitments(system)
+    system.settle()
     before = boards(system)
     begun = begin(running)
     eventually(

@@ -4,12 +4,11 @@ from collections import Counter
 from typing import Any
 from uuid import uuid4
 
-import pytest
-
 from infra import clock
 from tests.conftest import System
+from tests.support.branches import unused_branch
 
-BRANCH = "2513"
+BRANCH = unused_branch()
 
 
 def post_twice(system: System, service: str, path: str, body: dict[str, Any]) -> str:
@@ -35,7 +34,6 @@ def counters(system: System) -> Counter[str]:
     return counts
 
 
-@pytest.mark.smoke
 def test_writes_to_three_services_are_counted_exactly_once(real: System) -> None:
     before, today = counters(real), str(clock.today())
     member = {"unit": BRANCH, "joined_on": today, "source": "digital", "name": "Kim Öst"}

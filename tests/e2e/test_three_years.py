@@ -37,6 +37,8 @@ from tests.support import process
 from tests.support.moved_clock import PORT_VARIABLE, START_VARIABLE
 from tests.support.programmes import copy_programme, edit
 
+pytestmark = pytest.mark.extended
+
 TIME_ZONE = "Europe/Helsinki"
 NIGHT, MORNING = time(0, 30), time(9, 30)
 """At night, the party's date is one day ahead of the date in UTC."""
@@ -418,7 +420,7 @@ def live_three_years(life: Life, *, does_tasks: bool) -> None:
             life.compare_board(unit, date(year, 12, 31), f"&year={year}")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 @pytest.mark.parametrize("does_tasks", [True, False], ids=["diligent_officers", "idle_officers"])
 def test_goal_boards_agree_with_a_plain_model_for_three_years(
     tmp_path: Path, does_tasks: bool

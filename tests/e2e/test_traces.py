@@ -25,6 +25,8 @@ from tests.support import fork_server, process
 from tests.support.databases import copied_for_all, copy_empty_file
 from tests.support.process import Running, eventually
 
+pytestmark = pytest.mark.slow
+
 TRACE, CALLER = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
 
 

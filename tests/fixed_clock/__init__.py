@@ -17,8 +17,11 @@ MACHINE_CLOCK = {OFFSET_VARIABLE: "0"}
 """Environment variables that make a subprocess use the real system clock."""
 
 
-def pytest_load_initial_conftests() -> None:
+def pytest_load_initial_conftests(args: list[str]) -> None:
     """Shift the clock before any test module is imported. Worker processes inherit the offset."""
+    if any(each == "containers" or each.startswith("tests/containers") for each in args):
+        # Containers keep the machine's clock, so their tests must too.
+        os.environ.setdefault(OFFSET_VARIABLE, "0")
     if OFFSET_VARIABLE not in os.environ:
         os.environ[OFFSET_VARIABLE] = str(round(START.timestamp() - time.time()))
     paths = [str(Path(__file__).parent), os.getenv("PYTHONPATH")]

@@ -2,10 +2,13 @@
 
 import re
 
+import pytest
+
 from infra.error_codes import ERROR_CODES
 from tests.support.process import PROJECT
 
 
+@pytest.mark.slow
 def test_every_code_is_sent_somewhere() -> None:
     paths = [*PROJECT.glob("infra/**/*.py"), *PROJECT.glob("services/**/*.py")]
     paths += PROJECT.glob("infra/deploy/gateway/*.conf")

@@ -7,7 +7,7 @@ import pytest
 from tests.support import fork_server, hosted
 from tests.support.process import PROJECT
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 FILES = sorted(str(path.relative_to(PROJECT)) for path in PROJECT.glob("tests/**/hosted_*.py"))
 

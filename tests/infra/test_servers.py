@@ -10,7 +10,7 @@ import pytest
 
 from tests.servers import wait_until
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.servers("postgresql", "rabbitmq")
 
 
 # This script starts the servers and then waits, so that the test can kill it.

@@ -39,6 +39,7 @@ class MailSystem(System):
         """Wait for a message whose subject contains `subject`, and return the newest."""
 
         def matching() -> list[Received]:
+            self.run_jobs("mail")
             return [each for each in self.smtp.received(person.email) if subject in each.subject]
 
         return eventually(matching, f"a message about {subject}")[-1]
@@ -51,6 +52,7 @@ class MailSystem(System):
         """Wait until nothing of a message waits, and return its counts by state and reason."""
 
         def finished() -> Any:
+            self.run_jobs("mail")
             message = self.call("GET", "mail", f"/messages/{message_id}").json()
             return message["is_finished"] and message
 

@@ -17,6 +17,7 @@ from tests.servers import free_ports
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.databases import new_database
+from tests.support.process import SHARED
 
 
 @pytest.fixture
@@ -42,7 +43,7 @@ def smtp(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SmtpServer]:
 @pytest.fixture(scope="session")
 def mail(tmp_path_factory: pytest.TempPathFactory, smtp: SmtpServer) -> Iterator[MailSystem]:
     """All services in one process, which sends to `smtp`."""
-    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("mail"), smtp.env)
+    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("mail"), smtp.env | SHARED)
     yield MailSystem(dict.fromkeys(SERVICES, running), "embedded", smtp)
     running.close()
 

@@ -17,6 +17,7 @@ from tests.membership.client import Client
 from tests.membership.factories.members import apply_units, clear_published, small_edition
 from tests.servers import PostgresServer
 from tests.support.databases import copied, new_database
+from tests.support.process import SHARED
 
 RESET_TABLES = (
     "member, unit, applied_programme, outbox, prospect, prospect_ask, journey, journey_owed, "
@@ -122,6 +123,6 @@ def vault() -> Vault:
 @pytest.fixture(scope="module")
 def membership(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Client]:
     """The membership service in its own process. Each test file gets a fresh one."""
-    running = Client.start(tmp_path_factory.mktemp("membership"))
+    running = Client.start(tmp_path_factory.mktemp("membership"), SHARED)
     yield running
     running.close()

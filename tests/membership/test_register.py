@@ -71,6 +71,8 @@ from tests.membership.factories.members import apply_units, edition_unit, join_r
 from tests.metrics.feeds import Metrics
 from tests.support.example_counts import examples
 
+pytestmark = pytest.mark.slow
+
 STEPS, RUNS, PARTS = 50, 50, 4
 """The number of steps per run, of runs per test, and of tests.
 
@@ -543,7 +545,7 @@ def empty_files() -> Iterator[dict[str, Path]]:
 
 @pytest.mark.tried
 @pytest.mark.parametrize(
-    "part", [0, *(pytest.param(part, marks=pytest.mark.long) for part in range(1, PARTS))]
+    "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, PARTS))]
 )
 def test_counters_match_reference_model_after_every_step(
     empty_files: dict[str, Path], part: int

@@ -402,7 +402,7 @@ def test_invalid_change_to_unit_returns_field_errors(
     assert (answer.status_code, set(answer.json()["errors"])) == (422, fields)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_accepted_member_survives_process_kill(tmp_path: Any) -> None:
     before = Client.start(tmp_path)
     try:

@@ -20,6 +20,7 @@ from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.databases import copied, new_database
+from tests.support.process import SHARED
 
 
 @pytest.fixture
@@ -78,6 +79,7 @@ def any_database(request: pytest.FixtureRequest) -> Database:
 @pytest.fixture(scope="module")
 def client(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Client]:
     """Membership and metrics in one process, shared by a module's tests."""
-    services = fork_server.start(["membership", "metrics"], tmp_path_factory.mktemp("metrics"))
+    home = tmp_path_factory.mktemp("metrics")
+    services = fork_server.start(["membership", "metrics"], home, SHARED)
     yield Client(services)
     services.close()

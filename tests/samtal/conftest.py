@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator
 from contextlib import closing
+from types import SimpleNamespace
 
 import pytest
 
 from infra.config import SERVICES
 from tests.support import fork_server
-from tests.support.process import Running
+from tests.support.process import SHARED, Running
 
 
 @pytest.fixture(scope="session")
@@ -16,10 +17,17 @@ def installation(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
 
     Tests that count members or conversations each use a branch of their own.
     """
-    with closing(fork_server.start(SERVICES, tmp_path_factory.mktemp("commands"))) as running:
+    home = tmp_path_factory.mktemp("commands")
+    with closing(fork_server.start(SERVICES, home, SHARED)) as running:
         yield running
 
 
 @pytest.fixture
-def running(installation: Running) -> Running:
+def running(installation: Running, monkeypatch: pytest.MonkeyPatch) -> Running:
+    """The shared installation. An import in the test's process runs its jobs instead of waiting."""
+
+    def run_import_jobs(_seconds: float) -> None:
+        installation.run_jobs("membership.read_imports", "membership.apply_imports")
+
+    monkeypatch.setattr("samtal.importing.upload.time", SimpleNamespace(sleep=run_import_jobs))
     return installation

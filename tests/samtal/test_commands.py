@@ -37,7 +37,7 @@ def count(running: Running, unit: str, goal: str = "conversations") -> int:
     return int(board["value"])
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_help_lists_all_commands_without_importing_them(tmp_path: Path) -> None:
     result = subprocess.run(
         [sys.executable, "-X", "importtime", "-m", "samtal", "--help"],
@@ -121,7 +121,7 @@ def test_goals_command_accepts_unit_and_year(running: Running) -> None:
     assert "no such unit" in operate(running, "goals", "--unit", "nowhere", ok=False).stderr
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_tail_command_prints_each_event_as_json_line(running: Running, tmp_path: Path) -> None:
     output = tmp_path / "events"
     with output.open("wb") as file:
@@ -185,7 +185,7 @@ def test_migrate_is_idempotent(tmp_path: Path) -> None:
     assert again.stdout == "access: is current\n"
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_migrate_waits_for_unavailable_database(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.process import PROJECT
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 SOURCE = """
 from infra.security.encryption import Cipher, KeyData

@@ -17,9 +17,16 @@ import ssl
 import subprocess
 import sys
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from email.message import EmailMessage
+from ipaddress import ip_address
 from pathlib import Path
 from typing import Any, NamedTuple
+
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 USER, PASSWORD = "samtal", "p@ss word"
 LOGIN = "samtal:p%40ss%20word"
@@ -124,10 +131,23 @@ class SmtpServer:
 
 
 def create_certificate(folder: Path, host: str = "127.0.0.1") -> None:
-    key = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", "key.pem")
-    names = ("-subj", "/CN=mail", "-addext", f"subjectAltName=IP:{host}")
-    command = ["openssl", "req", "-x509", *key, *names, "-out", "certificate.pem"]
-    subprocess.run(command, cwd=folder, check=True, capture_output=True)
+    """Write `key.pem` and a self-signed `certificate.pem`, which is valid on any test's clock."""
+    key, name = ec.generate_private_key(ec.SECP256R1()), x509.Name.from_rfc4514_string("CN=mail")
+    addresses = x509.SubjectAlternativeName([x509.IPAddress(ip_address(host))])
+    certificate = (
+        x509.CertificateBuilder()
+        .subject_name(name)
+        .issuer_name(name)
+        .public_key(key.public_key())
+        .serial_number(x509.random_serial_number())
+        .not_valid_before(datetime(2000, 1, 1, tzinfo=UTC))
+        .not_valid_after(datetime(2999, 1, 1, tzinfo=UTC))
+        .add_extension(addresses, critical=False)
+        .sign(key, SHA256())
+    )
+    private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    (folder / "key.pem").write_bytes(private)
+    (folder / "certificate.pem").write_bytes(certificate.public_bytes(Encoding.PEM))
 
 
 class Handler:

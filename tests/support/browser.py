@@ -8,11 +8,7 @@ from typing import Any
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 
 from tests.fixed_clock.sitecustomize import offset_seconds
-
-HEADLESS_SHELL = "chromium-headless-shell"
-"""Chromium without a user interface. It opens a page in half the CPU time."""
-
-WHOLE_BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+from tests.support.programs import HEADLESS_SHELL, WHOLE_BROWSERS
 
 OPTIONS = ["--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PaintHolding"]
 """Chromium flags that stop each new window from loading 700 address bar modules.

@@ -20,7 +20,6 @@ from importlib import import_module
 from itertools import product
 from pathlib import Path
 from select import select
-from typing import Any
 
 import orjson
 
@@ -35,8 +34,6 @@ LARGEST = 200_000
 
 NUMBER = 20
 """The width in bytes of a process id or exit code sent over the pipe."""
-
-RARE_JOB_SECONDS = 600
 
 # Keep the original functions. The runner patches in eventlet versions, which need its event loop.
 read, write, waitpid = os.read, os.write, os.waitpid
@@ -117,9 +114,11 @@ def launch(
             import_module("tests.support.databases").copy_empty_file(
                 service, home / f"{service}.db"
             )
+    (jobs_port,) = free_ports(1)
     with log.open("ab") as output:
-        forked = fork(["run", *services], full, output.fileno(), output.fileno())
-    return Running(forked, services, ports, full, log)  # type: ignore[arg-type]
+        variables = full | {process.JOBS_PORT_VARIABLE: str(jobs_port)}
+        forked = fork(["run", *services], variables, output.fileno(), output.fileno())
+    return Running(forked, services, ports, full, log, jobs_port)  # type: ignore[arg-type]
 
 
 def samtal(
@@ -187,24 +186,11 @@ def _whole(file: int) -> str:
         return lines.read()
 
 
-def _stop_repeating_rare_jobs() -> None:
-    """No test waits ten minutes for a job, and its tick would disturb whichever test runs then."""
-    job = import_module("infra.service.job").Job
-    start_timer = job.start
-
-    def start_job(self: Any) -> None:
-        if self.interval >= RARE_JOB_SECONDS:
-            self.interval = 24 * 3600
-        start_timer(self)
-
-    job.start = start_job
-
-
 def _import_all(kind: str) -> None:
     main, run = import_module("samtal.main"), import_module("samtal.installation.run")
     if kind == "green":
         import_module("infra.startup.runner")
-        _stop_repeating_rare_jobs()
+        import_module("tests.support.job_control")
     for service in SERVICES:
         run.service_class(service)
     for name in main.COMMANDS:
@@ -269,10 +255,13 @@ if __name__ == "__main__":
     # Create the socket before the runner applies eventlet's monkey patching.
     connection = socket.socket(fileno=int(sys.argv[1]))
     gc.set_threshold(50_000, 20, 20)
-    _import_all(sys.argv[2])
+    kind = sys.argv[2]
+    _import_all(kind)
     _serve(connection)
     # Replace the event loop that was inherited from the fork server.
     import_module("eventlet.hubs").use_hub()
+    if kind == "green":
+        import_module("tests.support.job_control").install()
     if sys.argv[0] == "samtal":
         runpy.run_module("samtal", run_name="__main__", alter_sys=True)
     else:

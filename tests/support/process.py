@@ -25,6 +25,10 @@ PROJECT = Path(__file__).resolve().parents[2]
 TIMEOUT_SECONDS = 120.0
 """The timeout for polling, requests and shutdowns. It is long to allow for busy machines."""
 
+JOBS_PORT_VARIABLE, SHARED_VARIABLE = "TEST_JOBS_PORT", "TEST_SHARED_INSTALLATION"
+SHARED = {SHARED_VARIABLE: "1"}
+"""The environment of an installation that tests share. See `tests.support.job_control`."""
+
 
 def environment(home: Path, ports: Mapping[str, int], extra: Mapping[str, str]) -> dict[str, str]:
     """The environment of a Samtal process, without the caller's own SAMTAL_ variables."""
@@ -84,6 +88,7 @@ class Running:
     ports: Mapping[str, int]
     env: Mapping[str, str]
     log: Path
+    jobs_port: int | None = None
     http: requests.Session = field(default_factory=session)
 
     def url(self, service: str) -> str:
@@ -112,6 +117,18 @@ class Running:
         return self.http.request(
             method, self.url(service) + path, json=body, headers=headers, timeout=TIMEOUT_SECONDS
         )
+
+    def run_jobs(self, *names: str) -> None:
+        """Run background jobs now, and return when they have nothing left to do.
+
+        A name is a job, such as `training.mark_overdue`, or a service, which stands for its jobs
+        that normally run every few seconds. Only a process from `fork_server` can be asked. Any
+        other runs exactly as in production, so its jobs follow their timers.
+        """
+        if self.jobs_port and self.process.poll() is None:
+            url = f"http://127.0.0.1:{self.jobs_port}"
+            response = self.http.post(url, " ".join(names), timeout=TIMEOUT_SECONDS)
+            assert response.ok, response.text
 
     def wait_ready(self, probe: str = "ready") -> None:
         """Wait until every service in the process passes the given health check."""

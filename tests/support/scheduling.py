@@ -5,15 +5,13 @@ starts once, and stops it afterwards, since even an idle system takes a tenth of
 """
 
 import gc
-import re
 from functools import cached_property
 from typing import Any
 
 import pytest
 from xdist.scheduler import LoadFileScheduling
 
-SERVERS = {"broker", "databases", "postgresql", "real"}
-"""The fixtures and parameters that need RabbitMQ or PostgreSQL."""
+from tests.support.kinds import fixtures_of, folder_of
 
 SYSTEMS = {
     "platform": "platform",
@@ -34,28 +32,15 @@ SLOW_FOLDERS = {"chaos", "deploy", "e2e", "samtal"}
 CACHE_KEY = "samtal/groups"
 
 
-def folder_of(item: pytest.Item) -> str:
-    return item.path.relative_to(item.config.rootpath).parts[1]
-
-
-def needs(item: pytest.Item) -> set[str]:
-    """Return the names of a test's fixtures, and of the parameters that choose a fixture."""
-    parameters = set(re.split(r"[][-]", item.name)) & {"embedded", "postgresql", "real"}
-    return parameters.union(getattr(item, "fixturenames", ()))
-
-
 def group_of(item: pytest.Item) -> str | None:
-    names, folder = needs(item), folder_of(item)
+    names, folder = fixtures_of(item), folder_of(item)
     system = next((SYSTEMS[name] for name in SYSTEMS if name in names), None)
     return f"{system} for {folder}" if system and folder in LARGE_FOLDERS else system
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the tests that need a server as long, and put the slow tests first."""
-    for item in items:
-        if needs(item) & SERVERS:
-            item.add_marker(pytest.mark.long)
+    """Put the slow tests first."""
     items.sort(key=lambda item: not (group_of(item) or folder_of(item) in SLOW_FOLDERS))
     items.sort(key=lambda item: folder_of(item) not in LARGE_FOLDERS)
 

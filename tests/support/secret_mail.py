@@ -80,11 +80,13 @@ def notices_sent_to(system: System, address: str) -> list[str]:
 
 def texts_sent_to(system: System, address: str) -> list[str]:
     """Return the texts of all messages to an address so far, oldest first."""
+    system.run_jobs("mail")
     return [_text(file) for file in _files(system, address)]
 
 
 def _next_secret(system: System, address: str, pattern: re.Pattern[str], what: str) -> str:
     def find() -> str | None:
+        system.run_jobs("access.send_invitations", "mail.send_secrets")
         for file in _files(system, address):
             if file not in _returned and (match := pattern.search(_text(file))):
                 _returned.add(file)

@@ -52,6 +52,7 @@ class Uploader:
         """Return the import as soon as no job works on it."""
 
         def at_rest() -> Any:
+            self.membership.run_jobs("membership.read_imports", "membership.apply_imports")
             state = self.call("GET", f"/{import_id}")
             return state["status"] not in BUSY and state
 

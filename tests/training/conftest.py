@@ -15,6 +15,7 @@ from services.training.courses.models import Course
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.databases import copied, new_database
+from tests.support.process import SHARED
 from tests.training.client import Client
 from tests.training.factories import NOW, UNITS, course, create_database
 
@@ -86,6 +87,6 @@ def postgresql(databases: PostgresServer) -> Iterator[Database]:
 def client(home: Path, module_database: Database) -> Iterator[Client]:
     """The running training service. Add test data to `module_database` before it starts."""
     module_database.close()
-    running = fork_server.start(["training"], home)
+    running = fork_server.start(["training"], home, SHARED)
     yield Client(running)
     running.close()

@@ -19,6 +19,8 @@ from services.training.enrolments.schemas import EnrolRequest, WithdrawEnrolment
 from services.training.service import TrainingService
 from tests.training.factories import MEMBER, NOW, course, enrol, join, plan
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def locked_tables() -> Iterator[list[str]]:

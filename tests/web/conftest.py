@@ -1,6 +1,5 @@
 """Browsers for the web application, and ways to sign in."""
 
-import os
 import re
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
@@ -47,8 +46,6 @@ _authenticators: dict[Page, list[CDPSession]] = {}
 
 @pytest.fixture(scope="package")
 def playwright() -> Iterator[Playwright]:
-    if installed() is None and "CI" not in os.environ:
-        pytest.skip("needs Chromium or Chrome")
     expect.set_options(timeout=120_000)
     with sync_playwright() as running:
         yield running

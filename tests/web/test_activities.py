@@ -10,6 +10,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, expect_on_board, new_page, sign_in, site_of, wait_until_loaded
 from tests.web.menus import choose_list, choose_more
 
@@ -56,7 +57,7 @@ def undo(page: Page) -> None:
 def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     page: Page, embedded: System
 ) -> None:
-    unit, title = "2101", "<b>Torgmöte</b>"
+    unit, title = unused_branch(), "<b>Torgmöte</b>"
     sign_in(page, embedded, unit=unit)
     page.goto("/activities")
     click(page, "Planera ett möte")
@@ -173,7 +174,7 @@ def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System)
 
 @pytest.mark.story(6)
 def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedded: System) -> None:
-    unit = "2183"
+    unit = unused_branch()
     for name, interest in (("Amina", "skola"), ("Omar", "skola"), ("Maja", "trafik")):
         details = {"email": f"{uuid4()}@example.org", "interests": [interest]}
         add_member(embedded, unit, f"{name} Provgren", **details)
@@ -219,7 +220,7 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
 
 
 def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedded: System) -> None:
-    unit = "2161"
+    unit = unused_branch()
     li, bo, ada = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo", "Ada"))
     embedded.settle()
     earlier = create_activity(embedded, unit, "Vårfika", str(today() - WEEK))
@@ -245,7 +246,7 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
 
 
 def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:
-    unit = "2182"
+    unit = unused_branch()
     path = create_activity(embedded, unit, "Läger", "2040-03-17")
     call(embedded, path, {"limit": 1, "place": "Gården"}, "PATCH")
     for name in ("Li", "Bo"):
@@ -274,7 +275,7 @@ def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: S
 
 
 def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: System) -> None:
-    unit = "2104"
+    unit = unused_branch()
     path = create_activity(embedded, unit, "Kaffe i hamnen", "2040-01-10")
     member_id = add_member(embedded, unit, "Li Sund")
     prospect_body = {

@@ -8,13 +8,14 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import row_of
 from tests.web.test_person import choose, manage, press, submit
 
 
 def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:
-    unit = "0665"
+    unit = unused_branch()
     member = Member(embedded, unit, name="Siv Röstberg")
     fee = {"paid_until": str(today() + timedelta(days=30))}
     ok(embedded.call("PATCH", "membership", f"/members/{member.member_id}", fee))
@@ -31,7 +32,7 @@ def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:
 
 
 def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) -> None:
-    unit = "0680"
+    unit = unused_branch()
     old, new = (Member(embedded, unit, name=name) for name in ("Bo Avgår", "Amina Tillträder"))
     old.appoint("secretary", unit)
     chair = sign_in(page, embedded, "chair", unit)
@@ -61,7 +62,7 @@ def test_chair_enters_the_new_board_in_one_form(page: Page, embedded: System) ->
 
 
 def test_registrar_schedules_and_cancels_a_departure(page: Page, embedded: System) -> None:
-    unit = "0682"
+    unit = unused_branch()
     member = Member(embedded, unit)
     sign_in(page, embedded, "registrar", unit)
     page.goto(f"/members/{member.member_id}")

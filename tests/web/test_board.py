@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in, wait_until_loaded
 from tests.web.menus import choose_more
 from tests.web.test_calls import open_list
@@ -40,7 +41,7 @@ def test_no_place_in_the_menu_refuses_the_role(
 
 
 def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: System) -> None:
-    unit, dialog = "1784", page.get_by_role("dialog")
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
     member = Member(embedded, unit, name="Sune Sen", paid_until=str(today() - timedelta(days=9)))
     sign_in(page, embedded, "treasurer", unit)
     page.goto("/fees")
@@ -60,7 +61,7 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
 
 
 def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: System) -> None:
-    unit, dialog = "1785", page.get_by_role("dialog")
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
     nominee = Member(embedded, unit, name="Nora Norén")
     sign_in(page, embedded, "member", unit, name="Frida Förslag")
     page.goto("/me/help")

@@ -8,12 +8,13 @@ from infra.clock import now, rfc3339
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.membership.factories.mail import flag_address
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to
 from tests.web.conftest import check, sign_in
 from tests.web.test_me import expect_notice, press
 
-BRANCH, WARNING = "2463", "har kommit tillbaka flera gånger"
+BRANCH, WARNING = unused_branch(), "har kommit tillbaka flera gånger"
 
 
 def test_member_removes_the_flag_with_a_code(page: Page, embedded: System) -> None:

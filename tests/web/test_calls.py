@@ -18,6 +18,7 @@ from tests.attacks.marks import Person, Search, word
 from tests.conftest import System
 from tests.membership.factories.mail import bounce, choose_calls
 from tests.support.answer_links import database_of
+from tests.support.branches import unused_branch
 from tests.support.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.support.course_sessions import plan_session
 from tests.support.process import DATA_KEY, eventually
@@ -155,7 +156,7 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
 
 
 def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: System) -> None:
-    unit, name = "2403", "Linnéa Lindén"
+    unit, name = unused_branch(), "Linnéa Lindén"
     starts_at, ends_at = (rfc3339(now() + timedelta(hours=hours)) for hours in (48, 50))
     activity = {"unit": unit, "kind": "theme_meeting", "title": "Kafé", "mode": "physical"}
     times = {"starts_at": starts_at, "ends_at": ends_at}
@@ -192,7 +193,7 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
 
 
 def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) -> None:
-    unit, name = "1765", "Nour <b>Ny</b>"
+    unit, name = unused_branch(), "Nour <b>Ny</b>"
     mentor = add_member(embedded, unit, "Maja Mentor", joined_on="2020-01-01", source="import")
     role = {"member_id": mentor, "unit": unit, "role": "mentor", "started_on": str(today())}
     create(embedded, "membership", "/roles", role)
@@ -256,7 +257,7 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
 
 
 def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> None:
-    unit = "0461"
+    unit = unused_branch()
     add_member(embedded, unit, "Alex Avgift", joined_on="2020-01-01", paid_until="2021-01-01")
     add_member(embedded, unit, "Nora Nykvist", phone="+46701740652")
     send_form(embedded, unit)
@@ -273,7 +274,7 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
 
 
 def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System) -> None:
-    unit, names = "2513", ["Ada Sida", "Bo Sida", "Cia Sida", "Dan Sida"]
+    unit, names = unused_branch(), ["Ada Sida", "Bo Sida", "Cia Sida", "Dan Sida"]
     for day, name in enumerate(names, 1):
         add_member(embedded, unit, name, joined_on="2020-01-01", paid_until=f"2021-01-0{day}")
     reads: list[str] = []
@@ -300,7 +301,7 @@ def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System
 
 
 def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System) -> None:
-    unit = "2404"
+    unit = unused_branch()
     about = {"joined_on": "2020-01-01", "paid_until": "2021-01-01", "email": "hemma@example.se"}
     bounced, quiet = (
         UUID(add_member(embedded, unit, name, phone=phone, **about))
@@ -323,7 +324,7 @@ def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System
 
 
 def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System) -> None:
-    unit = "2425"
+    unit = unused_branch()
     for number in range(3):
         send_form(embedded, unit, name=f"Påhittad {number}", phone=f"+4670174064{number}")
     send_form(
@@ -352,7 +353,7 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
 def test_officers_browser_stores_nothing_about_a_member(
     playwright: Playwright, embedded: System, tmp_path: Path
 ) -> None:
-    unit, chance = "1766", random.Random()
+    unit, chance = unused_branch(), random.Random(4)
     person, control = Person(chance), word(chance)
     create(embedded, "membership", "/members", person.joining(unit))
     # A whole browser also stores its history, and what was typed into forms.
@@ -372,7 +373,7 @@ def test_officers_browser_stores_nothing_about_a_member(
 
 
 def test_landline_is_offered_no_text_message(page: Page, embedded: System) -> None:
-    unit = "0513"
+    unit = unused_branch()
     send_form(embedded, unit, phone="+46846500400")
     sign_in(page, embedded, unit=unit)
     page.goto("/calls")

@@ -8,12 +8,12 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import name_of, unused_branch
 from tests.web.conftest import check, new_page, sign_in
 from tests.web.menus import choose_more
 from tests.web.test_union_work import conversations_on_board, press, save
 
-BRANCH = "2034"
-"""Orsa, which no other browser test uses."""
+BRANCH = unused_branch()
 
 
 def knock(system: System, area_id: str) -> None:
@@ -27,13 +27,13 @@ def knock(system: System, area_id: str) -> None:
 def create_campaign(page: Page) -> None:
     page.goto("/doors/results")
     press(page, "Ny kampanj")
-    page.get_by_label("Namn", exact=True).fill("Orsa lyssnar")
+    page.get_by_label("Namn", exact=True).fill("Vi lyssnar")
     page.get_by_label("Sista dag").fill(str(today() + timedelta(days=30)))
     page.get_by_label("Mål, antal samtal").fill("40")
     check(page)
     save(page)
-    expect(page.get_by_role("row").filter(has_text="Orsa lyssnar")).to_contain_text("0 av 40")
-    page.get_by_role("link", name="Orsa lyssnar").click()
+    expect(page.get_by_role("row").filter(has_text="Vi lyssnar")).to_contain_text("0 av 40")
+    page.get_by_role("link", name="Vi lyssnar").click()
     choose_more(page, "Välj områden")
     page.get_by_label("Kyrkbyn").check()
     save(page)
@@ -50,7 +50,7 @@ def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded
 
     page.reload()
     expect(page.get_by_text("25 % av målet")).to_be_visible()
-    page.get_by_role("button", name="Sätt mål: Orsa").first.click()
+    page.get_by_role("button", name=f"Sätt mål: {name_of(BRANCH)}").first.click()
     page.get_by_label("Mål, antal samtal").fill("")
     save(page)
     expect(page.get_by_text("Ni har inget mål")).to_be_visible()

@@ -6,12 +6,12 @@ from playwright.sync_api import Page, expect
 
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.secret_mail import address_code_sent_to, code_link_sent_to, code_sent_to
 from tests.web.conftest import check
 from tests.web.test_sign_in import ask_for_code, enter
 
-BRANCH = "2083"
-"""Hedemora."""
+BRANCH = unused_branch()
 
 
 def test_link_signs_in_with_one_tap_and_leads_on(page: Page, embedded: System) -> None:

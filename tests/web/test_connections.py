@@ -6,11 +6,11 @@ from playwright.sync_api import Page, expect
 
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click
 
-BRANCH = "1982"
-"""Fagersta."""
+BRANCH = unused_branch()
 
 
 def read_credentials(page: Page) -> OAuth2Session:

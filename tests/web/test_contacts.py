@@ -5,11 +5,11 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in, wait_until_loaded
 from tests.web.test_doors import click
 
-BRANCH, ADDRESS = "2361", "styrelsen@example.org"
-"""A branch that no other test uses."""
+BRANCH, ADDRESS = unused_branch(), "styrelsen@example.org"
 
 SHOWS_PHONE = {"shows_name": True, "shows_phone": True, "shows_email": False}
 

@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 
 from infra.clock import add_months, today
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
 from tests.web.conftest import check, sign_in
@@ -104,7 +105,7 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
 
 
 def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> None:
-    unit = "2280"
+    unit = unused_branch()
     session_id = plan_session(embedded, unit, "member_education")
     for name in ("Elsa Ek", "Frej Falk", "Greta Gran"):
         add_member(embedded, unit, name)
@@ -124,7 +125,7 @@ def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> 
 
 
 def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: System) -> None:
-    unit = "2283"
+    unit = unused_branch()
     guest = add_member(embedded, "2284", "Gun Gäst")
     session_id = plan_session(embedded, unit, "academy")
     sign_in(page, embedded, "study_organiser", unit)

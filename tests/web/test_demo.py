@@ -20,7 +20,7 @@ def switch_role(page: Page, title: str) -> None:
     page.get_by_role("dialog").get_by_role("button", name=title).click()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_visitor_starts_early_and_switches_roles(
     browser: Browser,
     embedded: System,

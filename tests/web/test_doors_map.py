@@ -11,6 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.campaign.factories.areas import square
 from tests.conftest import System
 from tests.support import fork_server
+from tests.support.process import SHARED
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import row_of
 from tests.web.tiles import tile_server
@@ -25,7 +26,7 @@ def embedded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
     services = ("membership", "campaign", "access")
     with tile_server() as tiles:
         env = {"SAMTAL_MAP_TILES": tiles, "SAMTAL_MAP_ATTRIBUTION": "© Partiet"}
-        running = fork_server.start(services, tmp_path_factory.mktemp("map"), env)
+        running = fork_server.start(services, tmp_path_factory.mktemp("map"), env | SHARED)
         yield System(dict.fromkeys(services, running), "embedded")
         running.close()
 

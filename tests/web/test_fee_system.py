@@ -8,6 +8,7 @@ from playwright.sync_api import Page, Route, expect
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.workbooks import cells
 from tests.web.conftest import check, expect_on_board, sign_in
@@ -16,8 +17,7 @@ from tests.web.test_calls import open_list
 from tests.web.test_doors import click, row_of
 from tests.web.test_import import upload
 
-BRANCH = "1407"
-"""Öckerö, which no other test uses."""
+BRANCH = unused_branch()
 
 NAMES = ("Ada Alm", "Bo Björk", "Cia Ceder", "Dan Ek", "Eva En", "Finn Fur", "Gun Gran")
 

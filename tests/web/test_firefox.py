@@ -13,9 +13,9 @@ from infra.clock import today
 from tests.access.client import signed_in
 from tests.chaos.proxy import Network, Proxy
 from tests.conftest import System
+from tests.support.branches import unused_branch
 
-UNIT = "1291"
-"""Simrishamn, a branch that no other test reports from."""
+UNIT = unused_branch()
 
 PAGES = (
     *("/goals", "/calls", "/activities", "/doors", "/plan", "/units", "/roles"),
@@ -34,8 +34,6 @@ def proxy(embedded: System) -> Iterator[Proxy]:
 @pytest.fixture(scope="module")
 def firefox(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Marionette]:
     program = shutil.which("firefox-esr") or shutil.which("firefox")
-    if program is None:
-        pytest.skip("needs Firefox")
     preferences = {"intl.accept_languages": "sv-SE", "dom.ipc.processPrelaunch.enabled": False}
     log = str(tmp_path_factory.mktemp("firefox") / "firefox.log")
     driver = Marionette(

@@ -13,6 +13,7 @@ from infra.config import SERVICES
 from infra.domain.texts import ADDRESSES
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import PROJECT, eventually
 from tests.web.conftest import DESK, check, new_page, sign_in, site_of, wait_until_loaded
@@ -22,8 +23,7 @@ PATHS = re.findall(r'path: "([^"]+)"', (PROJECT / "web/routes.js").read_text())
 PATHS += [ADDRESSES[page] for page in ("meet", "join", "answer", "unsubscribe", "privacy")]
 PATHS += [ADDRESSES[page] + "/{unit}" for page in ("meet", "join")]
 PATHS += [ADDRESSES["petition"] + "/{id}"]
-BRANCH = "2584"
-"""Kiruna, which no other browser test uses."""
+BRANCH = unused_branch()
 
 MARKUP = "<img src=x onerror=alert(1)>"
 

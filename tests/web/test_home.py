@@ -7,10 +7,10 @@ from playwright.sync_api import Page, expect
 from infra.clock import now, rfc3339, today
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in, wait_until_loaded
 
-BRANCH = "2021"
-"""Vansbro, which no other test uses."""
+BRANCH = unused_branch()
 
 SMALLEST_TEXT = """() => Math.min(...[...document.querySelectorAll("body *")]
   .filter((each) => each.innerText?.trim() && each.checkVisibility())

@@ -9,12 +9,12 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.membership.factories.exports import EXAMPLES, Export
+from tests.support.branches import unused_branch
 from tests.support.process import PROJECT
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click, row_of
 
-BRANCH = "2510"
-"""Jokkmokk, which no other test uses."""
+BRANCH = unused_branch()
 
 
 def upload(page: Page, file: Path) -> None:

@@ -7,11 +7,11 @@ from playwright.sync_api import Page, Route, expect
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
 from tests.web.test_doors import click
 
-BRANCH = "0428"
-"""Vingåker, which no other test uses."""
+BRANCH = unused_branch()
 
 
 def test_registrar_ends_lapsed_memberships_and_undoes_it(page: Page, embedded: System) -> None:

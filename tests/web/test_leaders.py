@@ -11,7 +11,7 @@ from tests.support.secret_mail import texts_sent_to
 from tests.web import leaders
 from tests.web.conftest import check, new_page, sign_in
 
-BRANCH, FAR_BRANCH = "2313", "2321"
+BRANCH, FAR_BRANCH = "2280", "2281"
 
 
 def save(page: Page, done: str) -> None:
@@ -35,7 +35,7 @@ def test_branch_asks_a_representative_who_accepts(
 
         page.goto("/activities")
         page.get_by_role("button", name="Planera").first.click()
-        page.locator("[name=title]").fill("Skolan i Strömsund")
+        page.locator("[name=title]").fill("Skolan i Härnösand")
         page.locator("[name=place]").fill("Folkets hus")
         page.locator("[name=every]").select_option("week")
         page.locator("[name=count]").fill("2")
@@ -49,8 +49,8 @@ def test_branch_asks_a_representative_who_accepts(
         embedded.settle_mail()
         assert sum("om du vill leda" in text for text in texts_sent_to(embedded, member.email)) == 1
 
-        leaders.accept_to_lead(phone, "Skolan i Strömsund", is_public=True)
-        expect(phone.get_by_text("Du leder ”Skolan i Strömsund”")).to_be_visible()
+        leaders.accept_to_lead(phone, "Skolan i Härnösand", is_public=True)
+        expect(phone.get_by_text("Du leder ”Skolan i Härnösand”")).to_be_visible()
         check(phone)
 
     page.reload()

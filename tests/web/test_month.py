@@ -3,6 +3,7 @@
 from playwright.sync_api import Locator, Page, expect
 
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import DESK, PHONE, check, sign_in, wait_until_loaded
 from tests.web.test_activities import call, click, create_activity, field, save
 from tests.web.test_calls import create
@@ -22,7 +23,7 @@ def plan_course(system: System, unit: str) -> None:
 
 
 def test_month_shows_each_kind_on_the_partys_days(page: Page, embedded: System) -> None:
-    unit = "2281"
+    unit = unused_branch()
     night = {"starts_at": "2040-02-29T23:30:00Z", "ends_at": "2040-03-01T00:30:00Z"}
     canvass = {"unit": unit, "kind": "door_knocking", "title": "Natten", "mode": "physical"}
     call(embedded, "/activities", {**canvass, **night})
@@ -49,7 +50,7 @@ def test_month_shows_each_kind_on_the_partys_days(page: Page, embedded: System) 
 
 
 def test_secretary_plans_on_a_day_by_keyboard_without_courses(page: Page, embedded: System) -> None:
-    unit = "0880"
+    unit = unused_branch()
     plan_course(embedded, unit)
     sign_in(page, embedded, "secretary", unit)
     page.set_viewport_size(DESK)

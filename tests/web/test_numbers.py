@@ -19,7 +19,7 @@ from tests.support import fork_server
 from tests.support.process import TIMEOUT_SECONDS, eventually
 from tests.web.conftest import DESK, wait_until_loaded
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 
 ID = re.compile(r"\w{8}(-\w+){4}|(?<=/units/).+")
 FILTERS = ("list", "goal", "kind", "stage")

@@ -5,11 +5,11 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
 from tests.web.test_union_work import conversations_on_board, press, save
 
-BRANCH = "2039"
-"""Älvdalen, which no other browser test uses."""
+BRANCH = unused_branch()
 
 
 def test_one_tap_reports_a_campaigns_online_conversation(page: Page, embedded: System) -> None:

@@ -9,12 +9,12 @@ from playwright.sync_api import Browser, Page, Request, Route, expect
 from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.people import somebody
 from tests.web.conftest import DESK, check, new_page, sign_in, wait_until_loaded
 from tests.web.test_session import SLEEP
 
-BRANCH = "2422"
-"""A branch, Sorsele, that nobody else joins in these years."""
+BRANCH = unused_branch()
 
 BORAS = "1490"
 """A branch that no other module uses."""
@@ -97,7 +97,7 @@ def test_polling_keeps_the_focus_and_neither_the_session_nor_a_log(
 def test_headline_counts_the_last_seven_days_and_follows_a_report(
     page: Page, embedded: System
 ) -> None:
-    unit = "1463"  # Mark, which no other test uses.
+    unit = unused_branch()
     for count, days_ago in ((100, 7), (20, 6)):
         report_conversations(embedded, count, days_ago, unit)
     embedded.settle()

@@ -8,6 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web import leaders
 from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
@@ -16,8 +17,7 @@ from tests.web.test_bli_medlem import enter_code, send_details
 from tests.web.test_friends import invite_prospects, mailed_path, share
 from tests.web.test_petitions import DEMAND, sign_petition, start_petition
 
-BRANCH = "1382"
-"""Falkenberg, which no other test uses."""
+BRANCH = unused_branch()
 
 MEMBER, SIGNER, REPRESENTATIVE = "Maja Testdal", "Sixten Uppman", "Rut Provlind"
 FIRST_ACTIVITY, SECOND_ACTIVITY = "Kvällsbussen i riksdagen", "Bussgruppen träffas"

@@ -6,13 +6,13 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.secret_mail import signature_code_sent_to, signature_link_sent_to, texts_sent_to
 from tests.web.conftest import check, new_page, sign_in
 from tests.web.menus import choose_more, open_place, open_tab
 
-BRANCH = "1415"
-"""Stenungsund."""
+BRANCH = unused_branch()
 
 DEMAND = "Behåll kvällsbussen till Åby"
 

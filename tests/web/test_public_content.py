@@ -4,12 +4,12 @@ from PIL import Image
 from playwright.sync_api import Page, expect
 
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.images import SVG, as_file, plain_file
 from tests.web.conftest import check, sign_in
 from tests.web.test_petitions import start_petition
 
-BRANCH = "1419"
-"""Tjörn."""
+BRANCH = unused_branch()
 
 
 def upload(page: Page, file: bytes, content_type: str) -> None:

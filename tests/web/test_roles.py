@@ -5,6 +5,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check, sign_in
 from tests.web.menus import choose_more
@@ -66,7 +67,7 @@ def test_chair_sees_changed_and_shared_addresses_before_appointing(
 
 
 def test_chair_chooses_between_replacing_and_adding_a_holder(page: Page, embedded: System) -> None:
-    unit, dialog = "0767", page.get_by_role("dialog")
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
     first, second = (Member(embedded, unit, name=name) for name in ("Ada Först", "Bo Sedan"))
     for role in ("treasurer", "welcome_officer"):
         first.appoint(role, unit)
@@ -94,7 +95,7 @@ def test_chair_chooses_between_replacing_and_adding_a_holder(page: Page, embedde
 
 
 def test_ending_a_role_warns_that_its_links_end(page: Page, embedded: System) -> None:
-    unit, dialog = "0764", page.get_by_role("dialog")
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
     officer = signed_in(embedded, "programme_officer", unit, name="Bo Avgångsson")
     sign_in(page, embedded, "chair", unit)
     page.goto("/roles")

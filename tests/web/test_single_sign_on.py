@@ -17,6 +17,8 @@ from tests.support import fork_server
 from tests.web.conftest import add_authenticator, check, new_page, site_of
 from tests.web.sessions import age_sessions
 
+pytestmark = pytest.mark.browser("node")
+
 SIGN_IN = "Logga in med ditt konto hos partiet"
 SECRET = "the-secret-of-the-client"
 

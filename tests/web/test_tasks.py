@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in, wait_until_loaded
 from tests.web.menus import choose_list, choose_more, open_place, open_tab
 from tests.web.test_calls import add_interest
@@ -20,7 +21,7 @@ def choose(page: Page, action: str, member: Member) -> None:
 
 
 def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: System) -> None:
-    unit, dialog = "1780", page.get_by_role("dialog")
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
     sign_in(page, embedded, "welcome_officer", unit)
     member = Member(embedded, unit, name="Vilma Villig", interests=["kultur"])
     page.goto("/")
@@ -77,7 +78,7 @@ def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: S
 
 
 def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -> None:
-    unit = "1781"
+    unit = unused_branch()
     sign_in(page, embedded, "welcome_officer", unit)
     mentor, mentee = (Member(embedded, unit, name=name) for name in ("Mona Van", "Nils Ny"))
     page.goto("/roles/tasks")
@@ -98,7 +99,7 @@ def test_welcome_officer_pairs_mentor_and_mentee(page: Page, embedded: System) -
 
 
 def test_chair_records_election_and_candidate(page: Page, embedded: System) -> None:
-    unit, dialog = "1782", page.get_by_role("dialog")
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
     chair = sign_in(page, embedded, "chair", unit)
     member = Member(embedded, unit, name="Karin Kassör", competences=["ekonomi"])
     page.goto("/roles")

@@ -6,14 +6,14 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.menus import choose_more, open_place, open_tab
 
 BRANCH = "2061"
 """Smedjebacken, which no other browser test uses."""
 
-OFFICIALS_BRANCH = "2082"
-"""Säter, which no other test uses."""
+OFFICIALS_BRANCH = unused_branch()
 
 CONSENT_AT = "2020-01-02T10:00:00Z"
 

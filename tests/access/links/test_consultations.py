@@ -130,11 +130,12 @@ def test_truncated_link_returns_404(respondent: Respondent) -> None:
     assert respondent.open().status_code == 404
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_member_can_read_results_after_consultation_closes(embedded: System) -> None:
     closes_at = clock.now() + timedelta(seconds=3)
     respondent = Respondent(embedded, closes_at=clock.rfc3339(closes_at))
-    eventually(lambda: respondent.read()["counts"] is not None, "the results are published")
+    eventually(lambda: clock.now() > closes_at, "the consultation is due to close")
+    embedded.settle()
     question = respondent.read()
     assert (question["status"], question["answers"], question["counts"]) == (
         "closed",

@@ -1,4 +1,8 @@
+import pytest
+
 from services.access.pages.files import WORKER, read_files, text_of
+
+pytestmark = pytest.mark.slow
 
 
 def test_only_the_demo_serves_its_files() -> None:

@@ -19,6 +19,7 @@ from services.access.public_pages.rendering import Renderer, next_milestone
 from services.access.public_pages.wording import Wording, choose_language
 from tests.access.client import ok
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.images import upload_body
 
 BRANCH = "0330"
@@ -133,7 +134,7 @@ def test_branch_with_capitals_in_its_code_has_a_page(code: str) -> None:
 
 
 def test_branch_loads_few_photographs_at_first(embedded: System) -> None:
-    unit = "0305"
+    unit = unused_branch()
     for number in range(5):
         owners = {
             "membership": f"/petitions/{start_petition(embedded, f'Krav {number}', unit=unit)}",

@@ -15,7 +15,8 @@ def test_token_has_the_roles_of_one_unit(embedded: System) -> None:
         ("1281", "skane", True),
         ("0180", "skane", True),
     ):
-        claims = jwt.decode(member.session(wanted)["token"], options={"verify_signature": False})
+        token = member.issued_session(wanted)["token"]
+        claims = jwt.decode(token, options={"verify_signature": False})
         assert (claims["unit"], "membership:write" in claims["scope"]) == (unit, has_register)
         assert claims["exp"] - claims["iat"] <= 45
 

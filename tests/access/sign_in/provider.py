@@ -3,6 +3,7 @@
 import json
 import os
 import threading
+import warnings
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from io import BytesIO
@@ -15,7 +16,6 @@ import jwt
 import requests
 from authlib.oauth2.rfc7636 import create_s256_code_challenge
 from joserfc.jwk import RSAKey
-from oidc_provider_mock import app
 from werkzeug.serving import make_server
 from werkzeug.test import run_wsgi_app
 from werkzeug.wrappers import Request, Response
@@ -26,6 +26,10 @@ from tests.access.client import Device
 from tests.conftest import System
 from tests.servers import free_ports
 from tests.support import fork_server, process
+
+# The provider uses what Authlib will remove, and Authlib overrides pytest's filter on import.
+with warnings.catch_warnings(record=True):
+    from oidc_provider_mock import app
 
 SECRET = "the secret of the client"
 MEMBER_CLAIM = "party_member"

@@ -31,7 +31,7 @@ from tests.access.sign_in.provider import (
 )
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 METADATA = "/.well-known/openid-configuration"
 

@@ -21,6 +21,8 @@ from tests.samtal import in_process
 from tests.support.databases import copy_empty_file
 from tests.support.process import DATA_KEY
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""
 

@@ -22,7 +22,7 @@ WEEKLY_ACTIVITIES = text("""
     FROM generate_series(-3 - 7 * 520, 20, 7) days, unit""")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_last_and_next_activity_are_found_without_reading_ten_years(postgresql: Database) -> None:
     today = clock.today()
     with postgresql.transaction() as session:

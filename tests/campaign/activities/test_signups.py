@@ -206,6 +206,7 @@ def test_invalid_public_signup_is_ignored(session: Session) -> None:
     assert [count.prospects for count in counts.values()] == [1, 0, 0, 0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("events", "coming"), [(2, 0), (3, 1), (4, 0)])
 def test_public_signup_count_is_independent_of_event_order(
     session: Session, events: int, coming: int

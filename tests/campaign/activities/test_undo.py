@@ -28,6 +28,7 @@ from tests.campaign.factories.activities import NOW, attend, make_activity, past
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_events
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 
 frozen = pytest.mark.frozen(now=NOW)
@@ -132,7 +133,7 @@ def test_stages_list_and_count_the_same_activities(session: Session) -> None:
 
 
 def test_corrections_and_undo_leave_every_counter_exact(embedded: System) -> None:
-    unit, now = "2161", clock.now()
+    unit, now = unused_branch(), clock.now()
 
     def call(service: str, path: str, body: object = None) -> Any:
         response = embedded.call("GET" if body is None else "POST", service, path, body)

@@ -27,7 +27,7 @@ from tests.campaign.factories.annual_plan import (
 
 NONE = {"entries": 0, "planned": 0, "held": 0, "activities_planned": 0, "activities_held": 0}
 
-pytestmark = pytest.mark.frozen(today=date(2026, 11, 23))
+pytestmark = [pytest.mark.frozen(today=date(2026, 11, 23)), pytest.mark.slow]
 
 
 @pytest.fixture

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Any
 
+import pytest
 from sqlalchemy.orm import Session
 
 from services.campaign.annual_plans.templates import (
@@ -13,6 +14,8 @@ from services.campaign.annual_plans.templates import (
 )
 from tests.campaign.factories.activities import make_activity
 from tests.campaign.factories.annual_plan import make_template, unit_tree_of
+
+pytestmark = pytest.mark.slow
 
 
 def test_usage_counts_held_activities_of_chosen_unit_and_days(session: Session) -> None:

@@ -58,6 +58,7 @@ def test_border_that_crosses_itself_once_is_repaired() -> None:
     assert len(shapes([[a, c, b, d, a]])) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("coordinates", "message"),
     [

@@ -13,7 +13,7 @@ from services.campaign.areas.queries import list_areas
 from services.campaign.areas.schemas import AreasQuery
 from tests.campaign.factories.areas import HOUR, NOW, assign, freeze_clock, make_area
 
-pytestmark = pytest.mark.frozen(now=NOW)
+pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.slow]
 
 
 def list_ids(database: Database, **changes: Any) -> tuple[list[UUID], str | None]:

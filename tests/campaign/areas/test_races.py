@@ -39,6 +39,8 @@ from tests.support.concurrency import is_waiting_for_lock
 from tests.support.example_counts import examples
 from tests.support.process import eventually
 
+pytestmark = pytest.mark.slow
+
 CROWD = 200
 TIMES = examples(9)
 

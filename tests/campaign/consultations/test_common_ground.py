@@ -12,6 +12,8 @@ from services.campaign.consultations.common_ground import summarise
 from services.campaign.consultations.opinion_groups import AGREE, DISAGREE, PASS, Sums
 from services.campaign.consultations.schemas import StatementResult, StatementShares
 
+pytestmark = pytest.mark.slow
+
 POLIS = Path(__file__).parent / "polis"
 VALUES = {"a": AGREE, "d": DISAGREE, "p": PASS, ".": None}
 REAL = pytest.mark.parametrize("name", ["brexit", "klimarat"])

@@ -18,6 +18,8 @@ from tests.support import fork_server, process
 from tests.support.answer_links import database_of
 from tests.support.databases import copied_for_all
 
+pytestmark = pytest.mark.servers("rabbitmq")
+
 VOTERS = [UUID(int=number) for number in range(1, 101)]
 
 
@@ -37,7 +39,7 @@ def replicas(databases: PostgresServer, tmp_path: Path) -> Iterator[list[Client]
         yield [Client(first), Client(second)]
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_each_ballot_counts_once_when_a_replica_is_killed(replicas: list[Client]) -> None:
     survivor, doomed = replicas
     body = {"unit": "SE", "question": "Vad?", "statements": ["A", "B", "C"]}

@@ -30,7 +30,11 @@ from tests.campaign.factories.organisation import unit_registered
 
 OPTIONS = ["Ja", "Nej"]
 
-pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
+pytestmark = [
+    pytest.mark.frozen(now=NOW),
+    pytest.mark.sample.with_args(add_two_districts),
+    pytest.mark.slow,
+]
 
 
 @pytest.fixture

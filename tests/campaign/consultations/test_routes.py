@@ -90,13 +90,18 @@ def test_consultation_is_visible_only_to_involved_units(campaign: Client) -> Non
     assert campaign.get(f"/consultations/{uuid4()}")[0] == 404
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: Client) -> None:
     soon = clock.rfc3339(clock.now() + timedelta(seconds=1))
     path = ask(campaign, closes_at=soon)
     assert answer(campaign, path)[0] == 201
     expected = ["consultation_opened", "consultation_closed"]
-    eventually(lambda: events(campaign, path) == expected, "its closing is told")
+
+    def has_closed() -> bool:
+        campaign.process.run_jobs("campaign.open_and_close")
+        return events(campaign, path) == expected
+
+    eventually(has_closed, "its closing is told")
 
     status, refused = answer(campaign, path)
     assert (status, "is closed" in refused["detail"]) == (409, True)

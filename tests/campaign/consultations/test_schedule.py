@@ -21,7 +21,11 @@ from tests.campaign.factories.consultations import (
 )
 from tests.campaign.factories.outbox import published_data, published_events
 
-pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
+pytestmark = [
+    pytest.mark.frozen(now=NOW),
+    pytest.mark.sample.with_args(add_two_districts),
+    pytest.mark.slow,
+]
 
 
 def advance_all(session: Session) -> int:

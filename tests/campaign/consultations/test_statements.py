@@ -49,7 +49,11 @@ from tests.campaign.factories.consultations import (
 from tests.support.concurrency import during
 from tests.support.process import DATA_KEY
 
-pytestmark = [pytest.mark.frozen(now=NOW), pytest.mark.sample.with_args(add_two_districts)]
+pytestmark = [
+    pytest.mark.frozen(now=NOW),
+    pytest.mark.sample.with_args(add_two_districts),
+    pytest.mark.slow,
+]
 
 TIMES = OpenConsultationRequest(opens_at=NOW, closes_at=NOW + HOUR)
 PERIOD = timedelta(days=PROGRAMME.board_answer_days)

@@ -86,6 +86,7 @@ def test_invalid_units_or_times_are_refused_with_field_error(
     assert list(refused.value.errors) == [field]
 
 
+@pytest.mark.slow
 def test_stored_sums_show_no_time_or_size(session: Session) -> None:
     consultation = make_consultation(session, options=list("ABCDEFGHIJ"))
     make_answers(session, consultation.id, "0001", [10] * 10)

@@ -38,7 +38,7 @@ MIDNIGHT = datetime(2026, 3, 2, 23, tzinfo=UTC)
 SECOND = timedelta(seconds=1)
 SetClock = Callable[[datetime], None]
 
-pytestmark = pytest.mark.frozen(now=EVENING)
+pytestmark = [pytest.mark.frozen(now=EVENING), pytest.mark.slow]
 
 
 @pytest.fixture

@@ -34,6 +34,8 @@ from tests.campaign.factories.conversations import conversation_request
 from tests.campaign.factories.outbox import published_events
 from tests.support.example_counts import examples
 
+pytestmark = pytest.mark.slow
+
 UNITS = ("SE", "skane", "1280", "1281", "0180")
 DAYS = st.dates(date(2015, 1, 1), date(2026, 11, 1))
 SIGNS = {"conversation_logged": 1, "conversation_voided": -1}

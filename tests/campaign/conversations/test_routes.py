@@ -210,7 +210,7 @@ def test_invalid_topic_is_rejected(campaign: Client, words: Any) -> None:
     assert {name.partition(".")[0] for name in problem["errors"]} == {"words"}
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_importing_same_file_twice_does_not_duplicate_reports(
     campaign: Client, tmp_path: Path
 ) -> None:
@@ -236,7 +236,7 @@ def test_importing_same_file_twice_does_not_duplicate_reports(
     assert (row["count"], row["logged_by"]) == (2, "v-1")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_killed_import_can_be_resumed(campaign: Client, tmp_path: Path) -> None:
     file, all_of_them = tmp_path / "many.csv", 4000
     rows = [f"{uuid4()},1281,door,2020-03-01,1" for _ in range(all_of_them)]

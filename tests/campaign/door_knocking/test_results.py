@@ -25,7 +25,7 @@ from tests.campaign.factories.visits import (
 
 ON = START.date()
 
-pytestmark = pytest.mark.frozen(now=START + 10 * HOUR)
+pytestmark = [pytest.mark.frozen(now=START + 10 * HOUR), pytest.mark.slow]
 
 
 def results(database: Database, day: date | None = ON, unit: str = "1280") -> DoorResultsResponse:

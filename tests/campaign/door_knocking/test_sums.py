@@ -33,6 +33,8 @@ from tests.campaign.factories.visits import (
 )
 from tests.support.example_counts import examples
 
+pytestmark = pytest.mark.slow
+
 DOORS = "abc"
 ACTIONS = st.lists(
     st.one_of(

@@ -41,7 +41,7 @@ from tests.campaign.factories.visits import (
     void_visit,
 )
 
-pytestmark = pytest.mark.frozen(now=START + DAY / 6)
+pytestmark = [pytest.mark.frozen(now=START + DAY / 6), pytest.mark.slow]
 
 
 @pytest.fixture

@@ -4,8 +4,12 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.servers import PostgresServer
 from tests.support import fork_server
+
+pytestmark = pytest.mark.slow
 
 SCRIPT = Path(__file__).parent / "green_databases.py"
 

@@ -19,6 +19,8 @@ from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.process import eventually
 
+pytestmark = pytest.mark.slow
+
 for name in SERVICES:
     import_module(f"services.{name}.service")
 
@@ -92,7 +94,6 @@ def test_concurrent_and_repeated_migrations_succeed(
     assert failures == []
 
 
-@pytest.mark.long
 def test_migration_does_not_deadlock_with_concurrent_request(
     tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -153,7 +154,6 @@ def test_schema_of_earlier_prerelease_is_refused(tmp_path: Path, revision: str) 
     database.close()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", ["run", "demo"])
 def test_outdated_data_folder_is_refused_and_left_unchanged(tmp_path: Path, name: str) -> None:
     with_revision(tmp_path, "0012").close()

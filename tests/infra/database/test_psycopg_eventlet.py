@@ -13,7 +13,7 @@ from tests.servers import PostgresServer, postgres
 SCRIPT = Path(__file__).parent / "green_silence.py"
 
 
-@pytest.mark.long
+@pytest.mark.servers("postgresql")
 def test_query_to_frozen_database_times_out() -> None:
     with postgres() as server:
         url = server.url("postgres").replace("postgresql://", "postgresql+psycopg2://")
@@ -36,7 +36,7 @@ def test_query_to_frozen_database_times_out() -> None:
     assert result == {"on an old connection": "away", "on a new connection": "away"}
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_host_lookup_is_green_and_has_time_limit(databases: PostgresServer) -> None:
     url = databases.url("postgres").replace("postgresql://", "postgresql+psycopg2://")
     script = SCRIPT.with_name("green_lookup.py")

@@ -26,7 +26,7 @@ from tests.servers import PostgresServer
 from tests.support.databases import copied
 from tests.support.query_cost import rows_processed, rows_read
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 QUEUED = 100_000
 MAX_ROWS_READ = 5_000

@@ -21,6 +21,8 @@ from infra.validation.query_strings import Paging
 from tests.infra.takes import TYPE, Takes, bodies, letters, make_due, process
 from tests.support.typed_requests import request_of
 
+pytestmark = pytest.mark.slow
+
 EVERYTHING = {"type": None, "set_aside": None, "cursor": None, "limit": 100}
 UNREADABLE = b"\x00\xff no event"
 

@@ -14,6 +14,8 @@ from tests.infra.events.plain_decode import plain_decode
 from tests.infra.values import VALUES
 from tests.support.example_counts import tried
 
+pytestmark = pytest.mark.slow
+
 ENVELOPE = {
     "id": "019ac0de-5a2b-7c3d-8e4f-a0b1c2d3e4f5",
     "source": "/campaign",

@@ -23,6 +23,8 @@ from services.metrics.counting.schemas import ConversationData, ObligationData, 
 from tests.infra.values import UUIDS, VALUES
 from tests.support.example_counts import tried
 
+pytestmark = pytest.mark.slow
+
 
 @dataclass(frozen=True, kw_only=True)
 class Inner:

@@ -16,6 +16,8 @@ from tests.infra.events.feeds import append, sequence
 from tests.infra.takes import Takes, bodies, process
 from tests.support.process import TIMEOUT_SECONDS
 
+pytestmark = pytest.mark.slow
+
 SHORT_SECONDS = 0.1
 
 

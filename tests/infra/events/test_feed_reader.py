@@ -115,6 +115,7 @@ def test_new_event_type_is_backfilled_when_reader_is_behind(database: Database) 
     assert takes.taken == [1]
 
 
+@pytest.mark.slow
 def test_lag_includes_old_events_of_newly_subscribed_type(
     database: Database,
 ) -> None:

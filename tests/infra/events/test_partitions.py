@@ -24,6 +24,8 @@ from tests.infra.events.feeds import (
 from tests.infra.samples import published
 from tests.infra.takes import Takes
 
+pytestmark = pytest.mark.slow
+
 SIZE = 40
 on_postgresql = pytest.mark.parametrize("database", ["postgresql"], indirect=True)
 

@@ -10,6 +10,8 @@ from infra.events.relay import Relay
 from tests.infra.samples import ThingHappened
 from tests.support.process import eventually
 
+pytestmark = pytest.mark.slow
+
 
 def test_large_backlog_is_published_batch_by_batch(
     database: Database, monkeypatch: pytest.MonkeyPatch

@@ -1,18 +1,14 @@
 """Tests in a real browser that the docs page works under its Content-Security-Policy."""
 
-import os
-
 import pytest
 from playwright.sync_api import expect
 
 from tests.conftest import System
-from tests.support.browser import installed, launched
+from tests.support.browser import launched
 
 
-@pytest.mark.long
+@pytest.mark.browser("chromium")
 def test_docs_page_shows_routes_without_console_errors(embedded: System) -> None:
-    if installed() is None and "CI" not in os.environ:
-        pytest.skip("needs Chromium or Chrome")
     with launched() as browser:
         page = browser.new_page()
         errors: list[str] = []

@@ -17,6 +17,7 @@ def membership() -> dict[str, Any]:
     return openapi.document(MembershipService)
 
 
+@pytest.mark.slow
 @EACH_SERVICE
 def test_only_pages_and_files_without_token_are_undocumented(service: str) -> None:
     for method, route in openapi.list_routes(service_class(service)):

@@ -22,7 +22,7 @@ from tests.support import fork_server
 from tests.support.process import Running, eventually
 from tests.support.slow_clients import connect, crowd, drip
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 EXCESS = 100
 

@@ -149,7 +149,7 @@ def play(system: System, service: str, package: str) -> None:
         PROJECT.joinpath(*package.split("."), "examples.json").write_text(f"{text}\n", "utf-8")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_example_requests_succeed_on_a_new_installation(tmp_path: Path) -> None:
     with closing(fork_server.start(SERVICES, tmp_path)) as running:
         system = System(dict.fromkeys(SERVICES, running), "embedded")

@@ -9,7 +9,7 @@ import pytest
 from tests.support import process
 from tests.support.databases import copy_empty_file
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 POLLS = ("/health/live", "/health/ready", "/prometheus", "/freshness", "/events")
 

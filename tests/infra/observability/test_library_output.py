@@ -5,7 +5,11 @@ import re
 import subprocess
 import sys
 
+import pytest
+
 from tests.support.process import PROJECT
+
+pytestmark = pytest.mark.slow
 
 SCRIPT = """
 import logging, sys, threading, warnings

@@ -39,7 +39,7 @@ def test_exposed_prometheus_metrics_are_exactly_those_documented(
     assert documented - found <= (set() if service == "metrics" else goals)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_goal_gauge_increases_after_conversation_is_reported(system: System) -> None:
     before = system.call("GET", "metrics", "/goals/conversations?unit=skane").json()["value"]
     today = clock.today().isoformat()

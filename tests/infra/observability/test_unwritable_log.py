@@ -10,7 +10,7 @@ from tests.servers import free_ports
 from tests.support import fork_server, process
 from tests.support.process import Running
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 JOIN = {"unit": "1280", "joined_on": "2024-05-06", "source": "digital", "name": "Ada Provsson"}
 

@@ -38,6 +38,7 @@ def ends() -> Iterator[tuple[socket.socket, BufferedTransport]]:
         yield theirs, transport
 
 
+@pytest.mark.slow
 def test_frames_are_reassembled_from_partial_reads(ends: Any) -> None:
     theirs, transport = ends
     frames = [*content(b"x" * 250), HEARTBEAT, *content(b"")]

@@ -14,6 +14,8 @@ from infra.rabbitmq.consumer import Consumer
 from tests.servers import RabbitServer, free_ports
 from tests.support import fork_server
 
+pytestmark = pytest.mark.slow
+
 SCRIPT = Path(__file__).parent / "green_nodes.py"
 
 

@@ -81,6 +81,7 @@ def test_subscriber_has_no_permission_on_our_rpc() -> None:
         assert reaches(pattern, *own, *others) == own
 
 
+@pytest.mark.slow
 def test_no_name_belongs_to_two_users() -> None:
     names = ["a", "a_b", "b", "events", "reply", "subscription", "standalone"]
     ours = "|".join(users.service(name).configure for name in SERVICES)

@@ -22,6 +22,8 @@ from tests.servers import free_ports
 from tests.support import fork_server, process
 from tests.support.process import Running, eventually
 
+pytestmark = pytest.mark.slow
+
 SCRIPT = Path(__file__).parent / "calling_service.py"
 TIMEOUT_SECONDS = 4
 UNAVAILABLE = {"error": "Unavailable", "code": "unavailable", "fields": {}}
@@ -115,7 +117,6 @@ def test_service_that_never_ran_is_unavailable(access: Running) -> None:
     assert call(access, "training.list_courses") == UNAVAILABLE
 
 
-@pytest.mark.long
 def test_call_to_absent_service_fails_and_never_runs(callee: Callee, by_broker: Running) -> None:
     callee.proxy.cut()
     try:
@@ -128,7 +129,6 @@ def test_call_to_absent_service_fails_and_never_runs(callee: Callee, by_broker: 
     eventually(lambda: "result" in get_unit(by_broker), "membership is back")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("fault", [Proxy.swallow, Proxy.cut])
 def test_call_fails_in_time_until_the_broker_returns(
     by_broker: Running, proxy: Proxy, fault: Any
@@ -149,7 +149,6 @@ def test_connections_lost_while_idle_fail_no_call(by_broker: Running, proxy: Pro
     assert "result" in get_unit(by_broker)
 
 
-@pytest.mark.long
 def test_calls_share_a_queue_that_ends_with_the_connection(
     callee: Callee, by_broker: Running, proxy: Proxy
 ) -> None:
@@ -163,7 +162,6 @@ def test_calls_share_a_queue_that_ends_with_the_connection(
     eventually(lambda: not reply_keys(callee), "the queues are gone")
 
 
-@pytest.mark.long
 def test_second_reply_to_an_earlier_call_is_ignored(callee: Callee, by_broker: Running) -> None:
     assert "result" in get_unit(by_broker)
     stale = json_message(b'{"error":null,"result":{"name":"Lund"}}', correlation_id="earlier")

@@ -83,7 +83,7 @@ def nested(depth: int) -> bytes:
     return value
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_unreadable_calls_are_dropped_and_others_answered(
     callee: Callee, plain: PlainCaller, token: str
 ) -> None:
@@ -106,7 +106,7 @@ def test_unreadable_calls_are_dropped_and_others_answered(
     assert_nothing_is_left(callee)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_reply_that_the_broker_refuses_is_given_up(
     callee: Callee, plain: PlainCaller, token: str
 ) -> None:
@@ -118,7 +118,7 @@ def test_reply_that_the_broker_refuses_is_given_up(
     assert_nothing_is_left(callee)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_call_through_another_exchange_is_dropped(
     callee: Callee, plain: PlainCaller, token: str
 ) -> None:
@@ -140,7 +140,7 @@ def assert_nothing_is_left(callee: Callee) -> None:
     assert callee.logged("service_died") == []
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_calls_are_answered_again_after_an_outage(
     callee: Callee, plain: PlainCaller, token: str
 ) -> None:
@@ -158,7 +158,7 @@ def test_calls_are_answered_again_after_an_outage(
     assert broker_outages() == before + 1
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_stop_answers_the_calls_in_progress(
     callee: Callee, plain: PlainCaller, token: str, databases: PostgresServer
 ) -> None:

@@ -10,7 +10,7 @@ import requests
 from tests.support import fork_server
 from tests.support.process import TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 
 def test_embedded_service_is_ready_only_after_loading_all_units(tmp_path: Path) -> None:

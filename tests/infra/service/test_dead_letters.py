@@ -18,9 +18,9 @@ from tests.conftest import System
 from tests.servers import PostgresServer, RabbitServer
 from tests.support import fork_server, poison
 from tests.support.poison import LOGGED
-from tests.support.process import eventually
+from tests.support.process import SHARED, eventually
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 UNIT = "2584"
 WRONG = {"unit": UNIT, "held_on": "2026-03-03", "count": "many"}
@@ -70,7 +70,7 @@ class PoisonedSystem:
 def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PoisonedSystem]:
     """A dedicated embedded instance, because these tests put invalid events in its feed."""
     home = tmp_path_factory.mktemp("poisoned")
-    running = fork_server.start(SERVICES, home)
+    running = fork_server.start(SERVICES, home, SHARED)
     system = System(dict.fromkeys(SERVICES, running), "embedded")
     closed = partial(poison.closed_table_of_sqlite, home, UNIT)
     yield PoisonedSystem(system, partial(poison.into_outbox, home), closed)

@@ -10,6 +10,8 @@ from infra import config
 from infra.workers import container_config
 from samtal.installation.run import service_class
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", config.SERVICES)
 def test_dependencies_do_not_refer_to_their_worker(

@@ -240,6 +240,7 @@ def test_data_rows_above_header_are_refused(tmp_path: Path) -> None:
     assert [row.number for row in table_from(tmp_path, content, header_row=2).rows()] == [3]
 
 
+@pytest.mark.slow
 def test_damaged_workbook_is_read_or_refused_without_traceback(tmp_path: Path) -> None:
     content = (SAVED / "members.xlsx").read_bytes()
     messages = set()

@@ -73,6 +73,7 @@ def test_values_within_length_limits_are_loaded() -> None:
     assert sample == Sample(text=None, texts=["x" * 5] * 3, parts=[Part(number=1)])
 
 
+@pytest.mark.slow
 def test_response_lists_at_most_100_errors() -> None:
     problem = refusal({"parts": [{"number": "many"}] * 5000})
     assert len(problem.errors) == MAX_ERRORS

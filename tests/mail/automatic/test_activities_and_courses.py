@@ -13,7 +13,7 @@ from tests.mail.client import MailSystem, Person
 from tests.servers.smtp import Received
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 UNIT = "2480"
 LINK = "https://meet.example/rum"

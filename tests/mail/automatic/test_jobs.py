@@ -1,9 +1,13 @@
 from types import SimpleNamespace
 
+import pytest
+
 from infra.errors import Unavailable
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.office import Office
+
+pytestmark = pytest.mark.slow
 
 
 def test_course_reminder_is_sent_once_while_campaign_is_down(office: Office, smtp) -> None:

@@ -12,6 +12,8 @@ from services.mail.automatic.schemas import AddressData, ConnectionData, Passkey
 from tests.mail.office import Office
 from tests.servers.smtp import SmtpServer
 
+pytestmark = pytest.mark.slow
+
 HANDLERS = {
     AddressData: AutomaticMailEntrypoints.warn_former_addresses,
     ConnectionData: AutomaticMailEntrypoints.report_connections,

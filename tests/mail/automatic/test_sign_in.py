@@ -32,6 +32,8 @@ from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
 from tests.support.secret_mail import CODE
 
+pytestmark = pytest.mark.slow
+
 INVITATION = {
     "kind": "role_invitation",
     "secret": "/start#i=TOKEN",
@@ -158,7 +160,6 @@ def test_code_messages_are_deleted_after_one_day(
         assert session.scalars(select(Message.kind)).all() == ["role_invitation"]
 
 
-@pytest.mark.long
 def test_refusing_relay_shows_for_member_and_stranger(tmp_path: Path, smtp: SmtpServer) -> None:
     env = smtp.env | {"SAMTAL_PUBLIC_ADDRESS": "http://localhost:8000"}
     env |= {"SAMTAL_MAIL_FROM": "blocked@party.example"}

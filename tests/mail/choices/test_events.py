@@ -9,10 +9,11 @@ import requests
 from infra.clock import now, rfc3339, today
 from tests.mail.client import MailSystem
 from tests.mail.factories import token_in
+from tests.support.branches import unused_branch
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
-UNIT = "2460"
+UNIT = unused_branch()
 
 
 def test_one_click_stops_mailings_until_member_is_erased(mail: MailSystem) -> None:

@@ -191,7 +191,7 @@ def test_time_in_past_or_far_future_is_refused(office: Office, days: int) -> Non
         store(office, send_at=clock.now() + timedelta(days=days))
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_invitation_takes_five_megabytes_and_refusals_store_nothing(mail: MailSystem) -> None:
     reader, content = mail.join("2513"), PDF.ljust(MAX_BYTES)
     body = {"id": str(uuid4()), "unit": "2513", "member_ids": [reader.id], "kind": "activity"}

@@ -21,6 +21,8 @@ from tests.mail.factories import published_data, stored_message, stored_token
 from tests.mail.office import TREE, FakeLookups, Office, activity
 from tests.servers.smtp import SmtpServer
 
+pytestmark = pytest.mark.slow
+
 AUDIENCE = {"units": ["1280"], "member_list": "prospects"}
 
 

@@ -10,9 +10,10 @@ from infra import clock
 from infra.security.caller import Person as SignedIn
 from services.mail.messages.models import automatic_id
 from tests.mail.client import MailSystem, Person
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 SENT = ("sent", None)
 
@@ -59,7 +60,7 @@ def test_audience_never_exceeds_reach_of_sender(mail: MailSystem) -> None:
 
 
 def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> None:
-    unit, lapsed = "2404", {"paid_until": "2021-01-01"}
+    unit, lapsed = unused_branch(), {"paid_until": "2021-01-01"}
     both, paid = (
         mail.join(unit, interests=["skola"], **lapsed),
         mail.join(unit, interests=["skola"]),

@@ -23,6 +23,8 @@ from tests.mail.factories import stored_delivery, stored_message
 from tests.mail.office import Office
 from tests.servers.smtp import SmtpServer
 
+pytestmark = pytest.mark.slow
+
 Travel = Callable[..., None]
 
 

@@ -121,6 +121,7 @@ def test_attached_notification_is_ignored() -> None:
     assert parse_bounce(start.encode() + POSTFIX + b"\r\n--b--\r\n") == (own_id, OTHER)
 
 
+@pytest.mark.slow
 def test_hostile_structure_is_read_quickly() -> None:
     level = b"Content-Type: multipart/report; boundary=%d\n\n--%d\n"
     nested = b"".join(level % (depth, depth) for depth in range(2000))

@@ -15,6 +15,8 @@ from tests.mail.factories import published_data, stored_delivery, stored_message
 from tests.mail.office import Office
 from tests.mail.sending.samples import BOUNCE_ADDRESS, complaint, notification, plain_notice
 
+pytestmark = pytest.mark.slow
+
 PERSON, ADDRESS = uuid4(), uuid4()
 ARRIVED, UNREADABLE = "arrived", "unreadable"
 

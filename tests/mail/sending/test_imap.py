@@ -33,6 +33,8 @@ from tests.servers.smtp import create_certificate
 from tests.support import fork_server
 from tests.support.process import PROJECT, eventually
 
+pytestmark = pytest.mark.slow
+
 FOREIGN = b"From: bo@post.example\r\nTo: studs@parti.example\r\n\r\nHej!\r\n"
 
 
@@ -194,7 +196,6 @@ def test_silent_server_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
             Mailbox(server).read(list, batches=1)
 
 
-@pytest.mark.long
 def test_running_service_reads_the_mailbox(folder: Folder, tmp_path: Path) -> None:
     folder.add(notification("postfix", uuid4()))
     server = folder.server

@@ -15,6 +15,8 @@ from services.mail.messages.models import Message, morning_of, new_message
 from services.mail.sending.preparation import prepare_messages
 from tests.mail.office import Office, activity
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("kind", ["moved", "reminder"])
 def test_duplicate_waiting_message_is_sent_once(office: Office, smtp, kind: str) -> None:

@@ -32,6 +32,8 @@ from tests.mail.sending.odd_server import Conversation
 from tests.servers import PostgresServer
 from tests.support.databases import copied, new_database
 
+pytestmark = pytest.mark.slow
+
 QUOTA = b"550 5.4.5 Daily user sending quota exceeded"
 UNKNOWN = b"550 5.1.1 User unknown"
 OPAQUE = b"554 5.7.1 No"
@@ -257,7 +259,6 @@ def test_concurrent_sender_counts_the_claimed_batch(office: Office, serve, run) 
     assert pauses == ["quota"] * 4
 
 
-@pytest.mark.long
 def test_replicas_share_the_quota_and_the_pause(
     office: Office, serve, run, databases: PostgresServer
 ) -> None:

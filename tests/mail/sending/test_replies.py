@@ -12,6 +12,8 @@ from services.mail.texts.contents import ContentReader
 from tests.mail.office import TREE, Office
 from tests.servers.smtp import Received, SmtpServer
 
+pytestmark = pytest.mark.slow
+
 CONTACTS: dict[str | None, str] = {"1280": "styrelsen@malmö.example", "1281": "lund@example.se"}
 MALMO = "styrelsen@xn--malm-8qa.example"
 

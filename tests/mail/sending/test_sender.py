@@ -24,6 +24,8 @@ from tests.mail.office import Office, activity, with_smtp
 from tests.servers import free_ports
 from tests.servers.smtp import LOGIN, SmtpServer
 
+pytestmark = pytest.mark.slow
+
 SENT, WAITING = ("sent", None), ("waiting", None)
 
 

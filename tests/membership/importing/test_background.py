@@ -48,6 +48,8 @@ from tests.membership.factories.members import (
 )
 from tests.membership.factories.uploads import HEADER, OPERATOR, Upload, appoint, line
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def small_chunks(monkeypatch: pytest.MonkeyPatch) -> None:

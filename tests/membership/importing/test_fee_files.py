@@ -17,6 +17,8 @@ from tests.membership.factories.changes import LEFT, Changes
 from tests.membership.factories.fee_files import import_rows, lacking, listed, preview_rows
 from tests.membership.factories.members import JOINED, leave, stored_member
 
+pytestmark = pytest.mark.slow
+
 YEAR = clock.today().year
 LAST_YEAR, THIS_YEAR = date(YEAR - 1, 12, 31), date(YEAR, 12, 31)
 NAMES = [f"{name} Ek" for name in "Ada Bo Cia Dan Eva Finn Gun Hans Ida Jan".split()]  # noqa: SIM905

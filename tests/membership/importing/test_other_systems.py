@@ -30,6 +30,8 @@ from tests.membership.factories.mail import recipients
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.uploads import OPERATOR, Upload
 
+pytestmark = pytest.mark.slow
+
 LAYOUTS = (EXPORTS / "layouts.txt").read_text("utf-8").split("\n\n# ")[1:]
 BRANCH = replace(OPERATOR, unit="1280")
 

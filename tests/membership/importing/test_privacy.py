@@ -15,6 +15,8 @@ from tests.membership.factories.fee_files import preview_rows
 from tests.membership.factories.uploads import OPERATOR, Upload
 from tests.membership.joining.applicants import ASA, Form
 
+pytestmark = pytest.mark.slow
+
 CHAIR = replace(OPERATOR, unit="1280")
 TREASURER = replace(CHAIR, scopes=frozenset({"membership:fees", "membership:names"}))
 

@@ -120,7 +120,7 @@ def test_demo_stores_only_the_sample(database: Database, vault: Vault) -> None:
         assert send(sample.CONTENT) == "reading"
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_import_survives_a_stop_and_a_kill(tmp_path: Path) -> None:
     rows = [f"{number};Åsa Ek;1280;2020-01-01" for number in range(500)]
     content = "\n".join(["Medlemsnr;Namn;Kommun;Medlem sedan", *rows]).encode()

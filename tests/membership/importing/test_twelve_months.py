@@ -19,6 +19,8 @@ from tests.membership.factories.changes import Changes
 from tests.membership.factories.fee_files import import_rows, lacking, listed
 from tests.membership.factories.members import leave, transfer
 
+pytestmark = pytest.mark.slow
+
 Person = dict[str, Any]
 
 FIELDS = ("name", "email", "street", "unit", "joined_on", "paid_until", "left_on", "reason")

@@ -18,6 +18,8 @@ from services.membership.roles.models import HeldRole
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.uploads import OPERATOR, REGISTER, Upload, appoint
 
+pytestmark = pytest.mark.slow
+
 HEADER = "Medlemsnr;Namn;Kommun;Förening;Uppdrag"
 
 

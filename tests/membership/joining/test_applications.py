@@ -46,6 +46,8 @@ from tests.membership.joining.applicants import (
 )
 from tests.support.secret_mail import other_than
 
+pytestmark = pytest.mark.slow
+
 OTHER_TOKEN = "k" * 32
 
 

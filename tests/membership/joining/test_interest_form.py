@@ -40,6 +40,8 @@ from tests.membership.factories.members import published_events
 from tests.membership.factories.prospects import create_prospect
 from tests.support.concurrency import during
 
+pytestmark = pytest.mark.slow
+
 PHONE, ADDRESS = "+46701740605", "kim@example.org"
 
 

@@ -12,8 +12,9 @@ import pytest
 from infra.clock import today
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
+from tests.support.branches import unused_branch
 
-UNIT = "1286"
+UNIT = unused_branch()
 PHONE = "+46701740607"
 
 

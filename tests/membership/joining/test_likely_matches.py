@@ -61,6 +61,8 @@ from tests.membership.joining.applicants import (
     require_approval,
 )
 
+pytestmark = pytest.mark.slow
+
 NEW_ADDRESS = "ny@example.se"
 
 

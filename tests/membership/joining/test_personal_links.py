@@ -29,6 +29,8 @@ from tests.membership.joining.applicants import (
     show_interest,
 )
 
+pytestmark = pytest.mark.slow
+
 
 class Friend:
     """A member who shares their link."""

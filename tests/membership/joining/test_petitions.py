@@ -204,6 +204,7 @@ def test_signer_who_uses_the_code_of_another_name_is_mailed_their_own_link(
     assert signers.describe_own(session, vault, signature).name == ASA["name"]
 
 
+@pytest.mark.slow
 def test_client_limit_stops_a_robot_but_not_others(drive: Drive) -> None:
     for number in range(signing.MAX_DAILY_FORMS_PER_CLIENT):
         drive.submit("robot", email=f"n{number}@example.se")
@@ -353,6 +354,7 @@ def test_member_is_exported_and_erased_with_own_signatures(
     assert (drive.names(), drive.petition.online, relative.names()) == ([], 1, ["Bo Öberg"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "relative"),
     [

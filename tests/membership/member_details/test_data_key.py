@@ -17,7 +17,7 @@ from tests.membership.client import Client
 from tests.servers import free_ports
 from tests.support import fork_server
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 STORED_KEY = {"SAMTAL_DATA_KEY": ""}
 OTHER_KEY = Fernet.generate_key().decode()

@@ -152,6 +152,7 @@ def test_old_word_is_replaced_by_current_word() -> None:
     assert changes.interests == ["arbete", "mänskliga_rättigheter"]
 
 
+@pytest.mark.slow
 def test_vocabulary_is_queried_once_and_then_cached(database: Database, vault: Vault) -> None:
     statements: list[str] = []
     event.listen(database.engine, "before_cursor_execute", lambda *args: statements.append(args[2]))

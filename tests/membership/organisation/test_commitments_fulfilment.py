@@ -38,6 +38,7 @@ from tests.conftest import System
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import STARTED, create_role, role_request
 from tests.membership.factories.members import seed_member
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 
 DAY, LATER, YEAR_AFTER = date(2025, 3, 1), date(2025, 9, 1), date(2026, 2, 1)
@@ -195,6 +196,7 @@ def test_voided_course_completion_does_not_fulfil_commitment(small_database: Dat
     assert fulfilled_on(small_database, "SE", "campaign.academy") is None
 
 
+@pytest.mark.slow
 def test_fulfilment_does_not_depend_on_event_order(small_database: Database) -> None:
     orders = list(
         permutations(
@@ -268,7 +270,7 @@ def test_support_agreement_by_district_fulfils_commitment_on_weak_areas(
 
 
 def test_conversation_fulfils_commitment_until_voided(system: System) -> None:
-    unit, key = "2505", "campaign.run"
+    unit, key = unused_branch(), "campaign.run"
 
     def is_fulfilled() -> bool:
         path = f"/commitments?unit={unit}&year=2025&reform=campaign"

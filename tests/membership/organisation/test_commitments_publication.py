@@ -3,6 +3,7 @@
 from datetime import date
 from uuid import UUID
 
+import pytest
 from sqlalchemy import delete, select, text
 
 from infra.database import Database
@@ -15,6 +16,8 @@ from services.membership.roles.models import HeldRole
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import clear_published, published_events, seed_member
+
+pytestmark = pytest.mark.slow
 
 EARLY, DAY, LATER = date(2025, 2, 1), date(2025, 3, 1), date(2025, 9, 1)
 OFFICER = "planning.programme_officer"

@@ -228,7 +228,7 @@ def test_invalid_wave_or_invitation_request_returns_422(
     assert (status, set(problem["errors"])) == (422, fields)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_expired_wave_is_closed_on_service_start(tmp_path: Any) -> None:
     # Backdate the wave in the database, because the service process uses the real clock.
     before = Client.start(tmp_path)

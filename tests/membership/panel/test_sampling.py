@@ -33,6 +33,8 @@ from tests.membership.factories.panel import (
 )
 from tests.support.switches import count_switches
 
+pytestmark = pytest.mark.slow
+
 
 def test_same_seed_gives_same_sample_regardless_of_input_order() -> None:
     of = {"norr": [uuid4() for _ in range(60)], "syd": [uuid4() for _ in range(40)]}

@@ -40,6 +40,8 @@ from tests.membership.factories.panel import (
     submit_answer,
 )
 
+pytestmark = pytest.mark.slow
+
 DAY = timedelta(days=1)
 
 

@@ -39,6 +39,8 @@ from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member, leave, transfer
 from tests.membership.factories.officers import acting, officer
 
+pytestmark = pytest.mark.slow
+
 LATER = date(2025, 1, 1)
 
 

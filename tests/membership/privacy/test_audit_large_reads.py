@@ -21,6 +21,8 @@ from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.officers import acting, officer
 
+pytestmark = pytest.mark.slow
+
 PEOPLE = [uuid4() for _ in range(501)]
 
 

@@ -37,6 +37,8 @@ from tests.membership.factories.members import (
 from tests.membership.factories.personal_data import get_with_purpose, post_with_personal_data
 from tests.support.concurrency import during
 
+pytestmark = pytest.mark.slow
+
 LEFT = DepartureRequest(left_on=date(2024, 9, 1), reason="own_request")
 
 

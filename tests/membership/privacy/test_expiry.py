@@ -40,6 +40,8 @@ from tests.membership.organisation import test_contact_addresses as contacts
 from tests.membership.privacy.test_harassment import name, readable, report, report_request
 from tests.membership.roles.test_nominees import nominate, stored
 
+pytestmark = pytest.mark.slow
+
 DAY = timedelta(days=1)
 LONG_AFTER = LATER + RETENTION.former_members + DAY
 """A day on which the retention period has passed for those who left on LEFT or LATER."""

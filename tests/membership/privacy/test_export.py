@@ -23,6 +23,8 @@ from tests.membership.factories.personal_data import (
     WHY,
 )
 
+pytestmark = pytest.mark.slow
+
 DAY = date(2024, 8, 1)
 
 

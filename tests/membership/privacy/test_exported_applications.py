@@ -1,6 +1,7 @@
 from typing import Any
 from uuid import uuid4
 
+import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -10,6 +11,8 @@ from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member, export_prospect
 from tests.membership.factories.officers import acting
 from tests.membership.joining.applicants import Form, register, show_interest
+
+pytestmark = pytest.mark.slow
 
 
 def units(session: Session, vault: Vault, member: Member, *, is_own: bool = False) -> list[str]:

@@ -42,6 +42,8 @@ from tests.membership.factories.prospects import create_prospect
 from tests.membership.factories.uploads import Upload, line
 from tests.support.process import PROJECT
 
+pytestmark = pytest.mark.slow
+
 OLD, NEW, NEWEST = (Fernet.generate_key().decode() for _ in range(3))
 LEFT = {"left_on": date(2024, 6, 1), "reason": "unpaid"}
 

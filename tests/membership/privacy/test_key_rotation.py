@@ -40,6 +40,8 @@ from services.membership.register.new_memberships import join
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request
 
+pytestmark = pytest.mark.slow
+
 OLD, NEW, LOST = (Fernet.generate_key().decode() for _ in range(3))
 KEYS = Cipher([NEW, OLD])
 

@@ -21,6 +21,8 @@ from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import published_events
 from tests.membership.factories.officers import acting, officer
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def do(database: Database, vault: Vault) -> Changes:

@@ -19,16 +19,16 @@ from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
 from tests.membership.factories.members import Row
 from tests.support import fork_server, people
-from tests.support.process import answer_token, eventually
+from tests.support.process import SHARED, answer_token, eventually
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 TODAY = str(clock.today())
 
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[System]:
-    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("rights"))
+    running = fork_server.start(SERVICES, tmp_path_factory.mktemp("rights"), SHARED)
     yield System(dict.fromkeys(SERVICES, running), "embedded")
     running.close()
 

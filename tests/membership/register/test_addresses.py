@@ -29,6 +29,8 @@ from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.officers import acting, as_system
 
+pytestmark = pytest.mark.slow
+
 OLD, NEW = "gammal@example.se", "ny@example.se"
 
 

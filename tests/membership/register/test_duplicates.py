@@ -26,6 +26,8 @@ from services.membership.register.new_memberships import join_all
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import join_request, personal_number_of
 
+pytestmark = pytest.mark.slow
+
 FAMILY = {"email": "familjen@example.se"}
 ANYWHERE = str
 

@@ -37,6 +37,8 @@ from tests.membership.factories.held_roles import (
 )
 from tests.membership.factories.members import clear_outbox, leave, published_events, seed_member
 
+pytestmark = pytest.mark.slow
+
 
 def merge(database: Database, vault: Vault, member_id: UUID, into_id: UUID) -> None:
     with database.transaction() as session:

@@ -1,5 +1,6 @@
 from uuid import UUID
 
+import pytest
 from sqlalchemy import select
 
 from infra.database import Database
@@ -11,6 +12,8 @@ from services.membership.member_details.views import MemberView
 from services.membership.register.movers import list_movers
 from tests.membership.factories.members import create_member
 from tests.membership.factories.officers import officer
+
+pytestmark = pytest.mark.slow
 
 
 def test_movers_are_nearest_officers_who_may_move(database: Database, vault: Vault) -> None:

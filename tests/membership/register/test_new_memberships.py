@@ -253,6 +253,7 @@ def test_replayed_batch_creates_nothing(database: Database, vault: Vault) -> Non
     assert len(published_events(database)) == 20
 
 
+@pytest.mark.slow
 def test_batch_registers_one_thousand_members(database: Database, vault: Vault) -> None:
     batch = [join_request(interests=["skola", "vård"]) for _ in range(1000)]
 

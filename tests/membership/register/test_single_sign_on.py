@@ -27,6 +27,8 @@ from tests.membership.factories.officers import acting, officer
 from tests.membership.factories.uploads import appoint
 from tests.membership.register.test_addresses import address, former_address, reported
 
+pytestmark = pytest.mark.slow
+
 OWN = "nora@example.se"
 PERSONAL_NUMBER = "198112189876"
 

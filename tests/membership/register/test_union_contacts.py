@@ -1,3 +1,5 @@
+import pytest
+
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.validation.query_strings import UnitPageQuery
@@ -5,6 +7,8 @@ from services.membership.member_details.vault import Vault
 from services.membership.register.union_contacts import list_union_contacts, set_union_consent
 from tests.membership.factories.mail import choose_calls
 from tests.membership.factories.members import create_member
+
+pytestmark = pytest.mark.slow
 
 
 def test_member_who_wants_no_calls_has_no_phone(database: Database, vault: Vault) -> None:

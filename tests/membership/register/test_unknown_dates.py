@@ -26,6 +26,8 @@ from services.metrics.counting import goal_rules, schemas
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import create_member, published_events, stored_member
 
+pytestmark = pytest.mark.slow
+
 DAY = date(2024, 5, 3)
 RULES: dict[str, Any] = {
     "member_joined": (schemas.JoinedData, goal_rules.member_joined),

@@ -30,6 +30,8 @@ from tests.membership.factories.members import personal_number_of, published_eve
 from tests.membership.factories.officers import acting, as_system, officer
 from tests.support.concurrency import during
 
+pytestmark = pytest.mark.slow
+
 Change = Callable[[Changes, UUID], object]
 OTHER = uuid4()
 

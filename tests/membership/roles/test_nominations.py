@@ -40,6 +40,8 @@ from tests.membership.factories.held_roles import (
 )
 from tests.membership.factories.members import Row, seed_member
 
+pytestmark = pytest.mark.slow
+
 TODAY = clock.today()
 UNION = UnionRequest(organisation="Kommunal", official=False, consent_at=CONSENT)
 UNPUBLISHED = dict.fromkeys(("young", "union", "women", "age_unknown", "gender_unknown"))

@@ -19,6 +19,8 @@ from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.officers import acting
 
+pytestmark = pytest.mark.slow
+
 COMMITTEE = Caller("a committee", frozenset(), "SE", expires=0)
 
 

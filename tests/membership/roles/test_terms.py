@@ -32,6 +32,8 @@ from tests.membership.factories.members import (
 )
 from tests.membership.factories.officers import acting
 
+pytestmark = pytest.mark.slow
+
 
 def day(offset: int) -> date:
     return clock.today() + timedelta(days=offset)

@@ -34,6 +34,8 @@ from tests.membership.factories.members import (
 )
 from tests.membership.factories.prospects import ask_prospect, create_prospect, stored_prospect
 
+pytestmark = pytest.mark.slow
+
 TODAY = clock.today()
 DAY = timedelta(days=1)
 

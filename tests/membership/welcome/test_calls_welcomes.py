@@ -31,6 +31,8 @@ from tests.membership.factories.calls import call_member
 from tests.membership.factories.members import published_events, seed_member
 from tests.membership.factories.prospects import ask_prospect, create_prospect
 
+pytestmark = pytest.mark.slow
+
 
 def ago(days: int) -> date:
     return clock.today() - timedelta(days=days)

@@ -4,6 +4,8 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
+import pytest
+
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
@@ -23,6 +25,8 @@ from tests.membership.factories.held_roles import (
     role_request,
 )
 from tests.membership.factories.members import leave, seed_member
+
+pytestmark = pytest.mark.slow
 
 PHONE, OTHER_PHONE = "+46701740605", "+46701740606"
 

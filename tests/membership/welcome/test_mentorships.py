@@ -41,6 +41,8 @@ from tests.membership.factories.members import (
     seed_member,
 )
 
+pytestmark = pytest.mark.slow
+
 TOMORROW = clock.today() + timedelta(days=1)
 LATER = date(2024, 9, 1)
 

@@ -27,6 +27,8 @@ from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import create_member, join_request, leave, transfer
 from tests.membership.factories.prospects import create_prospect
 
+pytestmark = pytest.mark.slow
+
 JOINED = date(2024, 5, 6)
 LATER = date(2024, 9, 1)
 ANNIVERSARY = date(2025, 5, 6)

@@ -164,6 +164,7 @@ def simulate_party(*, records_lapses: bool) -> list[dict[str, Any]]:
     return members
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("records_lapses", "first_look"), [(True, 11), (False, 23)])
 def test_point_at_four_years_is_right_for_every_month_of_importing_and_looking(
     database: Database, monkeypatch: pytest.MonkeyPatch, records_lapses: bool, first_look: int

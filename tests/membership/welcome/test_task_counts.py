@@ -1,5 +1,7 @@
 """Tests that the lists and their counts agree, on both databases."""
 
+import pytest
+
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from services.membership.member_details.member import Member
@@ -20,6 +22,8 @@ from tests.membership.factories.held_roles import (
     seed_mentor,
 )
 from tests.membership.factories.members import seed_member
+
+pytestmark = pytest.mark.slow
 
 
 def test_counts_agree_with_pages(any_database: Database, vault: Vault) -> None:

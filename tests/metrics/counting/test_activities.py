@@ -98,6 +98,7 @@ def recount(events: list[SampleEvent], unit: str, year: int) -> tuple[int, int]:
     return len(counted), sum(counted)
 
 
+@pytest.mark.slow
 @tried(40)
 @given(st.lists(states, max_size=8, unique_by=lambda s: (s[1]["activity_id"], s[1]["version"])))
 def test_latest_activity_version_is_counted_regardless_of_event_order(

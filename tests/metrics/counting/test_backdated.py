@@ -33,6 +33,8 @@ from tests.metrics.feeds import Metrics, rows
 from tests.support.databases import new_database
 from tests.support.process import DATA_KEY
 
+pytestmark = pytest.mark.slow
+
 CODES = ("SE", "norr", "syd", "mitt", "0001", "0002", "0003", "0001-by")
 DISTRICTS = ("norr", "syd", "mitt")
 BRANCHES = ("0001", "0002", "0003")

@@ -40,8 +40,11 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
+from tests.support.branches import unused_branch
 from tests.support.concurrency import during
 from tests.support.example_counts import tried
+
+pytestmark = pytest.mark.slow
 
 GOAL = "commitments_fulfilled"
 KEYS = (YEARLY, ONCE, OF_TWO, "planning.conference", "digital.train", "tomorrow.something")
@@ -223,7 +226,7 @@ def test_concurrent_fulfilments_of_one_commitment_count_once(databases: Postgres
 
 
 def test_fulfilled_commitment_appears_on_goal_board(system: System) -> None:
-    unit, today = "1273", clock.today() - timedelta(days=1)
+    unit, today = unused_branch(), clock.today() - timedelta(days=1)
     before = fetch_goal(system, GOAL, unit, today.year)
     path = f"/units/{unit}/commitments/{ONCE}"
     response = system.call("POST", "membership", path, {"fulfilled_on": str(today)})

@@ -6,6 +6,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from sqlalchemy.orm import Session
@@ -61,6 +62,7 @@ def stored_counters(session: Session) -> dict[tuple[str, str, int], int]:
     }
 
 
+@pytest.mark.slow
 @tried(60)
 @given(histories(), st.integers(1, 7))
 def test_counters_are_independent_of_event_order_and_batch_size(

@@ -34,8 +34,11 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics, rows
 from tests.support import people
+from tests.support.branches import unused_branch
 from tests.support.concurrency import during
 from tests.support.example_counts import tried
+
+pytestmark = pytest.mark.slow
 
 IDS = [str(UUID(int=number)) for number in range(1, 4)]
 PUBLISHED = date(2026, 1, 1)
@@ -325,7 +328,7 @@ def test_prospect_is_counted_once_when_asked_twice_concurrently(postgresql: Metr
 
 
 def test_goal_board_reflects_prospects_and_tasks_created_through_api(system: System) -> None:
-    unit, today = "1285", str(clock.today())
+    unit, today = unused_branch(), str(clock.today())
     consent = {"consent_at": f"{today}T00:00:00Z", "source": "conversation"}
     prospect_body = {"unit": unit, **consent, "name": "Nyfiken Nilsson", "email": "n@example.se"}
     prospect = system.call("POST", "membership", "/prospects", prospect_body)

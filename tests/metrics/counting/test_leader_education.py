@@ -44,9 +44,12 @@ from tests.metrics.factories import (
 from tests.metrics.feeds import Metrics
 from tests.servers import PostgresServer
 from tests.support import people
+from tests.support.branches import unused_branch
 from tests.support.concurrency import during
 from tests.support.course_sessions import plan_session
 from tests.support.example_counts import tried
+
+pytestmark = pytest.mark.slow
 
 GOAL = "leader_education_offered"
 OBLIGATIONS = {ANNA: UUID(int=201), BO: UUID(int=202), CLAES: UUID(int=203)}
@@ -310,7 +313,7 @@ def test_officer_is_counted_once_despite_concurrent_roles(
 
 
 def test_goal_is_met_once_officer_is_offered_training(system: System) -> None:
-    unit, year = "1275", clock.today().year
+    unit, year = unused_branch(), clock.today().year
     day = str(clock.today() - timedelta(days=1))
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]

@@ -21,6 +21,8 @@ from tests.support import people
 from tests.support.databases import new_database
 from tests.support.example_counts import tried
 
+pytestmark = pytest.mark.slow
+
 UNITS = ("SE", "north", "south", "1001", "1002", "2001")
 PARENTS = (None, "SE", "SE", "north", "north", "south")
 BRANCHES = UNITS[3:]

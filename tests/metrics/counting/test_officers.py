@@ -5,6 +5,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from uuid import UUID, uuid4
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -35,8 +36,11 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics, rows
 from tests.support import people
+from tests.support.branches import unused_branch
 from tests.support.concurrency import during
 from tests.support.example_counts import tried
+
+pytestmark = pytest.mark.slow
 
 ROLES = {
     "welcome_officer": ("welcome_officers", ("district", "branch")),
@@ -228,7 +232,7 @@ def test_officer_is_counted_once_when_unit_is_registered_concurrently(
 
 
 def test_officer_is_counted_on_goal_board_until_role_ends(system: System) -> None:
-    unit, role = "1272", "programme_officer"
+    unit, role = unused_branch(), "programme_officer"
     person = people.somebody() | {"unit": unit, "joined_on": "2025-01-01", "source": "digital"}
     member = system.call("POST", "membership", "/members", person).json()["id"]
     request = {"member_id": member, "unit": unit, "role": role, "started_on": "2025-02-01"}

@@ -21,6 +21,8 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics
 
+pytestmark = pytest.mark.slow
+
 PLACE = ("1001", "welcome_officer")
 
 

@@ -71,7 +71,7 @@ def report(campaign: Database, count: int) -> None:
         outbox.sequence(session)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_counters_can_be_built_and_rebuilt_from_partitioned_feed(
     databases: PostgresServer, stack: ExitStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:

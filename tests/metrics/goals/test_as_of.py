@@ -58,6 +58,7 @@ def recount(
     return conversations, members
 
 
+@pytest.mark.slow
 @tried(40)
 @given(histories(), st.dates(DAYS[0], DAYS[-1] + timedelta(days=3)))
 def test_goal_board_is_correct_for_any_past_date(

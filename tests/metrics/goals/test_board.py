@@ -8,6 +8,7 @@ import pytest
 
 from tests.conftest import System
 from tests.metrics.factories import fetch_goal
+from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
 
@@ -74,7 +75,7 @@ def test_counters_are_updated_when_members_join_leave_or_transfer(system: System
 
 
 def test_training_offer_is_counted_in_year_of_its_deadline(system: System) -> None:
-    unit = "2584"
+    unit = unused_branch()
     member = str(uuid4())
     body = {"id": member, "unit": unit, "joined_on": "2021-08-31", "source": "digital"}
     assert system.call("POST", "membership", "/members", {**body, "name": "Bo"}).status_code == 201

@@ -17,6 +17,8 @@ from services.metrics.trends.units_behind import units_behind_target
 from tests.metrics.factories import TODAY, board, deliver, increment
 from tests.metrics.feeds import Metrics
 
+pytestmark = pytest.mark.slow
+
 MEMBERS, LEFT, LAST_YEAR = GOALS["members_total"], GOALS["members_left"], TODAY.year - 1
 
 

@@ -96,6 +96,7 @@ def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> No
     assert goals["twin"].value == goals["conversations"].value == 12
 
 
+@pytest.mark.slow
 def test_every_counter_has_board_series_and_report(metrics: Metrics) -> None:
     count(metrics, {"members": 3}, TODAY)
     goals = [

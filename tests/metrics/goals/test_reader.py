@@ -1,7 +1,11 @@
 """Tests that reasons for leaving are shown only for large units."""
 
+import pytest
+
 from tests.metrics.factories import board, deliver
 from tests.metrics.feeds import Metrics
+
+pytestmark = pytest.mark.slow
 
 
 def test_reasons_for_leaving_are_shown_only_above_branch_level(metrics: Metrics) -> None:

@@ -26,6 +26,8 @@ from tests.metrics.feeds import Metrics, rows
 from tests.servers import PostgresServer
 from tests.support.databases import copied, new_database
 
+pytestmark = pytest.mark.slow
+
 UNITS = ("SE", "north", "south", "1001", "1002", "2001", "1001-a")
 PARENTS = (None, "SE", "SE", "north", "north", "south", "1001")
 ARENAS = ("door", "phone", "online")
@@ -229,7 +231,6 @@ def test_event_delivered_after_rebuild_is_not_counted_twice(
 
 
 @FEEDS_ALONE
-@pytest.mark.long
 def test_live_events_during_rebuild_are_counted_exactly_once(
     counted: Metrics, tmp_path: Path
 ) -> None:
@@ -288,7 +289,6 @@ def test_live_batch_waits_for_table_swap(
     assert rows(counted.database) == expected_rows(counted, tmp_path)
 
 
-@pytest.mark.long
 def test_repeated_rebuilds_under_live_traffic_keep_counters_correct(
     counted: Metrics, tmp_path: Path
 ) -> None:

@@ -24,6 +24,8 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics
 
+pytestmark = pytest.mark.slow
+
 MARCH, OCTOBER = date(2025, 3, 10), date(2025, 10, 10)
 
 

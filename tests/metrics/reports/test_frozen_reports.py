@@ -28,7 +28,6 @@ from tests.conftest import System
 from tests.contract.given.values import LESSONS
 from tests.metrics.factories import TODAY, fetch_goal, increment, new_goal
 from tests.metrics.feeds import Metrics
-from tests.support.commitments import settle_commitments
 
 
 def post_frozen_report(system: System, status: int = 201, **changes: Any) -> dict[str, Any]:
@@ -44,7 +43,7 @@ def log_conversations(system: System) -> int:
     """Report more conversations in Malmö, and return the board's value for 2023."""
     report = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2023-05-01"}
     assert system.call("POST", "campaign", "/conversations", {**report, "count": 7}).ok
-    settle_commitments(system)
+    system.settle()
     return int(fetch_goal(system, "conversations", "1280", 2023)["value"])
 
 

@@ -156,7 +156,7 @@ def test_restore_that_fails_halfway_leaves_no_database(backup: Path) -> None:
     assert list(target.home.glob("*.db")) == []
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_full_disk_leaves_no_partial_backup(source: Installation, tmp_path: Path) -> None:
     folder = tmp_path / "backups"
     folder.mkdir()
@@ -187,7 +187,7 @@ def test_restore_without_data_key_generates_none(backup: Path) -> None:
     assert not (backup.with_name("target") / "secrets.json").exists()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_services_refuse_to_start_after_killed_restore(backup: Path) -> None:
     target = Installation(backup.with_name("target"), {})
     killed_halfway = (

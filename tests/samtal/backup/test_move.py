@@ -16,7 +16,7 @@ from samtal.backup import move
 from samtal.installation.migrate import open_database
 from tests.servers import PostgresServer
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 EVENT = f"'{uuid4().hex}', 'name', '2026-03-29 01:30:00.000000', '{{}}'"
 
 

@@ -35,7 +35,7 @@ from tests.servers.smtp import SmtpServer
 from tests.support.process import DATA_KEY, eventually
 from tests.support.ticker import request_token
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 VHOST = "backup"
 DATABASES = [f"backup_{name}" for name in SERVICES]
 LOGGED = "campaign.conversation_logged"

@@ -15,7 +15,7 @@ from tests.support.databases import copied, new_database
 NAMES = ("campaign", "metrics")
 
 
-@pytest.mark.parametrize("engine", ["sqlite", pytest.param("postgresql", marks=pytest.mark.long)])
+@pytest.mark.parametrize("engine", ["sqlite", pytest.param("postgresql", marks=pytest.mark.slow)])
 def test_no_snapshot_is_ahead_of_an_earlier_write(
     engine: str, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:

@@ -14,7 +14,7 @@ from tests.samtal.broker_admin import virtual_host
 from tests.servers import RabbitServer, free_ports
 from tests.support.process import eventually
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 VHOST = "dead_lettered"
 QUEUE = "training.subscription"
 DEAD = f"{QUEUE}.dead"

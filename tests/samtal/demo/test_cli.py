@@ -24,7 +24,7 @@ from tests.servers import free_ports
 from tests.support import fork_server, process
 from tests.support.process import TIMEOUT_SECONDS, Running, eventually
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 SMALL = ["demo", "--scale", "0.002"]
 

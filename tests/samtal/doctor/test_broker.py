@@ -24,7 +24,7 @@ from tests.support import fork_server
 from tests.support.databases import copied_for_all
 from tests.support.process import Running, eventually
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 VHOST = "doctor"
 QUEUE = "metrics.subscription"
 DEAD = f"{QUEUE}.dead"

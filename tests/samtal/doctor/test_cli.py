@@ -87,12 +87,12 @@ def test_unused_folder_gets_one_line(tmp_path: Path) -> None:
     check()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_stopped_installation_is_not_called_new(running: Running) -> None:
     assert says(running, "services", **nowhere()).endswith("Run: samtal run")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_wrong_data_key_is_reported(running: Running) -> None:
     member = {"name": "Åsa Öberg", "unit": "1280", "joined_on": "2026-03-03", "source": "digital"}
     running.call("POST", "membership", "/members", member).raise_for_status()
@@ -102,12 +102,12 @@ def test_wrong_data_key_is_reported(running: Running) -> None:
     assert "does not decrypt the register. Set SAMTAL_DATA_KEY" in line
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_embedded_mode_needs_no_gateway(running: Running) -> None:
     assert says(running, "gateway").endswith("built into access")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_public_address_must_reach_the_services(running: Running) -> None:
     closed = f"http://127.0.0.1:{free_ports(1)[0]}"
     assert f"no answer at {closed}" in says(running, "gateway", SAMTAL_PUBLIC_ADDRESS=closed)
@@ -117,7 +117,7 @@ def test_public_address_must_reach_the_services(running: Running) -> None:
     assert "does not pass on /membership/, /access/" in line
 
 
-@pytest.mark.long
+@pytest.mark.servers("nginx", "openssl")
 def test_certificate_is_verified_only_at_public_address(running: Running, tmp_path: Path) -> None:
     pem = certificate(tmp_path, "localhost")
     shutil.copy(pem, tmp_path / "site.pem")
@@ -132,7 +132,7 @@ def test_certificate_is_verified_only_at_public_address(running: Running, tmp_pa
     assert line.endswith(f"https://{local} reaches membership, access")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_missing_chair_and_address_without_passkeys_are_reported(running: Running) -> None:
     assert says(running, "leadership").endswith("Run: samtal setup")
     line = says(running, "public address")
@@ -155,7 +155,7 @@ def test_passkeys_need_tls_and_host_name_or_localhost(address: str, works: bool)
     assert bool(PASSKEY_ORIGIN.fullmatch(address)) == works
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_provider_is_checked_as_access_sees_it(running: Running, tmp_path: Path) -> None:
     issuer = running.env["SAMTAL_OIDC_ISSUER"]
     port = int(issuer.rpartition(":")[2])

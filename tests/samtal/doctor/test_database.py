@@ -54,7 +54,7 @@ def shift_clock(monkeypatch: pytest.MonkeyPatch, seconds: int) -> None:
     monkeypatch.setattr(machine, "clock", shifted)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_healthy_database_is_reported_ok(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     # PostgreSQL does not share the tests' clock.
     shift_clock(monkeypatch, -offset_seconds())
@@ -76,7 +76,7 @@ def test_healthy_database_is_reported_ok(site: Site, monkeypatch: pytest.MonkeyP
         ("postgresql://onlooker@127.0.0.1:{port}/aches_{service}", "Make it the owner"),
     ],
 )
-@pytest.mark.long
+@pytest.mark.slow
 def test_database_connection_error_is_reported_with_advice(site: Site, url: str, said: str) -> None:
     line = site.says("metrics database", url.replace("{port}", str(site.server.port)))
     assert line.startswith("not ok")
@@ -84,7 +84,7 @@ def test_database_connection_error_is_reported_with_advice(site: Site, url: str,
     assert "wrong@" not in line
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_read_only_database_user_is_reported(site: Site) -> None:
     grant = "GRANT SELECT ON ALL TABLES IN SCHEMA public TO onlooker"
     site.server.execute(grant, database="aches_training")
@@ -94,7 +94,7 @@ def test_read_only_database_user_is_reported(site: Site) -> None:
     )
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_outdated_schema_fails_and_newer_schema_passes(site: Site) -> None:
     def says() -> str:
         return site.says("campaign database")
@@ -109,7 +109,7 @@ def test_outdated_schema_fails_and_newer_schema_passes(site: Site) -> None:
     assert says().startswith("ok ")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_stalled_outbox_is_reported(site: Site) -> None:
     appended_at = clock.now() - timedelta(minutes=5)
     event = f"gen_random_uuid(), 'thing_happened', '{appended_at}', '{{}}'"
@@ -122,7 +122,7 @@ def test_stalled_outbox_is_reported(site: Site) -> None:
     site.server.execute("DELETE FROM outbox", database="aches_campaign")
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_database_clock_skew_is_reported(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     shift_clock(monkeypatch, 7200 - offset_seconds())
     line = site.says("metrics database clock")

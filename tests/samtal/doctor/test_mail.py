@@ -32,7 +32,7 @@ def started(home: Path, env: Mapping[str, str]) -> Iterator[Running]:
         yield running
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_local_mailbox_and_held_mail_are_reported(tmp_path: Path) -> None:
     with started(tmp_path, {"SAMTAL_MAIL_RATE": "0"}) as running:
         member = {"name": "Åsa Öberg", "email": "asa@example.se", "unit": "1280"}
@@ -48,7 +48,7 @@ def test_local_mailbox_and_held_mail_are_reported(tmp_path: Path) -> None:
     assert not list(tmp_path.glob("mailbox/new/*"))
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_unreachable_servers_and_refused_login_are_reported(tmp_path: Path) -> None:
     smtp_port, imap_port = free_ports(2)
     server = SmtpServer(tmp_path / "smtp", smtp_port, "starttls")

@@ -57,7 +57,7 @@ def run_import(running: Running, *arguments: object, ok: bool = True) -> list[st
     return (result.stdout + result.stderr).splitlines()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_interrupted_import_is_cancelled_and_can_be_repeated(
     running: Running, tmp_path: Path
 ) -> None:
@@ -150,7 +150,7 @@ def test_conversations_with_duplicate_id_or_wrong_unit_are_rejected(
     assert any(line.startswith("row 4: unit: Solna (0184) is not within") for line in lines)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_problem_column_is_not_duplicated_when_rejected_rows_are_reimported(
     running: Running, tmp_path: Path
 ) -> None:
@@ -177,7 +177,7 @@ def test_invalid_member_number_rejects_only_its_row(running: Running, tmp_path: 
     assert "row 3: member_number: Another member than `member_id` has this number." in lines
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_newer_file_changes_members_after_confirming_leaves(
     running: Running, tmp_path: Path
 ) -> None:
@@ -273,7 +273,7 @@ def test_unreadable_file_names_the_option_that_helps(running: Running) -> None:
     assert lines[-1] == "The option is --sheet."
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_untidy_register_gets_in_with_printed_answers(running: Running) -> None:
     refused = run_import(running, "members", REGISTER, "--answer", "roles=all", ok=False)
     assert "Choose one of: add, invite, skip." in refused[-1]
@@ -301,7 +301,7 @@ def test_script_ends_no_membership_and_opens_no_role_unasked(
     assert "month.csv: 0 created, 1 changed, 1 ended, 0 rejected, 1 unchanged" in lines
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_flags_decide_fields_coverage_and_year(running: Running, tmp_path: Path) -> None:
     path, year = tmp_path / "fees.csv", clock.today().year
 

@@ -23,7 +23,7 @@ def running(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Running
     running.close()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_interrupted_first_annual_plan_is_completed_and_never_repeated(
     running: Running, monkeypatch: pytest.MonkeyPatch
 ) -> None:

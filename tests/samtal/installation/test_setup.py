@@ -48,7 +48,7 @@ def roles_of(system: System, member: Member) -> list[str]:
     return [each["role"] for each in ok(system.call("GET", "membership", path))["items"]]
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Path) -> None:
     def count(goal: str, unit: str, year: int) -> Any:
         return ok(embedded.call("GET", "metrics", f"/goals/{goal}?unit={unit}&year={year}"))[
@@ -95,7 +95,7 @@ def test_later_import_recognises_the_first_chair(embedded: System, tmp_path: Pat
     ]
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_second_run_asks_then_ends_passkeys_and_sessions(embedded: System) -> None:
     chair = Member(embedded)
     arguments = ("setup", "--name", chair.name, "--email", chair.email, "--yes")
@@ -126,7 +126,7 @@ def test_address_that_may_be_somebody_elses_is_refused(embedded: System, reason:
     assert roles_of(embedded, member) == []
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_namesake_with_another_address_is_chair_only_if_confirmed(embedded: System) -> None:
     member = Member(embedded, name="Tyra Namnlik")
     assert answer(embedded, member.name, f"a{member.email}", "Malmö", "n").exit_code == 0
@@ -145,7 +145,7 @@ def without_chair(tmp_path: Path) -> Iterator[System]:
     running.close()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_first_option_leaves_existing_chair_alone(without_chair: System) -> None:
     chair = ("--first", "--name", "Åsa Öberg", "--email", "asa@example.org", "--branch", "Lund")
     assert token_in(samtal(without_chair, "setup", *chair).stdout)

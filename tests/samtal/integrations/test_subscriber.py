@@ -32,7 +32,7 @@ from tests.support.process import DATA_KEY, TOKEN_KEY, eventually
 from tests.support.rpc import stock_proxy
 from tests.support.ticker import read_settings, request_token
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 LOGGED = "campaign.conversation_logged"
 ASSIGNED, RELEASED = "campaign.area_assigned", "campaign.area_released"
 VHOST = "subscribers"

@@ -22,7 +22,7 @@ from tests.support.process import eventually
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 EVENTS = ("--events", "campaign.conversation_logged")
 REFUSED = {
     "ftp://hooks.example/": "must begin with https://",

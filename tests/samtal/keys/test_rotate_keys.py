@@ -97,7 +97,7 @@ def interrupt_half_way(home: Path) -> None:
         in_process.samtal(["rotate-keys"], home, BOTH, ok=False)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_interrupted_key_rotation_can_be_resumed(tmp_path: Path) -> None:
     bodies = people(tmp_path, MANY)
     refused = in_process.samtal(["rotate-keys"], tmp_path, ALONE, ok=False)

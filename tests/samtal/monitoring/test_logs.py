@@ -58,7 +58,7 @@ def test_request_is_traced_through_all_services(system: System) -> None:
     assert [line["timestamp"] for line in lines] == sorted(line["timestamp"] for line in lines)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_follow_command_prints_only_lines_with_given_correlation_id() -> None:
     correlation = uuid4().hex
     command = [sys.executable, "-m", "samtal", "logs", "follow", correlation]
@@ -78,7 +78,7 @@ def test_follow_command_prints_only_lines_with_given_correlation_id() -> None:
         assert result.wait(90) == 0
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_piped_lines_are_sorted_by_their_start() -> None:
     about = {"correlation_id": "join", "level": "info", "service": "membership"}
     lines = [

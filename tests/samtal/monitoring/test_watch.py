@@ -96,7 +96,7 @@ def run_until(watcher: Watcher, condition: Callable[[], object], what: str) -> N
     eventually(after_round, what)
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_stopped_backups_reach_operator_page_monitor_and_doctor(
     samtal: Installation, settings: Config, smtp: SmtpServer, tmp_path: Path
 ) -> None:

@@ -7,10 +7,10 @@ import pytest
 
 from tests.samtal.in_process import operate
 from tests.support import fork_server
-from tests.support.process import Running
+from tests.support.process import SHARED, Running
 from tests.training.factories import create_database, deliver, joined, people
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
@@ -21,7 +21,7 @@ def running(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     with database.transaction() as session:
         deliver(session, [joined(date(2020, 1, 1), each, source="import") for each in people(5)])
     database.close()
-    running = fork_server.start(["training"], home)
+    running = fork_server.start(["training"], home, SHARED)
     yield running
     running.close()
 

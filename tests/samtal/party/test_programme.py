@@ -14,7 +14,7 @@ from tests.support import fork_server, process
 from tests.support.process import eventually
 from tests.support.programmes import copy_programme, edit
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 
 def refused(arguments: list[str], home: Path, programme: Path | str, **env: str) -> str:

@@ -78,7 +78,7 @@ def test_unreleased_event_and_field_can_be_renamed(tree: Path) -> None:
     assert not (tree / OBSOLETE).exists()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_new_field_and_manual_edits_require_regenerating_documents(tree: Path) -> None:
     change_fields(tree, lambda fields: fields.pop("on_time"))
     edited = ["docs/events.md", "docs/asyncapi.yaml"]

@@ -8,7 +8,7 @@ import pytest
 from tests.samtal import in_process
 from tests.support.process import PROJECT
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.slow
 
 
 def release(root: Path, version: str, *options: str) -> tuple[int, str]:

@@ -14,7 +14,7 @@ from services.training.enrolments.calendars import (
 )
 from tests.training.factories import MEMBER, OTHER, course, deliver, enrol, joined, left, plan
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
 JOINED = date(2026, 1, 31)
 LEFT = date(2026, 3, 1)

@@ -26,6 +26,8 @@ from tests.training.factories import (
     plan_day,
 )
 
+pytestmark = pytest.mark.slow
+
 STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
 GONE, ELSEWHERE = uuid4(), uuid4()
 

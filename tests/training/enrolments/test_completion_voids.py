@@ -24,7 +24,7 @@ from tests.training.factories import (
     record_completion,
 )
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
 STARTS, ENDS = date(2026, 2, 10), date(2026, 2, 20)
 

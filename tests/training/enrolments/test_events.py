@@ -17,7 +17,7 @@ from services.training.enrolments.use_cases import cancel_session, fit_capacity,
 from tests.training import factories as make
 from tests.training.factories import LONG_AGO, NOW, STARTS, deliver, enrol, plan
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
 ANNA, BO, CILLA = make.people(3)
 

@@ -11,7 +11,7 @@ from services.training.enrolments.queries import list_member_courses
 from services.training.enrolments.use_cases import withdraw_enrolment
 from tests.training.factories import course, enrol, join, people, plan, plan_day, record_completion
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
 ANNA, BO = people(2)
 HELD_ON = date(2023, 5, 20)

@@ -29,6 +29,8 @@ from tests.training.factories import (
     plan_day,
 )
 
+pytestmark = pytest.mark.slow
+
 TODAY = NOW.date()
 
 

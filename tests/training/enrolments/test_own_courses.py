@@ -30,7 +30,7 @@ from tests.training.factories import (
     record_completion,
 )
 
-pytestmark = pytest.mark.usefixtures("fixed_now", "_members")
+pytestmark = [pytest.mark.usefixtures("fixed_now", "_members"), pytest.mark.slow]
 
 ANNA, BO = people(2)
 LINK = "https://example.se/rum"

@@ -23,7 +23,7 @@ from tests.training.factories import (
     plan_day,
 )
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
 ANNA, BO, CIA, DAG = people(4)
 

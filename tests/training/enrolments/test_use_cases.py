@@ -37,7 +37,7 @@ from tests.training.factories import (
     record_completion,
 )
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
 ANNA, BO, CIA, DAG = people(4)
 TODAY = date(2026, 6, 1)

@@ -25,6 +25,8 @@ from tests.training.factories import (
     revised,
 )
 
+pytestmark = pytest.mark.slow
+
 ANNA, BO = people(2)
 TODAY = date(2026, 6, 1)
 BEGUN = {"starts_at": NOW - timedelta(days=10), "ends_at": NOW + timedelta(days=30)}

@@ -43,6 +43,8 @@ from tests.training.factories import (
     published,
 )
 
+pytestmark = pytest.mark.slow
+
 JOINED = date(2026, 1, 31)
 CANCELLED = {INTRODUCTION: "cancelled", EDUCATION: "cancelled"}
 

@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime, timedelta
 from uuid import UUID, uuid5
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from sqlalchemy import delete, select
@@ -29,6 +30,8 @@ from tests.training.factories import (
     resigned,
     transferred,
 )
+
+pytestmark = pytest.mark.slow
 
 FIRST = date(2024, 1, 1)
 LEADERS = "leader_education"

@@ -18,7 +18,7 @@ from services.training.obligations.records import Offer
 from tests.training import factories as make
 from tests.training.factories import EDUCATION, INTRODUCTION, MEMBER, OTHER, deliver, joined
 
-pytestmark = pytest.mark.usefixtures("fixed_today")
+pytestmark = [pytest.mark.usefixtures("fixed_today"), pytest.mark.slow]
 
 JOINED_ON = date(2026, 3, 1)
 SENT_ON = date(2026, 3, 5)

@@ -25,6 +25,8 @@ from tests.training.factories import (
     published,
 )
 
+pytestmark = pytest.mark.slow
+
 JOINED = date(2026, 1, 31)
 
 

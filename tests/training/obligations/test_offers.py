@@ -33,7 +33,7 @@ from tests.training.factories import (
     resigned,
 )
 
-pytestmark = pytest.mark.usefixtures("fixed_today")
+pytestmark = [pytest.mark.usefixtures("fixed_today"), pytest.mark.slow]
 
 JOINED = date(2026, 1, 31)
 DUE = date(2026, 2, 28)

@@ -24,7 +24,7 @@ from tests.training.factories import (
     record_completion,
 )
 
-pytestmark = pytest.mark.usefixtures("fixed_now")
+pytestmark = [pytest.mark.usefixtures("fixed_now"), pytest.mark.slow]
 
 DAY = date(2023, 5, 20)
 

@@ -171,6 +171,7 @@ def test_overdue_obligation_is_cancelled_when_member_leaves(
     assert obligation_statuses(session)[INTRODUCTION] == "cancelled"
 
 
+@pytest.mark.slow
 def test_thousand_new_members_need_under_20_sql_statements(session: Session) -> None:
     statements: list[str] = []
     connection = session.connection()

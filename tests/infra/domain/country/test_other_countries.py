@@ -15,6 +15,8 @@ from infra.domain.country.personal_numbers import rules_of
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.programme.loader import SHIPPED, load_programme
 
+pytestmark = pytest.mark.slow
+
 NORWEGIAN_NUMBER = "15108695088"
 
 OBSERVE = """

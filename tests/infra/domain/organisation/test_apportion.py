@@ -1,5 +1,6 @@
 """Tests that `apportion` splits a total by weight without rounding losses."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -7,6 +8,7 @@ from infra.domain.organisation.apportion import apportion
 from tests.support.example_counts import tried
 
 
+@pytest.mark.slow
 @tried(100)
 @given(
     st.integers(0, 10**9),

@@ -8,6 +8,8 @@ import pytest
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.programme.loader import OPTIONAL_FILES, find_folder, load_programme
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("file", "old", "new", "key"),

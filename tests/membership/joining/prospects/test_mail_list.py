@@ -35,6 +35,8 @@ from services.membership.register.correspondence.recipients import (
 from tests.membership.factories.prospects import prospect_request
 from tests.membership.joining.applicants import ASA, Form, published, register, show_interest
 
+pytestmark = pytest.mark.slow
+
 
 def listed(session: Session, unit: str = ROOT, **changes: Any) -> list[UUID]:
     request = AudienceRequest(units=[unit], member_list="prospects", **changes)

@@ -251,6 +251,9 @@ def after_a_start(home: Path, ports: Any) -> Row:
     """
     running = Client.start(home, ports=ports)
     try:
+        # The job counts once it has seen the same number of members twice.
+        for _ in range(2):
+            running.run_jobs("membership.count_segments_soon")
         eventually(lambda: events(running, "segment_counted"), "the segments are counted")
         eventually(lambda: len(running.get("/prospects")["items"]) == 1, "the old are deleted")
         return {
@@ -263,7 +266,7 @@ def after_a_start(home: Path, ports: Any) -> Row:
         running.close()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_daily_jobs_are_not_repeated_after_restart(tmp_path: Path) -> None:
     first = Client.start(tmp_path)
     try:

@@ -25,6 +25,8 @@ from tests.membership.factories.members import join_request, unit_request
 from tests.membership.factories.prospects import ask_prospect, create_prospect, decline_prospect
 from tests.support.typed_requests import request_of
 
+pytestmark = pytest.mark.slow
+
 DAY = date(2024, 6, 1)
 
 

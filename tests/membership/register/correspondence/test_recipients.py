@@ -26,6 +26,8 @@ from tests.membership.factories.mail import audience, recipients
 from tests.membership.factories.members import create_member, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
 
+pytestmark = pytest.mark.slow
+
 
 def test_audience_has_current_members_of_units_and_list(database: Database, vault: Vault) -> None:
     old = seed_member(database, vault)

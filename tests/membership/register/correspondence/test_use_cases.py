@@ -43,6 +43,8 @@ from tests.membership.factories.mail import (
 from tests.membership.factories.members import create_member, leave, seed_member
 from tests.membership.factories.prospects import create_prospect
 
+pytestmark = pytest.mark.slow
+
 
 def flags(database: Database, person_id: UUID) -> set[str]:
     """Return the flags that the call list shows for the person."""

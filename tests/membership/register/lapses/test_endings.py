@@ -24,6 +24,8 @@ from services.membership.roles.report_recipients import ReportRecipient
 from tests.membership.factories.changes import LATER, Changes
 from tests.membership.factories.members import clear_outbox, leave, published_events
 
+pytestmark = pytest.mark.slow
+
 TODAY, JOINED, LAST_PAID = date(2027, 1, 2), date(2024, 5, 6), date(2024, 12, 31)
 
 

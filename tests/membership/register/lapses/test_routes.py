@@ -7,13 +7,12 @@ import pytest
 from infra.clock import today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
-from tests.support.process import eventually
+from tests.support.branches import unused_branch
 
-BRANCH = "0382"
-"""Östhammar, which no other test uses."""
+BRANCH = unused_branch()
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_goal_board_follows_an_ending_and_its_undoing(embedded: System) -> None:
     year = today().year - 2
     registrar = signed_in(embedded, "registrar", BRANCH, paid_until=str(today()))
@@ -26,7 +25,9 @@ def test_goal_board_follows_an_ending_and_its_undoing(embedded: System) -> None:
     preview = ok(registrar.call("GET", "membership", f"/lapses?unit={BRANCH}"))
     body = {"unit": BRANCH, "count": preview["to_end"]}
     ending = ok(registrar.call("POST", "membership", "/lapses/endings", body))
-    eventually(lambda: members() == (1, 0), "the membership has ended")
+    embedded.settle()
+    assert members() == (1, 0), "the membership has ended"
 
     ok(registrar.call("POST", "membership", f"/lapses/endings/{ending['id']}/undo", {}))
-    eventually(lambda: members() == (2, 1), "the member is back, and counts as lapsed")
+    embedded.settle()
+    assert members() == (2, 1), "the member is back, and counts as lapsed"

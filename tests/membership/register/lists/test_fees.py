@@ -15,6 +15,8 @@ from services.membership.register.lists import fees
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def do(database: Database, vault: Vault) -> Changes:

@@ -19,6 +19,8 @@ from services.membership.register.lists.search import (
 from tests.membership.factories.members import create_member
 from tests.membership.factories.prospects import create_prospect
 
+pytestmark = pytest.mark.slow
+
 
 def search(database: Database, vault: Vault, name: str) -> set[UUID]:
     details = dict.fromkeys(("unit", "phone", "email", "personal_number", "member_number"))

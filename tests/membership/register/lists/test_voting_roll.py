@@ -22,6 +22,8 @@ from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import leave, seed_member, transfer
 
+pytestmark = pytest.mark.slow
+
 
 def day(offset: int) -> date:
     return clock.today() + timedelta(days=offset)

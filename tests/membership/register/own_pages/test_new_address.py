@@ -6,10 +6,11 @@ import requests
 
 from tests.access.client import ok, signed_in
 from tests.conftest import System
+from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to, other_than
 
-BRANCH = "2481"
+BRANCH = unused_branch()
 
 
 class Mover:

@@ -153,6 +153,7 @@ def _small_districts() -> Iterator[None]:
         yield
 
 
+@pytest.mark.slow
 @given(st.randoms(use_true_random=False))
 @tried(60)
 def test_published_counts_never_reveal_union_membership(random: Random) -> None:

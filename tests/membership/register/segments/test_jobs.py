@@ -21,6 +21,8 @@ from services.membership.register.segments.entrypoints import StandstillProvider
 from services.membership.service import MembershipService
 from tests.membership.factories.members import join_request, published_events
 
+pytestmark = pytest.mark.slow
+
 
 class Settings:
     """The settings that the job reads."""

@@ -36,6 +36,8 @@ from services.membership.register.segments.published_numbers import Cell
 from tests.membership.concurrency import locked
 from tests.membership.factories.members import clear_published, join_request, published_events
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2025, 6, 1)
 NOW = datetime(2025, 6, 1, 1, tzinfo=UTC)
 YOUNG = {"birth_date": date(1995, 6, 2)}

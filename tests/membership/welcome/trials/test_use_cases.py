@@ -50,6 +50,8 @@ from tests.membership.factories.members import (
     transfer,
 )
 
+pytestmark = pytest.mark.slow
+
 START, NEXT_DAY = date(2026, 3, 2), date(2026, 3, 3)
 MENTOR = TrialArm(name="Mentor", instruction="Offer a mentor.", mail_text="You can have a mentor.")
 USUAL = TrialArm(name="As usual")

@@ -40,6 +40,8 @@ from tests.metrics.factories import (
 )
 from tests.metrics.feeds import Metrics
 
+pytestmark = pytest.mark.slow
+
 RECRUITED = "members_recruited"
 NEW_YEAR, SUMMER = date(2027, 1, 2), date(2027, 7, 1)
 MORE_MEMBERS = new_goal("members", "more_members", must_grow=True)

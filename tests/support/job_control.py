@@ -1,0 +1,73 @@
+"""Lets a test run the background jobs of a forked Samtal, so that it need not wait for a timer.
+
+This module runs in the service's process, and `Running.run_jobs` is its client.
+
+In an installation that tests share, a timer would change data in the middle of whichever test
+happens to be running. There, a job therefore runs only at startup and when a test asks. The
+exceptions are the jobs that carry out requests, such as sending mail or applying an import, because
+pages and commands wait for those by themselves. `System.settle` and `System.settle_mail` leave them
+nothing to do.
+"""
+
+import os
+from collections.abc import Callable
+from typing import Any
+
+import eventlet
+import eventlet.wsgi
+from eventlet.semaphore import Semaphore
+
+from infra.service.job import Job
+from tests.support.process import JOBS_PORT_VARIABLE, SHARED_VARIABLE
+
+REQUEST_JOB_SECONDS = 2
+"""The longest interval of a job that carries out requests."""
+
+FREQUENT_JOB_SECONDS = 10
+"""The longest interval of a job that runs when a test names the job's service."""
+
+RARE_JOB_SECONDS = 600
+"""No test waits this long for a job, so these timers are stopped in every installation."""
+
+NEVER_SECONDS = 24 * 3600
+
+_names: dict[Job, set[str]] = {}
+_locks: dict[Job, Semaphore] = {}
+_start_timer, _run_job = Job.start, Job.handle_timer_tick
+
+
+def install() -> None:
+    """Take control of the jobs that this process will start, and listen for the test's requests."""
+    Job.start, Job.handle_timer_tick = _start, _run_in_turn
+    if port := os.getenv(JOBS_PORT_VARIABLE):
+        listener = eventlet.listen(("127.0.0.1", int(port)))
+        eventlet.spawn(eventlet.wsgi.server, listener, _run_named_jobs, log_output=False)
+
+
+def _start(job: Job) -> None:
+    service = job.container.service_name
+    _names[job], _locks[job] = {f"{service}.{job.method_name}"}, Semaphore()
+    if job.interval <= FREQUENT_JOB_SECONDS:
+        _names[job].add(service)
+    would_disturb = SHARED_VARIABLE in os.environ and job.interval > REQUEST_JOB_SECONDS
+    if would_disturb or job.interval >= RARE_JOB_SECONDS:
+        job.interval = NEVER_SECONDS
+    _start_timer(job)
+
+
+def _run_in_turn(job: Job) -> None:
+    """Run the job after any run that is under way, so that all its work is done on return."""
+    with _locks[job]:
+        _run_job(job)
+
+
+def _run_named_jobs(request: dict[str, Any], respond: Callable[..., Any]) -> list[bytes]:
+    for name in request["wsgi.input"].read().decode().split():
+        jobs = [job for job in _names if name in _names[job]]
+        if "." in name and not jobs:
+            respond("404 Not Found", [])
+            return [f"This process has no job named {name}.".encode()]
+        for job in sorted(jobs, key=lambda job: job.method_name):
+            _run_in_turn(job)
+    respond("200 OK", [])
+    return []

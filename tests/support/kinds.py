@@ -1,0 +1,204 @@
+"""A pytest plugin that gives each test a kind, by what it needs, and selects the tests to run.
+
+A test's kind follows from its folder, its fixtures and its markers, and the most demanding of them
+wins. Without options, only the quick tests run, besides those that the command line names.
+docs/contributing/tests.md describes the kinds and their make targets.
+"""
+
+import re
+from collections.abc import Generator
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.support.machine_lock import machine_lock
+from tests.support.programs import installation_advice, is_installed
+
+KINDS = ("quick", "slow", "servers", "browser", "containers")
+"""From the least to the most demanding."""
+
+FOLDERS = {
+    **dict.fromkeys(("attacks", "bench", "deploy", "samtal", "scripts"), "slow"),
+    "chaos": "servers",
+    "web": "browser",
+    "containers": "containers",
+}
+"""The least kind of the tests in a folder."""
+
+FILE_MARKER = re.compile(rf"^pytestmark = (?:.*\n )*.*\bmark\.({'|'.join(KINDS)})\b", re.MULTILINE)
+
+PROGRAMS = {
+    "broker": {"rabbitmq"},
+    "databases": {"postgresql"},
+    "postgresql": {"postgresql"},
+    "platform": {"postgresql", "rabbitmq"},
+    "real": {"postgresql", "rabbitmq"},
+    "playwright": {"chromium"},
+    "firefox": {"firefox"},
+}
+"""The programs that a fixture needs. A test names any others: `@pytest.mark.servers("nginx")`."""
+
+STARTS_SAMTAL = {"campaign", "client", "embedded", "mail", "membership"}
+"""The fixtures that start services. They make a test slow, unless it is marked `quick`."""
+
+REQUIRED_ON_RABBITMQ = (
+    "tests/attacks/",
+    "tests/chaos/",
+    "tests/e2e/test_frameworks.py",
+    "tests/e2e/test_smoke.py",
+    "tests/e2e/test_three_events.py",
+    "tests/infra/events/",
+)
+"""The tests with RabbitMQ that every change must pass. The others are `extended`."""
+
+MISSING = pytest.StashKey[dict[str, list[str]]]()
+"""The ids of the selected tests that cannot run, each with the programs that it lacks."""
+
+
+def folder_of(item: pytest.Item) -> str:
+    return item.path.relative_to(item.config.rootpath).parts[1]
+
+
+def fixtures_of(item: pytest.Item) -> set[str]:
+    """Return the names of a test's fixtures, and of the parameters that choose a fixture."""
+    parameters = set(re.split(r"[][-]", item.name)) & {"embedded", "postgresql", "real"}
+    return parameters.union(getattr(item, "fixturenames", ()))
+
+
+def programs_of(item: pytest.Item) -> set[str]:
+    """Return the programs that a test needs besides Python."""
+    marked = {name for mark in item.iter_markers() if mark.name in KINDS for name in mark.args}
+    if folder_of(item) == "containers":
+        return {"docker", *marked}
+    return marked.union(*(PROGRAMS.get(name, ()) for name in fixtures_of(item)))
+
+
+def kind_of(item: pytest.Item) -> str:
+    kinds = {mark.name for mark in item.iter_markers() if mark.name in KINDS}
+    if fixtures_of(item) & STARTS_SAMTAL and "quick" not in kinds:
+        kinds.add("slow")
+    if programs_of(item):
+        kinds.add("servers")
+    return max({*kinds, FOLDERS.get(folder_of(item), "quick")}, key=KINDS.index)
+
+
+def is_extended(item: pytest.Item) -> bool:
+    """Return whether `.ci/run` lacks the time for a test, because of what the test needs."""
+    if folder_of(item) == "web":
+        return not item.get_closest_marker("story")
+    return "rabbitmq" in programs_of(item) and not item.nodeid.startswith(REQUIRED_ON_RABBITMQ)
+
+
+def chosen_kinds(config: pytest.Config) -> list[str]:
+    """Return the kinds to run. By default, `-k`, `-m` and `--lf` choose among all tests."""
+    is_chosen = any(config.getoption(name, None) for name in ("keyword", "markexpr", "lf"))
+    kinds = config.getoption("kind") or ["all" if is_chosen else "quick"]
+    return list(KINDS) if "all" in kinds else kinds
+
+
+def named_paths(config: pytest.Config) -> set[Path]:
+    return {(config.invocation_params.dir / each.split("::")[0]).resolve() for each in config.args}
+
+
+def is_heavy(config: pytest.Config) -> bool:
+    """Return whether the command asks for a folder's worth of tests that are not quick."""
+    folders = [path for path in named_paths(config) if path.is_dir()]
+    if config.option.markexpr or config.option.kind not in (None, ["quick"]):
+        return bool(folders)
+    heavy = [config.rootpath / "tests" / name for name in FOLDERS]
+    return any(folder.is_relative_to(each) for folder in folders for each in heavy)
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption(
+        "--kind",
+        action="append",
+        choices=[*KINDS, "all"],
+        help="Run the tests of this kind instead of the quick ones. Can be repeated.",
+    )
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_sessionstart(session: pytest.Session) -> None:
+    """Let a heavy run wait for its turn."""
+    config = session.config
+    if is_heavy(config) and not config.option.collectonly:
+        turn = ExitStack()
+        turn.enter_context(machine_lock())
+        config.add_cleanup(turn.close)
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Don't even import a folder or a file of a more demanding kind, since that takes time."""
+    if named_paths(config) - {config.rootpath / "tests"}:
+        return None
+    least = "quick"
+    if collection_path.parent == config.rootpath / "tests":
+        least = FOLDERS.get(collection_path.name, least)
+    elif collection_path.match("test_*.py"):
+        marker = FILE_MARKER.search(collection_path.read_text("utf-8"))
+        least = marker[1] if marker else least
+    return KINDS.index(least) > max(map(KINDS.index, chosen_kinds(config))) or None
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection_modifyitems(
+    config: pytest.Config, items: list[pytest.Item]
+) -> Generator[None]:
+    """Select by kind, let pytest apply `-k` and `-m`, and set aside the tests that cannot run."""
+    kinds, chosen = {item: kind_of(item) for item in items}, chosen_kinds(config)
+    for item, kind in kinds.items():
+        item.add_marker(kind)
+        if is_extended(item):
+            item.add_marker("extended")
+    selected = {item for item in items if kinds[item] in chosen}
+    for path in named_paths(config):
+        named = {item for item in items if item.path.is_relative_to(path)}
+        if path.is_file() or (chosen == ["quick"] and named.isdisjoint(selected)):
+            selected |= named
+    _keep(config, items, selected)
+
+    yield
+
+    missing = config.stash.setdefault(MISSING, {})
+    for item in [] if config.option.collectonly else items:
+        if programs := [name for name in programs_of(item) if not is_installed(name)]:
+            missing[item.nodeid] = programs
+    _keep(config, items, {item for item in items if item.nodeid not in missing})
+    if hasattr(config, "workeroutput"):
+        config.workeroutput["missing"] = missing
+
+
+def _keep(config: pytest.Config, items: list[pytest.Item], kept: set[pytest.Item]) -> None:
+    config.hook.pytest_deselected(items=[item for item in items if item not in kept])
+    items[:] = [item for item in items if item in kept]
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_testnodedown(node: Any) -> None:
+    """With pytest-xdist, the workers collect the tests, but the main process reports."""
+    missing = getattr(node, "workeroutput", {}).get("missing", {})
+    node.config.stash.setdefault(MISSING, {}).update(missing)
+
+
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_sessionfinish(session: pytest.Session) -> Generator[None]:
+    """Say below pytest's summary what did not run. A missing program fails the run."""
+    yield
+    config = session.config
+    if hasattr(config, "workeroutput"):
+        return
+    if missing := config.stash.get(MISSING, {}):
+        session.exitstatus = pytest.ExitCode.TESTS_FAILED
+        programs = sorted(set().union(*missing.values()))
+        config.get_terminal_writer().line(
+            f"FAILED: {len(missing)} of the selected tests could not run without "
+            f"{', '.join(programs)}. {installation_advice(programs)}",
+            red=True,
+        )
+    elif chosen_kinds(config) == ["quick"] and any(map(Path.is_dir, named_paths(config))):
+        config.get_terminal_writer().line(
+            "`make test-all` runs all kinds of tests, and `make help` lists a target for each kind."
+        )

@@ -1,15 +1,19 @@
 """Drives a running Samtal that sends to a real mail server."""
 
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, NamedTuple
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import requests
+from sqlalchemy import update
 
 from infra import clock
+from services.mail.messages.deliveries import Delivery
 from tests.conftest import System
 from tests.servers.smtp import Received, SmtpServer
+from tests.support.answer_links import database_of
 from tests.support.people import somebody
 from tests.support.process import eventually
 
@@ -52,12 +56,22 @@ class MailSystem(System):
         """Wait until nothing of a message waits, and return its counts by state and reason."""
 
         def finished() -> Any:
+            self._make_retries_due(message_id)
             self.run_jobs("mail")
             message = self.call("GET", "mail", f"/messages/{message_id}").json()
             return message["is_finished"] and message
 
         counts = eventually(finished, "the message is finished")["deliveries"]
         return {(each["state"], each["reason"]): each["count"] for each in counts}
+
+    def _make_retries_due(self, message_id: str) -> None:
+        """Skip the delay after a failed attempt, which is ten seconds or more."""
+        retries = update(Delivery).where(
+            Delivery.message_id == UUID(message_id), Delivery.reason == "deferred"
+        )
+        database = database_of(self.running["mail"], "mail")
+        with closing(database), database.transaction() as session:
+            session.execute(retries.values(due_at=clock.now()))
 
     def count_audience(self, unit: str, token: str | None = None, names: str = "all") -> dict:
         body = {"unit": unit, "member_list": names}

@@ -94,6 +94,7 @@ def test_concurrent_and_repeated_migrations_succeed(
     assert failures == []
 
 
+@pytest.mark.servers("postgresql")
 def test_migration_does_not_deadlock_with_concurrent_request(
     tmp_path: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -19,7 +20,8 @@ from tests.support.databases import new_database
 @pytest.fixture
 def session(tmp_path: Path) -> Iterator[Session]:
     """A transaction in an empty database of access."""
-    with new_database(f"sqlite:///{tmp_path}/access.db", "access").transaction() as session:
+    database = new_database(f"sqlite:///{tmp_path}/access.db", "access")
+    with closing(database), database.transaction() as session:
         yield session
 
 

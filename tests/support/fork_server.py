@@ -4,6 +4,7 @@ Imports take most of the startup time. Each fork is a real process with its own 
 and signals. `start` and `samtal` mirror the functions in `tests.support.process`.
 """
 
+import atexit
 import gc
 import os
 import runpy
@@ -177,6 +178,8 @@ def _loaded(kind: str) -> tuple[socket.socket, subprocess.Popen[bytes]]:
     command = [sys.executable, "-m", "tests.support.fork_server", str(theirs.fileno()), kind]
     loaded = subprocess.Popen(command, cwd=PROJECT, pass_fds=[theirs.fileno()])
     theirs.close()
+    for end in (loaded.wait, loaded.kill, ours.close):  # They are called in reverse order.
+        atexit.register(end)
     return ours, loaded
 
 

@@ -180,15 +180,8 @@ def test_member_is_imported_and_then_exported_from_all_services(
 
 
 def test_doctor_reports_no_problems(stack: Stack) -> None:
-    def problems() -> list[str]:
-        try:
-            stack.samtal("doctor")
-        except Failed as error:
-            return [line for line in str(error).splitlines() if line.startswith("not ok")]
-        return []
-
-    # The metrics service may lag briefly after a start, so retry.
-    eventually(lambda: not problems(), "the doctor finds nothing wrong", 180)
+    # The metrics service may lag briefly after a start. A failure shows the doctor's findings.
+    assert stack.samtal("doctor", "--wait", "300").startswith("All is well")
 
 
 def add_subscriber(stack: Stack, *arguments: str) -> dict[str, str]:

@@ -109,6 +109,23 @@ def machine(stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> Iterator[
         yield machine
 
 
+@pytest.fixture(scope="module", autouse=True)
+def installed(machine: Machine) -> str:
+    """Run the installer, with two wrong answers on the way, and return what it printed."""
+    keys = machine.stack.folder / "secrets/samtal.env"
+    before = keys.read_bytes()
+    relay = (f"{machine.relay.host}:{machine.relay.port}", USER)
+    result = machine.install(
+        *("192.0.2.1", machine.site, ""),
+        *(*relay, "wrong", SENDER, OPERATOR),
+        *("", "", PASSWORD, "", ""),
+        *("Petra Partsson", "petra@example.org", "Stockholm"),
+    )
+    assert result.returncode == 0, result.stdout
+    assert keys.read_bytes() == before
+    return result.stdout
+
+
 def connect_fee_system(page: Page, machine: Machine) -> OAuth2Session:
     page.goto("/settings?tab=connections")
     click(page, "Anslut ett system")
@@ -123,21 +140,11 @@ def connect_fee_system(page: Page, machine: Machine) -> OAuth2Session:
 
 @pytest.mark.containers("chromium", "openssl", "pebble")
 @pytest.mark.story(16)
-def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> None:
-    keys, backups = machine.stack.folder / "secrets/samtal.env", machine.stack.folder / "backups"
-    before = keys.read_bytes()
-    relay = (f"{machine.relay.host}:{machine.relay.port}", USER)
-    result = machine.install(
-        *("192.0.2.1", machine.site, ""),
-        *(*relay, "wrong", SENDER, OPERATOR),
-        *("", "", PASSWORD, "", ""),
-        *("Petra Partsson", "petra@example.org", "Stockholm"),
-    )
-    assert result.returncode == 0, result.stdout
-    assert "Passkeys do not work with an IP address" in result.stdout
-    assert "refused the login with 535: check the user name and password" in result.stdout
-    assert PASSWORD not in result.stdout
-    assert keys.read_bytes() == before
+def test_operator_installs_connects_is_warned_and_revokes(machine: Machine, installed: str) -> None:
+    backups = machine.stack.folder / "backups"
+    assert "Passkeys do not work with an IP address" in installed
+    assert "refused the login with 535: check the user name and password" in installed
+    assert PASSWORD not in installed
     assert machine.health() == 200
     assert machine.relay.received(OPERATOR)[0].email["From"] == SENDER
 
@@ -146,7 +153,7 @@ def test_operator_installs_connects_is_warned_and_revokes(machine: Machine) -> N
         # Chromium cannot be given Pebble's root. The other clients verify the certificate.
         page = browser.new_page(base_url=machine.site, locale="sv-SE", ignore_https_errors=True)
         add_authenticator(page)
-        [link] = re.findall(rf"{machine.site}/start#\S+", result.stdout)
+        [link] = re.findall(rf"{machine.site}/start#\S+", installed)
         create_passkey(page, link, "Ordförande i hela partiet")
         fees = connect_fee_system(page, machine)
         fees.fetch_token()

@@ -13,6 +13,9 @@ from infra.clock import today
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.web.conftest import check
+from tests.web.own_installation import embedded
+
+__all__ = ["embedded"]
 
 BODEN, LULEA, KALIX, PAJALA, HAPARANDA, KIRUNA = "2582", "2580", "2514", "2521", "2583", "2584"
 """Branches of Norrbotten. No other test plans activities there."""

@@ -8,7 +8,10 @@ from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
 from tests.web.menus import choose_list, choose_more
+from tests.web.own_installation import embedded
 from tests.web.test_calls import press
+
+__all__ = ["embedded"]
 
 DISTRICT, BRANCH = "jamtland", "2380"
 TITLE = "Fika för nya medlemmar"

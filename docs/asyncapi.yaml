@@ -7918,7 +7918,7 @@ components:
     training.course_completed.v1:
       name: training.course_completed.v1
       title: course_completed
-      summary: A member completed a course. This is published once per member, course and year.
+      summary: A member completed a course.
       contentType: application/json
       payload:
         allOf:
@@ -7953,6 +7953,7 @@ components:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
             completed_on: '2026-05-01'
+            completion_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     training.course_completion_voided.v1:
@@ -7993,6 +7994,7 @@ components:
             member_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
             unit: '1280'
             completed_on: '2026-05-01'
+            completion_id: 019ac0de-5a2a-7111-9d00-2b6f3c1e7a90
           position: 9007199254740991
           epoch: 0b9f7f0e-6a54-4d0e-9a51-5f0a6d0c7f11
     training.enrolment_recorded.v1:
@@ -11691,7 +11693,9 @@ components:
       - year
     training.course_completed.v1:
       title: training.course_completed.v1
-      description: A member completed a course. This is published once per member, course and year.
+      description: A member completed a course. If a completion is voided, the member can complete the
+        course again, even on the same day. The new completion has another `completion_id`, so do not
+        deduplicate by member and course.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -11732,6 +11736,9 @@ components:
         completed_on:
           type: string
           format: date
+        completion_id:
+          type: string
+          format: uuid
       required:
       - session_id
       - course_id
@@ -11742,7 +11749,8 @@ components:
     training.course_completion_voided.v1:
       title: training.course_completion_voided.v1
       description: A completion was voided as a mistake. This reverses the `course_completed` event with
-        the same data.
+        the same `completion_id`. If that event was published without a `completion_id`, match it by the
+        other fields, which are equal.
       x-subject: session/{session_id}
       type: object
       properties:
@@ -11783,6 +11791,9 @@ components:
         completed_on:
           type: string
           format: date
+        completion_id:
+          type: string
+          format: uuid
       required:
       - session_id
       - course_id

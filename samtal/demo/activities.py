@@ -13,7 +13,7 @@ from samtal.demo import annual_plan, people
 from samtal.demo.conversations import canvass_day, earlier_canvass_day
 from samtal.demo.facts import Count, Fact, Request
 from samtal.demo.members import Member
-from samtal.demo.plan import Branch, Plan, is_holiday
+from samtal.demo.plan import Branch, Plan, index_of_nearest, is_holiday
 from samtal.demo.profiles import FEATURED
 
 
@@ -89,8 +89,8 @@ def usual_count(plan: Plan, branch: Branch, year: int) -> int:
 
 def generate(plan: Plan) -> list[Activity]:
     """Return the activities until the end of next year, sorted by day."""
-    activities = []
-    for year in (*plan.years, plan.today.year + 1):
+    activities, years = [], (*plan.years, plan.today.year + 1)
+    for year in years:
         for day, branch, number in plan.schedule(yearly_counts(plan, year), year, _activity_weight):
             subject, weekday = (
                 EVENINGS[(number * 2 // 3 + int(branch.is_demo)) % len(EVENINGS)],
@@ -100,10 +100,16 @@ def generate(plan: Plan) -> list[Activity]:
                 subject, weekday = DOORS, SATURDAY
             activity_id = plan.id("meeting", branch.code, year, number)
             activities.append(Activity(activity_id, branch, _next(weekday, day), subject))
-        # The party has one activity to show on 2 January.
-        activities.append(
-            Activity(plan.id("new year", year), plan.branches[1], date(year, 1, 1), COFFEE)
-        )
+    # Only an activity that is over can be reported, so these are held by the day before the run.
+    for branch, day in plan.recent_days(plan.day(-1)).items():
+        days = [each.day if each.branch is branch else date.max for each in activities]
+        index = index_of_nearest(days, day)
+        activities[index] = activities[index]._replace(day=day, subject=COFFEE._replace(hour=14))
+    # The party always has an activity to show on 2 January.
+    activities += [
+        Activity(plan.id("new year", year), plan.branches[1], date(year, 1, 1), COFFEE)
+        for year in years
+    ]
     # The visits in the demo branch's areas were made on these evenings.
     evenings = (earlier_canvass_day(plan), canvass_day(plan))
     activities += [

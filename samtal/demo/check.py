@@ -41,6 +41,7 @@ GOALS = (
     *("members_recruited", "members_left", "members_total", "members_welcomed", "conversations"),
     *("local_activities", "conference_attendance", "commitments_fulfilled", "welcome_officers"),
     *("programme_officers", "union_leaders", *(f"{kind}_offered" for kind in EDUCATIONS)),
+    "courses_completed",
 )
 FIGURES = (
     *("prospects", "prospects_asked", "prospects_joined", "participants", "guests", "mentorships"),
@@ -51,6 +52,9 @@ LEVELS = ("party", "district", "branch", "association")
 
 SETTLED_SECONDS = 4.0
 """How long to wait for a wrong total to change before reporting it, as events may be in transit."""
+
+MAX_WAIT_SECONDS = 30.0
+"""The longest wait for totals that keep changing, as they do while a visitor causes events."""
 
 POLL_SECONDS = 0.2
 
@@ -110,13 +114,14 @@ class Expected:
 def compare_party(client: Client, expected: Expected, plan: Plan) -> list[Difference]:
     """Wait for the party-wide totals to reach the expected values, and return any that differ."""
     last_wrong, changed_at = None, time.monotonic()
+    deadline = changed_at + MAX_WAIT_SECONDS
     while True:
         for service in ("training", "membership", "metrics"):
             wait_for_events(client, service)
         wrong = [each for year in plan.years for each in _board(client, expected, ROOT, year)]
         if wrong != last_wrong:
             last_wrong, changed_at = wrong, time.monotonic()
-        if not wrong or time.monotonic() - changed_at > SETTLED_SECONDS:
+        if not wrong or time.monotonic() > min(changed_at + SETTLED_SECONDS, deadline):
             return wrong
         time.sleep(POLL_SECONDS)
 

@@ -12,7 +12,7 @@ from samtal.demo.members import Member
 from samtal.demo.plan import Branch, Path, Plan, election_day, is_election_year
 
 CONVERSATIONS, ELECTION_YEAR_CONVERSATIONS = 212_000, 1_600_000
-REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 100
+REPORT_SIZE, ELECTION_YEAR_REPORT_SIZE = 14, 150
 """Mean conversations per report. Large reports save time, but make a branch's topics uneven."""
 
 ARENAS = {

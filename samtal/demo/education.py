@@ -111,7 +111,7 @@ def _seat(plan: Plan, member: Member, kind: str, offered_on: date) -> dict[str, 
 
 
 def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield new members' course completions, including the self-study introduction."""
+    """Yield the members' course completions, including the self-study introduction."""
     rng = plan.random("completions")
     for member in members:
         is_welcomed = member.joined_on >= plan.welcomes_from(member.branch)
@@ -121,10 +121,21 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
                 continue
             day = _next_session(offered_on) if kind == EDUCATION else offered_on + timedelta(days=4)
             if member.is_member_on(day):
-                body = {"id": plan.id("completion", member.id, kind), "completed_on": day}
-                body |= _seat(plan, member, kind, offered_on)
-                item = BatchItem("training", "/completions/batch", body)
-                yield Fact(day, [item], [Count(f"{kind}.took_part", due_on, member.path)])
+                yield _completion(plan, member, kind, offered_on, day)
+                yield Fact(day, [], [Count(f"{kind}.took_part", due_on, member.path)])
+    # New members are too few to give many districts a recent completion.
+    active = {member.branch: member for member in members if member.is_active}
+    for year in plan.years:
+        for branch, day in plan.opening_days(year).items():
+            yield _completion(plan, active[branch], INTRODUCTION, day, day)
+
+
+def _completion(plan: Plan, member: Member, kind: str, offered_on: date, day: date) -> Fact:
+    """Return a completion. It counts for the party, which holds the course, unless self-paced."""
+    body = {"id": plan.id("completion", member.id, kind, day), "completed_on": day}
+    item = BatchItem("training", "/completions/batch", body | _seat(plan, member, kind, offered_on))
+    path = member.path if kind == INTRODUCTION else (ROOT,)
+    return Fact(day, [item], [Count("courses_completed", day, path)])
 
 
 def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:

@@ -17,6 +17,9 @@ from samtal.demo.plan import MEMBERS, Path, Plan, is_election_year
 from samtal.demo.state import PARTY_NAME
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 
+COLOUR = "#b5122e"
+"""The invented party is red, because the default colour is the teal that marks good results."""
+
 TARGETS = {"members_recruited": 10_000, "members_total": 100_000, "conversations": 200_000}
 ELECTION_YEAR_TARGETS = TARGETS | {"conversations": 1_500_000}
 """The targets of an election year. The conversation target is invented for the demo."""
@@ -68,7 +71,7 @@ def units(plan: Plan) -> Iterator[Fact]:
 def _name_party(client: Client) -> None:
     settings = client.get("access", "/organisation")
     if settings["name"] is None:
-        client.put("access", "/organisation", {**settings, "name": PARTY_NAME})
+        client.put("access", "/organisation", {**settings, "name": PARTY_NAME, "colour": COLOUR})
 
 
 def _set_contact_addresses(plan: Plan, client: Client) -> None:

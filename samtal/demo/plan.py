@@ -27,6 +27,8 @@ DEMO_BRANCH_SIZE, DEMO_BRANCH_SHARE = 220, 0.12
 """The size of the branch that demo visitors sign in to, and its largest share of all members."""
 HOLIDAYS = ((12, 24), (12, 25), (12, 31), (1, 1))
 """The days, as (month, day), on which the demo holds no course, canvass or evening meeting."""
+BUSY_DISTRICTS, RECENT_DAYS = 10, 5
+"""This many districts have done some work of each kind in the last days before the first run."""
 
 Path = tuple[str, ...]
 """The codes of a unit and of the units above it."""
@@ -149,6 +151,26 @@ class Plan:
             districts.setdefault(branch.district, []).append(branch)
         return districts
 
+    def recent_days(self, last: date) -> dict[Branch, date]:
+        """Give one active branch in each of several districts a day shortly before `last`.
+
+        The day can be `last` itself, and is always in the same year.
+        """
+        busy: dict[str, Branch] = {}
+        for branch in self.branches[1:]:
+            if branch.profile.welcomes and branch.profile.knocks_doors:
+                busy.setdefault(branch.district, branch)
+        return {
+            branch: max(last - timedelta(days=number % RECENT_DAYS), date(last.year, 1, 1))
+            for number, branch in enumerate(list(busy.values())[:BUSY_DISTRICTS])
+        }
+
+    def opening_days(self, year: int) -> dict[Branch, date]:
+        """Return `recent_days` for the first day on which `year` is a visitor's current year."""
+        if year < self.started_on.year:
+            return {}
+        return self.recent_days(max(self.started_on, date(year, 1, 1)))
+
     def divide(
         self, total: int, weight: Callable[[Profile], int], *about: object
     ) -> dict[Branch, int]:
@@ -166,7 +188,8 @@ class Plan:
         """Spread each branch's `counts` items over a year, and yield (day, branch, item number).
 
         A day gets items in proportion to its `weight`. The demo branch gets the year's first item,
-        so that it has something to show on 2 January.
+        so that it has something to show on 2 January. For the same reason, each branch in
+        `opening_days` has its nearest item moved to its day.
         """
         rng, first = self.random("schedule", year, weight.__name__), date(year, 1, 1)
         turns = []
@@ -176,8 +199,19 @@ class Plan:
         turns.sort(key=lambda turn: turn[0])
         days = [first + timedelta(days=n) for n in range((date(year + 1, 1, 1) - first).days)]
         sums = list(accumulate(map(weight, days)))
-        for rank, (_, branch, number) in enumerate(turns):
-            yield days[bisect_right(sums, sums[-1] * rank / len(turns))], branch, number
+        dates: dict[Branch, list[date]] = {}
+        for rank, (_, branch, _) in enumerate(turns):
+            day = days[bisect_right(sums, sums[-1] * rank / len(turns))]
+            dates.setdefault(branch, []).append(day)
+        for branch, day in self.opening_days(year).items():
+            if own := dates.get(branch):
+                own[index_of_nearest(own, day)] = day
+        for _, branch, number in turns:
+            yield dates[branch][number], branch, number
+
+
+def index_of_nearest(days: list[date], day: date) -> int:
+    return min(range(len(days)), key=lambda index: abs(days[index] - day))
 
 
 def is_holiday(day: date) -> bool:

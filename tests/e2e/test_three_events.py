@@ -16,7 +16,7 @@ def counters(system: System, unit: str) -> Counter[str]:
     return Counter(
         recruited=goals["members_recruited"],
         conversations=goals["conversations"],
-        courses=board["counters"]["courses_completed"],
+        courses=goals["courses_completed"],
     )
 
 

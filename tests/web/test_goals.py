@@ -12,6 +12,9 @@ from tests.conftest import System
 from tests.support.panel import answered_wave
 from tests.web.conftest import check, sign_in, wait_until_loaded
 from tests.web.menus import choose_more
+from tests.web.own_installation import embedded
+
+__all__ = ["embedded"]
 
 BRANCH = "2523"
 """A branch, Gällivare, that no other test reports conversations from."""

@@ -1,6 +1,6 @@
 """The overviews, the path from prospect to active, and what people bring up."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from uuid import uuid4
 
 import pytest
@@ -159,3 +159,59 @@ def test_district_sees_its_map_and_the_five_branches_furthest_behind(
     check(page)
     page.locator(".ranking").get_by_role("link", name="Borås").press("Enter")
     page.wait_for_url(f"/?unit={BORAS}")
+
+
+def open_overview_as_of(page: Page, day: str) -> None:
+    """Open the overview with the goal board of a past day, which decides what the page shows."""
+    page.route("**/metrics/goals?*", lambda to: to.continue_(url=f"{to.request.url}&as_of={day}"))
+    page.goto("/")
+    wait_until_loaded(page)
+
+
+def test_figures_show_last_years_months_until_march(page: Page, embedded: System) -> None:
+    unit = unused_branch()
+    for day in ("2022-01-10", "2022-09-01", "2022-09-30", "2023-02-01"):
+        join(embedded, day, unit=unit)
+    report_conversations(embedded, 40, (today() - date(2022, 9, 1)).days, unit)
+    sign_in(page, embedded, "treasurer", unit)
+    embedded.settle()
+    recruited = page.locator("[data-goal=members_recruited]")
+    months = recruited.locator(".month-bars title")
+
+    open_overview_as_of(page, "2023-02-28")
+
+    counts = [int(text.rpartition(" ")[2]) for text in months.all_text_contents()]
+    assert counts == [1, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 1]
+    expect(recruited).to_contain_text("2022: 3")
+    expect(page.locator("[data-goal=conversations]")).to_contain_text("2022, ett valår: 40")
+    check(page)
+    # The second day is in the unit's first year, which has no earlier months to show.
+    for day in ("2023-03-01", "2022-02-28"):
+        open_overview_as_of(page, day)
+        expect(recruited.locator(".curve")).to_be_visible()
+        expect(months).to_have_count(0)
+
+
+def test_map_shows_last_years_result_until_march_if_it_had_targets(
+    page: Page, embedded: System
+) -> None:
+    def miss_targets(route: Route) -> None:
+        breakdown = route.fetch().json()
+        for child in breakdown["children"]:
+            child |= {"members": 9, "value": 10, "target": 60, "status": "missed"}
+        route.fulfill(json=breakdown)
+
+    page.route("**/breakdown?*year=2023*", miss_targets)
+    join(embedded, "2021-05-01", unit=BORAS)
+    sign_in(page, embedded, "chair", "sjuharadsbygden", home=BORAS)
+    embedded.settle()
+    support = page.locator(".support")
+
+    open_overview_as_of(page, "2024-02-29")
+
+    expect(support).to_contain_text("Jämförda på förra årets resultat (2023):")
+    expect(support.locator(".map [data-state=far_missed]")).to_have_count(8)
+    expect(support.locator(".needy li").first).to_contain_text("10 av 60")
+    for day in ("2024-03-01", "2022-01-02"):
+        open_overview_as_of(page, day)
+        expect(support).to_contain_text("Jämförda på:")

@@ -187,7 +187,8 @@ def _obligations(programme: Programme) -> Iterator[Fault]:
 def _goals(programme: Programme) -> Iterator[Fault]:
     counters = available_counts(programme)
     for key, goal in programme.goals.items():
-        if key in FIGURES:
+        # A goal that counts all courses has the same value as the figure, so it may share its key.
+        if key in FIGURES and (key, goal.counts) != ("courses_completed", "courses"):
             message = f'The goal board has a figure with this key. Use another: "{key}_goal".'
             yield Fault(f"goals.{key}", message)
         if goal.counts not in counters:

@@ -103,6 +103,8 @@ class Elections:
     """The pages call the party by the first of these names."""
     category: list[str] = field(default_factory=list)
     votes: list[str] = field(default_factory=list)
+    years: list[Year] = field(default_factory=list)
+    """The years of general elections, which the overview points out beside their conversations."""
 
 
 @dataclass(frozen=True, kw_only=True)

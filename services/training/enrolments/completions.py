@@ -76,18 +76,25 @@ class CompletionFact(TrainingFact):
     member_id: UUID
     unit: UnitCode
     completed_on: date
+    completion_id: UUID | None = None
+    """The id of the completion. Events that were published by version 1.0.0rc1 lack it."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class CourseCompleted(CompletionFact, subject="session/{session_id}"):
-    """A member completed a course. This is published once per member, course and year."""
+    """A member completed a course.
+
+    If a completion is voided, the member can complete the course again, even on the same day. The
+    new completion has another `completion_id`, so do not deduplicate by member and course.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)
 class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
     """A completion was voided as a mistake.
 
-    This reverses the `course_completed` event with the same data.
+    This reverses the `course_completed` event with the same `completion_id`. If that event was
+    published without a `completion_id`, match it by the other fields, which are equal.
     """
 
 
@@ -126,7 +133,10 @@ def complete_course(
     )
     if not insert_ignore(session, Completion, [completion]):
         raise Conflict("id_in_use", "The id is taken by another completion. Use a new id.")
-    outbox.append(session, from_attributes(CourseCompleted, completion, kind=course.kind))
+    event = from_attributes(
+        CourseCompleted, completion, completion_id=completion.id, kind=course.kind
+    )
+    outbox.append(session, event)
     recompute_members(session, {member_id: None})
     return completion, True
 
@@ -189,7 +199,9 @@ def void_completion(session: Session, reaches: Reaches, completion_id: UUID) -> 
         completion.voided_at = clock.now()
         session.flush()
         course = get_row(session, Course, completion.course_id)
-        event = from_attributes(CourseCompletionVoided, completion, kind=course.kind)
+        event = from_attributes(
+            CourseCompletionVoided, completion, completion_id=completion.id, kind=course.kind
+        )
         outbox.append(session, event)
         recompute_members(session, {member_id: None})
     return completion

@@ -75,6 +75,19 @@ def test_uncalled_newcomer_counts_only_after_their_week(
     assert board(metrics, "1001", 2026, today)[goal.key].split == {}
 
 
+def test_completed_courses_are_compared_with_the_year_before(metrics: Metrics) -> None:
+    start_units(metrics)
+    count(metrics, {"courses.academy": 2})
+    count(metrics, {"courses.academy": 1, "courses.member_education": 2}, TODAY)
+
+    result = board(metrics, "north")["courses_completed"]
+    with metrics.database.read_only() as session:
+        goal, span = GOALS[result.key], (LAST_YEAR, TODAY, "month")
+        points = goal_series(session, load_tree(session), goal, "north", span, TODAY).points
+    assert (result.value, result.target, result.status) == (3, 2, "met")
+    assert (points[0].total, points[-1].total) == (2, 3)
+
+
 def test_added_goals_show_history_from_existing_counters(metrics: Metrics) -> None:
     start_units(metrics)
     count(metrics, {"conversations.workplace": 5, "conversations.door": 7, "recruited.digital": 2})

@@ -14,7 +14,7 @@ from infra import clock
 from samtal.demo import conversations, members, organisation, people, profiles, story
 from samtal.demo.check import Expected
 from samtal.demo.facts import Fact, Request
-from samtal.demo.plan import Plan, is_holiday
+from samtal.demo.plan import BUSY_DISTRICTS, Plan, is_holiday
 from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
 from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT, DEMO_ROLES
 from services.metrics.goals.pace import pace_of_goal
@@ -99,7 +99,15 @@ def test_no_branch_is_behind_on_2_january() -> None:
         value = board(NEW_YEAR).value(key, "SE", 2027)
         assert pace_of_goal(GOALS[key], value, target, 2027, NEW_YEAR).status == "on_pace"
         assert board(NEW_YEAR).value(key, DEMO_BRANCH, 2027)
-    assert board(NEW_YEAR).value("local_activities", "SE", 2027) == 1
+    assert board(NEW_YEAR).value("local_activities", "SE", 2027) == BUSY_DISTRICTS + 1
+
+
+@pytest.mark.parametrize("today", [date(2027, 1, 1), NEW_YEAR, SUMMER, YEAR_END], ids=str)
+def test_many_districts_have_worked_in_the_past_week(today: date) -> None:
+    counts = [count for fact in first_run(today) for count in fact.counts if len(count.path) > 1]
+    for key in ("members_recruited", "conversations", "local_activities", "courses_completed"):
+        recent = [each for each in counts if each.name == key and (today - each.on).days < 7]
+        assert len({each.path[-2] for each in recent}) >= BUSY_DISTRICTS, key
 
 
 def test_results_follow_from_roles_and_doors() -> None:

@@ -59,10 +59,12 @@ def completions_published(session: Session) -> list[str]:
 def test_completion_event_includes_organising_unit(
     session: Session, basic_course: Course, booked_session: CourseSession
 ) -> None:
-    assert record_completion(session, booked_session, MEMBER, ENDS)[1]
+    completion, is_new = record_completion(session, booked_session, MEMBER, ENDS)
+    assert is_new
     assert published(session)[-2] == (
         "course_completed",
         {
+            "completion_id": str(completion.id),
             "session_id": str(booked_session.id),
             "course_id": str(basic_course.id),
             "kind": EDUCATION,

@@ -53,7 +53,7 @@ function otherGoals(board) {
 /** The figures without a target. Each opens to say what it counts. @param {Board} board */
 function otherFigures(board) {
   const figures = Object.entries(board.counters).flatMap(([key, value]) =>
-    value
+    value && !board.goals.some((goal) => goal.key === key)
       ? html`<details data-figure=${key}><summary>${icon("chevron-right")}${labelOf(key)} <b>${formatNumber(value)}</b></summary>
           <p class="soft">${definitionOf(key)}</p></details>`
       : [],

@@ -5,10 +5,11 @@
 import { get } from "../../api/client.js";
 import { html, nothing, svg } from "../../parts/html.js";
 import { part } from "../../parts/loading.js";
-import { formatValue, goalCard, isBehind, isSum, nameOf } from "../../subjects/goals/goal_card.js";
+import { formatValue, goalCard, isBehind, isShare, isSum, nameOf, targetText } from "../../subjects/goals/goal_card.js";
 import { lagNotice, loadFollowing } from "../../subjects/goals/live_board.js";
 import { t } from "../../texts/app/index.js";
-import { addDays, formatDate, formatNumber } from "../../texts/formats.js";
+import { formatNumber } from "../../texts/formats.js";
+import { isEarlyInYear, monthBars, shortMonth } from "./months.js";
 
 /** @typedef {Metrics["PointResponse"]} Point */
 
@@ -18,18 +19,15 @@ const [WIDTH, HEIGHT] = [280, 64];
 /** The counters that have a wording of their own. Other goals are called by their names. */
 const WORDED = /** @type {const} */ (["recruited", "conversations", "activities"]);
 
-/** @param {Board} board */
-const isJanuary = ({ as_of }) => as_of.slice(5, 7) === "01";
-
 /**
- * Returns a goal's values so far this year. In January they begin a week earlier, so that the past week is whole.
+ * Returns a goal's values so far this year. Early in the year, those of a yearly sum include all of last year.
  * @param {Board} board
  * @param {Goal} goal
  * @returns {Promise<Point[]>}
  */
 async function readPoints(board, { key, kind }) {
   if (kind === "panel") return [];
-  const from = addDays(`${board.year}-01-01`, isJanuary(board) ? -WEEK_DAYS : 0);
+  const from = `${isSum({ kind }) && isEarlyInYear(board.as_of) ? board.year - 1 : board.year}-01-01`;
   // In a day, too few offers are due to give a share.
   const step = kind === "share" ? "month" : "day";
   const query = /** @type {const} */ ({ unit: board.unit, from, to: board.as_of, step });
@@ -41,7 +39,9 @@ function weekWords({ key, kind, counts }, points) {
   const count = points.slice(-WEEK_DAYS).reduce((sum, { value }) => sum + (value ?? 0), 0);
   if (kind !== "flow" || count <= 0) return [];
   const worded = WORDED.find((each) => each === counts);
-  return [worded ? t(`overview.week.${worded}`, { count }) : `${nameOf(key)} +${formatNumber(count)}`];
+  if (!worded) return [`${nameOf(key)} +${formatNumber(count)}`];
+  // A line break must not separate the number from its noun.
+  return [t(`overview.week.${worded}`, { count }).replace(" ", "\u00a0")];
 }
 
 /**
@@ -53,7 +53,7 @@ function weekWords({ key, kind, counts }, points) {
 function placeCurve({ year }, goal, points) {
   const [first, last] = [Date.UTC(year, 0, 0), Date.UTC(year, 11, 31)];
   // One point a week, ending with today's, gives a calmer curve than one a day.
-  const isThinned = points.length > MAX_DAILY_POINTS;
+  const isThinned = points.filter(({ to }) => Date.parse(to) > first).length > MAX_DAILY_POINTS;
   const drawn = points.filter((_, index) => !isThinned || (points.length - 1 - index) % WEEK_DAYS === 0);
   const known = drawn.flatMap(({ to, value, total }) => {
     const x = (Date.parse(to) - first) / (last - first);
@@ -78,7 +78,7 @@ function curve(board, goal, points) {
   if (!points.length || !start || !end) return null;
   const line = `M${corners.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L")}`;
   const tone = isBehind(goal) ? "behind" : ["met", "on_pace"].includes(goal.status) ? "good" : "unknown";
-  const month = (/** @type {string} */ day) => formatDate(`${board.year}-${day}`, { month: "short" }).replace(".", "");
+  const month = (/** @type {string} */ day) => shortMonth(`${board.year}-${day}`);
   const expected = formatValue(goal, isSum(goal) ? Math.round(goal.expected ?? 0) : goal.expected);
   return html`
     <svg class="curve" data-tone=${tone} viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img"
@@ -92,11 +92,16 @@ function curve(board, goal, points) {
       <span aria-hidden="true">${month("12-01")}</span></p>`;
 }
 
-/** In January, last year's result says more than the new year's few days. @type {(...parts: Parameters<typeof placeCurve>) => unknown} */
-function lastYearNote({ year }, goal, points) {
-  const total = points.find(({ to }) => to === `${year - 1}-12-31`)?.total;
-  if (!total) return nothing;
-  return html`<p class="soft">${t("overview.last_year", { year: String(year - 1) })}: <b>${formatValue(goal, total)}</b></p>`;
+/**
+ * Words a count's target as `of 463`, and adds the year if one is given. Shares and upper limits keep their usual words.
+ * @type {(goal: Goal, year: number | null) => string | undefined}
+ */
+function targetWords(goal, year) {
+  if (isShare(goal)) return undefined;
+  const usual = targetText(goal);
+  const key = usual === "goals.at_most" ? usual : usual === "goals.of_target" ? "overview.of" : "overview.of_more_than";
+  const target = goal.target === null ? "" : t(key, { target: formatValue(goal, goal.target) });
+  return year ? `${target} ${t("overview.in_year", { year: String(year) })}`.trim() : target;
 }
 
 /**
@@ -117,8 +122,10 @@ export function mainFigures(board) {
   /** @type {(shown: Board, goal: Goal) => unknown} */
   function figure(shown, goal) {
     const points = seriesOf(shown, goal);
-    const chart = points.value ? curve(shown, goal, points.value) : part(points, () => nothing);
-    return goalCard(shown, goal, { chart, note: lastYearNote(shown, goal, points.value ?? []) });
+    const bars = monthBars(shown, goal, points.value ?? []);
+    const chart = bars ?? (points.value ? curve(shown, goal, points.value) : part(points, () => nothing));
+    const target = targetWords(goal, bars ? shown.year : null);
+    return goalCard(shown, goal, { chart, target, hasStatus: !bars || goal.status !== "too_early" });
   }
   /** @param {Board} shown */
   function figures(shown) {

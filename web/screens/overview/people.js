@@ -10,16 +10,17 @@ import { PATH_STEPS } from "../../subjects/path.js";
 import { readTopicCounts, topicBars } from "../../subjects/topics.js";
 import { t } from "../../texts/app/index.js";
 import { addDays, formatDate, formatNumber, thisYear, today } from "../../texts/formats.js";
+import { isEarlyInYear } from "./months.js";
 
 const MAX_DOTS = 200;
 /** Up to this many people get larger dots. */
 const FEW_DOTS = 40;
 const MAX_TOPICS = 4;
 
-/** In January, the new year's path has hardly begun, so last year's is shown if there is one. @param {string} unit */
+/** Early in the year, the new path has hardly begun, so last year's is shown if there is one. @param {string} unit */
 async function readPath(unit) {
   const read = (/** @type {number} */ year) => get("/membership/path", { query: { unit, year } });
-  const last = today().slice(5, 7) === "01" ? await read(thisYear() - 1) : null;
+  const last = isEarlyInYear(today()) ? await read(thisYear() - 1) : null;
   return last?.steps.prospects ? last : read(thisYear());
 }
 

@@ -14,30 +14,32 @@ const FAR_BEHIND_SHARE = 0.75;
 /** The usual size of the map and of a pin's radius on the screen, in pixels. */
 const [MAP_WIDTH, MAP_HEIGHT, PIN_RADIUS] = [230, 520, 12];
 
-/** @typedef {(typeof STATES)[number] | "far_behind"} State */
+/** @typedef {(typeof STATES)[number] | "far_behind" | "far_missed"} State */
 /** @typedef {Metrics["ChildResponse"] & {share: number, state: State}} Ranked */
 
 /** @type {State[]} */
 const ALL_STATES = [...STATES];
+ALL_STATES.splice(STATES.indexOf("missed") + 1, 0, "far_missed");
 ALL_STATES.splice(STATES.indexOf("behind") + 1, 0, "far_behind");
 
 /**
  * Returns the units with their states, the best first. `share` is the length of a unit's bar.
- * @param {Board} board
+ * @param {Pick<Board, "year" | "as_of">} period
  * @param {Goal} goal
  * @param {Metrics["ChildResponse"][]} results
  */
 export function rank({ year, as_of }, { kind }, results) {
   const newYear = Date.UTC(year, 0, 0);
-  const elapsed = (Date.parse(as_of) - newYear) / (Date.UTC(year, 11, 31) - newYear);
+  const elapsed = Math.min(1, (Date.parse(as_of) - newYear) / (Date.UTC(year, 11, 31) - newYear));
   const most = Math.max(1, ...results.map(({ value }) => value ?? 0));
   const hasTargets = results.some(({ target }) => target);
   /** @type {Ranked[]} */
   const ranked = results.map((result) => {
     const scale = hasTargets ? result.target : most;
     const share = scale ? withoutLapsed({ ...result, kind }) / scale : 0;
-    const isFar = kind === "flow" && result.status === "behind" && share < FAR_BEHIND_SHARE * elapsed;
-    return { ...result, share, state: isFar ? "far_behind" : stateOf(result) };
+    const isFar = kind === "flow" && isBehind(result) && share < FAR_BEHIND_SHARE * elapsed;
+    const farState = result.status === "missed" ? "far_missed" : "far_behind";
+    return { ...result, share, state: isFar ? farState : stateOf(result) };
   });
   return ranked.sort((a, b) => (kind === "ceiling" ? a.share - b.share : b.share - a.share));
 }

@@ -15,6 +15,7 @@ import { readBranches } from "../../subjects/goals/map_shapes.js";
 import { t } from "../../texts/app/index.js";
 import { programme } from "../../texts/programme.js";
 import { FIRST_LEADER, roleInSentence } from "../../texts/roles.js";
+import { describeYear, isEarlyInYear } from "./months.js";
 import { legend, progressMap, rank, rankedChart, readAreas, unitProgress } from "./progress.js";
 
 const MAX_UNITS = 5;
@@ -56,12 +57,14 @@ function reasonsOf(result, signs) {
 }
 
 /**
- * Returns the units that are furthest behind, followed by those with other needs, so that the list is also useful in
- * January, when nobody is behind.
- * @type {(units: Ranked[], signs: Signs) => Ranked[]}
+ * Returns the units that are furthest behind, followed by those with other needs, so that the list is also useful
+ * when nobody is behind.
+ * @type {(units: Ranked[], signs: Signs, isLastYear: boolean) => Ranked[]}
  */
-function neediest(units, signs) {
-  const started = units.filter(({ members }) => members);
+function neediest(units, signs, isLastYear) {
+  // Last year's results can include a unit that has since been closed.
+  const current = new Set(signs.branches.flatMap(({ unit, parent, members }) => (members ? [unit, parent] : [])));
+  const started = units.filter(({ unit, members }) => members && (!isLastYear || current.has(unit)));
   const behind = started.filter(isBehind).reverse();
   const byNeed = signs.needs.flatMap(({ unit }) => started.filter((each) => each.unit === unit));
   const others = byNeed.filter((each) => !isBehind(each) && reasonsOf(each, signs).length);
@@ -87,19 +90,29 @@ async function readGeography(unit) {
 }
 
 /**
+ * Returns the results of the units below. Early in the year these are last year's, provided that some unit had both a
+ * target and a result then.
+ * @type {(board: Board, goal: Goal, level: "district" | "branch") => Promise<Metrics["BreakdownResponse"]>}
+ */
+async function readResults({ unit, year, as_of }, { key }, level) {
+  const read = (/** @type {number} */ year) =>
+    get("/metrics/goals/{key}/breakdown", { path: { key }, query: { unit, level, year } });
+  const last = isEarlyInYear(as_of) && programme.goals[key]?.first_year !== year ? await read(year - 1) : null;
+  return last?.children.some(({ target, value }) => target && value) ? last : read(year);
+}
+
+/**
  * Returns a function that gives the results of the units below. While the focus is in the card, the results stay as they
  * are, because a new order would put another unit's link under the focus.
- * @type {(unit: string, level: "district" | "branch") => (goal: Goal) => Resource<Metrics["BreakdownResponse"]>}
+ * @type {(level: "district" | "branch") => (board: Board, goal: Goal) => Resource<Metrics["BreakdownResponse"]>}
  */
-function followResults(unit, level) {
-  /** @type {Goal | undefined} */
+function followResults(level) {
+  /** @type {{board: Board, goal: Goal}} */
   let latest;
-  const follow = loadFollowing(() =>
-    get("/metrics/goals/{key}/breakdown", { path: { key: latest?.key ?? "" }, query: { unit, level } }),
-  );
-  return (goal) => {
-    if (!latest || !document.activeElement?.closest(".support")) latest = goal;
-    return follow([latest.key, latest.value, latest.expected]);
+  const follow = loadFollowing(() => readResults(latest.board, latest.goal, level));
+  return (board, goal) => {
+    if (!latest || !document.activeElement?.closest(".support")) latest = { board, goal };
+    return follow([latest.board.as_of, latest.goal.key, latest.goal.value, latest.goal.expected]);
   };
 }
 
@@ -113,19 +126,24 @@ export function supportCard({ session, unit }, board, week) {
   const level = unit.kind === "party" ? "district" : "branch";
   const needs = week && load(() => get("/membership/support-needs", { query: { unit: unit.code } }));
   const geography = load(() => readGeography(unit));
-  const resultsOf = followResults(unit.code, level);
+  const resultsOf = followResults(level);
   const givesSupport = week && session.scopes.includes("metrics:targets");
   const address = (/** @type {string} */ code) =>
     givesSupport ? addressOf(`/units/${code}`) : addressOf("/", { unit: code });
 
-  /** @type {(shown: Board, goal: Goal, units: Ranked[], places: Awaited<ReturnType<typeof readGeography>>) => unknown} */
-  function view(shown, goal, units, { branches, map }) {
+  /** @type {(shown: Board, goal: Goal, results: Metrics["BreakdownResponse"], places: Awaited<ReturnType<typeof readGeography>>) => unknown} */
+  function view(shown, goal, { year, children }, { branches, map }) {
+    const isLastYear = year < shown.year;
+    const units = rank({ ...shown, year }, goal, withMembers(children));
     const signs = { needs: needs?.value?.items ?? [], things: week?.value?.things ?? [], branches };
-    const needy = neediest(units, signs);
-    const compared = html`<a href=${goalAddress(shown, goal.key)}>${nameOf(goal.key)}</a>`;
+    const needy = neediest(units, signs, isLastYear);
+    const basis = isLastYear
+      ? t("overview.compared_last_year", { year: describeYear(goal, year) })
+      : t("overview.compared");
+    const compared = html`<a href=${goalAddress({ ...shown, year }, goal.key)}>${nameOf(goal.key)}</a>`;
     return html`<div class="support">
       <div class="stack">
-        <div><h2>${t(`overview.support.${level}`)}</h2><p class="soft">${t("overview.compared")} ${compared}</p></div>
+        <div><h2>${t(`overview.support.${level}`)}</h2><p class="soft">${basis} ${compared}</p></div>
         ${supportList(goal, needy, signs, address)}${needs ? part(needs, () => nothing) : nothing}
         ${givesSupport ? html`<a href=${addressOf("/units")}>${t("overview.support")}</a>` : nothing}
       </div>
@@ -137,11 +155,9 @@ export function supportCard({ session, unit }, board, week) {
     const shown = board.value;
     const goal = shown && leadingGoal(shown);
     if (!shown || !goal || goal.status === "not_started") return null;
-    const results = resultsOf(goal);
+    const results = resultsOf(shown, goal);
     if (results.value?.children.every(({ members }) => !members)) return null;
-    const content = part(results, ({ children }) =>
-      part(geography, (places) => view(shown, goal, rank(shown, goal, withMembers(children)), places)),
-    );
+    const content = part(results, (found) => part(geography, (places) => view(shown, goal, found, places)));
     return card({}, content);
   };
 }

@@ -154,11 +154,14 @@ export function formatTarget(goal, value) {
   return t(text === "goals.at_most" ? text : "goals.above", { target });
 }
 
+/** @param {Goal} goal */
+const describeTarget = (goal) =>
+  goal.target === null ? "" : t(targetText(goal), { target: formatValue(goal, goal.target) });
+
 /** `61 %, mål 50 %`. A large count stands apart from its target without the comma. @param {Goal} goal */
-export function figure(goal, { isLarge = false } = {}) {
-  const target = t(targetText(goal), { target: formatValue(goal, goal.target) });
+export function figure(goal, { isLarge = false, target = describeTarget(goal) } = {}) {
   const hasComma = goal.value !== null && (isShare(goal) || !isLarge);
-  const after = goal.target === null ? "" : `${hasComma ? "," : ""} ${target}`;
+  const after = target && `${hasComma ? "," : ""} ${target}`;
   return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}${carriedNote(goal.carried_from)}</span>`;
 }
 
@@ -227,13 +230,14 @@ function footnote(goal) {
 /**
  * @param {Board} board
  * @param {Goal} goal
- * @param {{chart?: unknown, note?: unknown}} extras A `chart` takes the place of the bar and its footnote.
+ * @param {{chart?: unknown, target?: string, hasStatus?: boolean}} extras A `chart` takes the place of the bar and its
+ *   footnote, and `target` replaces the words after the value.
  */
-export const goalCard = (board, goal, { chart, note } = {}) => html`
+export const goalCard = (board, goal, { chart, target, hasStatus = true } = {}) => html`
   <section class="card goal goal-card" data-goal=${goal.key}>
-    <div class="heading"><h2>${goalLink(board, goal)}</h2>${statusTag(goal, { hasIcon: true })}</div>
+    <div class="heading"><h2>${goalLink(board, goal)}</h2>${hasStatus ? statusTag(goal, { hasIcon: true }) : nothing}</div>
     <div class="values">
-      ${figure(goal, { isLarge: true })}${chart ?? goalBar(goal)}${note}${lapseNote(goal)}
+      ${figure(goal, { isLarge: true, target })}${chart ?? goalBar(goal)}${lapseNote(goal)}
       ${goal.local_target ? html`<small>${t("goals.local_target")}: ${formatValue(goal, goal.local_target)}${carriedNote(goal.local_carried_from)}</small>` : nothing}
       ${chart ? nothing : html`<small class="soft">${footnote(goal)}</small>`}
     </div>

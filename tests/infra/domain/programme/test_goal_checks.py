@@ -47,6 +47,12 @@ def test_goal_cannot_have_a_figures_key() -> None:
     assert faulty_keys(guests=goal("guests", main=True)) == ["goals.guests"]
 
 
+def test_goal_shares_the_key_of_completed_courses_only_if_it_counts_them_all() -> None:
+    assert faulty_keys(courses_completed=goal("courses", main=True)) == []
+    some_courses = goal("courses.academy", main=True)
+    assert faulty_keys(courses_completed=some_courses) == ["goals.courses_completed"]
+
+
 def test_each_year_has_at_most_four_main_goals() -> None:
     four = dict.fromkeys("abcd", goal(main=True, last_year=2026))
     assert faulty_keys(**four, e=goal(main=True, first_year=2027)) == []

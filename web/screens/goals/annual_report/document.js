@@ -108,8 +108,9 @@ function trends(report) {
  * @param {keyof typeof FIGURES} name
  */
 function chapter(report, name) {
-  const keys = FIGURES[name].split(/\s+/).filter((key) => key in report.figures);
   const goals = report.goals.filter((goal) => goal.chapter === name);
+  const isGoal = (/** @type {string} */ key) => goals.some((goal) => goal.key === key);
+  const keys = FIGURES[name].split(/\s+/).filter((key) => key in report.figures && !isGoal(key));
   if (!goals.length && !keys.length) return nothing;
   return section(
     t(`annual_report.chapter.${name}`),

@@ -1,0 +1,53 @@
+/** Early in the year, the new year's few weeks say little, so the overview also shows the year before. */
+
+/** @import { Board, Goal } from "../../subjects/goals/goal_card.js" */
+import { html } from "../../parts/html.js";
+import { counterOf, formatValue, nameOf } from "../../subjects/goals/goal_card.js";
+import { t } from "../../texts/app/index.js";
+import { formatDate } from "../../texts/formats.js";
+import { programme } from "../../texts/programme.js";
+
+/** Returns whether a day is in January or February. @param {string} day */
+export const isEarlyInYear = (day) => day.slice(5, 7) <= "02";
+
+/**
+ * Returns `2025`, or `2026, an election year`. Only conversations need that explanation, as an election multiplies them.
+ * @type {(goal: Goal, year: number) => string}
+ */
+export function describeYear(goal, year) {
+  const isUnusual = counterOf(goal) === "conversations" && programme.elections?.years.includes(year);
+  return isUnusual ? t("overview.election_year", { year: String(year) }) : String(year);
+}
+
+/** @param {string} day */
+export const shortMonth = (day) => formatDate(day, { month: "short" }).replace(".", "");
+
+/**
+ * Draws one bar for each month of last year and of this year so far. Returns null if the points have no result for
+ * last year, as in an installation's first year.
+ * @param {Board} board
+ * @param {Goal} goal
+ * @param {Metrics["PointResponse"][]} points
+ */
+export function monthBars({ year, as_of }, goal, points) {
+  const total = points.find(({ to }) => to === `${year - 1}-12-31`)?.total;
+  if (!total) return null;
+  /** @type {Map<string, number>} */
+  const months = new Map();
+  for (const { to, value } of points) {
+    const month = `${to.slice(0, 7)}-01`;
+    months.set(month, (months.get(month) ?? 0) + (value ?? 0));
+  }
+  const most = Math.max(...months.values());
+  const bars = [...months].map(([month, value]) => {
+    const height = (100 * Math.max(0, value)) / most;
+    // The bar reaches below the drawing, which cuts off its lower rounded corners.
+    return html`<svg ?data-this-year=${month >= `${year}-01-01`}>
+      <title>${formatDate(month, { month: "long", year: "numeric" })}: ${formatValue(goal, value)}</title>
+      <rect y="${100 - height}%" width="100%" height="120%" rx="4" /></svg>`;
+  });
+  const label = t("overview.months", { name: nameOf(goal.key), year: String(year - 1) });
+  return html`<div class="month-bars" role="img" aria-label=${label}>${bars}</div>
+    <p class="axis soft"><span>${describeYear(goal, year - 1)}: <b>${formatValue(goal, total)}</b></span>
+      <span aria-hidden="true">${shortMonth(as_of)}</span></p>`;
+}

@@ -171,7 +171,7 @@ services:
     healthcheck:
       <<: *health
       # Over TCP: while it sets up the databases the server listens on its socket alone.
-      test: [CMD, pg_isready, --quiet, --dbname, "postgresql://127.0.0.1:5432/metrics"]
+      test: [CMD, pg_isready, --quiet, --dbname, "postgresql://127.0.0.1:5432/postgres"]
     deploy:
       resources:
         limits: {cpus: "2", memory: 1G}

@@ -98,6 +98,7 @@ nav:
   - Integrators:
       - Tutorial:
           - tutorial.md
+          - compose-demo.md
       - How-to guides:
           - calling.md
           - subscribing.md

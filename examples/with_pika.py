@@ -48,10 +48,12 @@ def subscribe():
         catch_up()  # Connect first, so that no event falls between the feed and the queue.
         channel = broker.channel()
         channel.basic_qos(prefetch_count=100)
+        print("Caught up with the feed. Waiting for new conversations ...", flush=True)
         for delivery, _, body in channel.consume(os.environ["AMQP_QUEUE"]):
             with db:
                 keep(json.loads(body))
             channel.basic_ack(delivery.delivery_tag)
+            print(body.decode(), flush=True)
 
 
 while True:

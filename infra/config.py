@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 from ipaddress import ip_network
 from pathlib import Path
-from urllib.parse import urlsplit
+from urllib.parse import parse_qs, urlsplit
 
 from environs import Env, EnvError
 from marshmallow.validate import OneOf, Range, Regexp
@@ -31,6 +31,12 @@ SINGLE_SIGN_ON_FIELDS = ("id", "member_number", "personal_number")
 DEMO_CALLER = "samtal-demo"
 DEMO_FILE = "demo.json"
 """The name of the state file of `samtal demo`, inside the data folder."""
+
+DEMO_DATABASE = "samtal_invented_party_{service}"
+"""The name that marks a PostgreSQL database as the demo's.
+
+A database gets its name when it is created, so no setting can turn real data into a demo.
+"""
 
 ADDRESS = Regexp(r"[^:/\s]+:\d+$", error="Write it as host:port, such as 127.0.0.1:9001.")
 HOST = Regexp(r"[^:/\s]+$", error="Write a host without a port, such as {{service}}.internal.")
@@ -94,7 +100,11 @@ class Config:
     @property
     def plays_demo(self) -> bool:
         """Whether this process runs on the demo data of `samtal demo`."""
-        return self.embedded and (self.home / DEMO_FILE).exists()
+        if self.database_url is None:
+            return (self.home / DEMO_FILE).exists()
+        url = urlsplit(self.database_url)
+        # The query parameter `dbname` would override the name in the path.
+        return url.path == f"/{DEMO_DATABASE}" and "dbname" not in parse_qs(url.query)
 
     @property
     def site(self) -> str:

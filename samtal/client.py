@@ -5,6 +5,7 @@ import time
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
+from uuid import uuid4
 
 import click
 import orjson
@@ -201,6 +202,8 @@ class Client:
             self._token = sign_token(self.settings, self._scopes, self._caller)
             self._renew_at = time.monotonic() + TOKEN_LIFE_SECONDS / 2
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": "application/json"}
+        # The id becomes the correlation id of logs and events, and shows which command caused them.
+        headers["X-Request-Id"] = f"{self._caller}-{uuid4()}"
         headers |= more_headers or {}
         url = self.settings.url(service) + path
         return self._session().request(method, url, headers=headers, timeout=timeout, **options)

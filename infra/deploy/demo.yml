@@ -1,29 +1,59 @@
-# The demo, for a computer that has Docker but no suitable Python. It does what `make run` does:
+# Turns docker-compose.yml into the demo. Start it with scripts/compose-demo, which also keeps Compose from reading .env.
 #
-#   docker compose --file infra/deploy/demo.yml up --build
-#
-# To delete the demo's data afterwards, replace `up --build` with `down --volumes`.
+# Everything that the demo would share with a real installation in the same clone is replaced here: the project's name, and with
+# it the volumes, the image, the ports, the settings, the secrets and the backups.
 
 name: samtal-demo
 
+x-demo: &demo
+  image: samtal-demo:local
+  env_file: !override []
+  environment: &settings
+    SAMTAL_INSTALLATION: demo
+    SAMTAL_PUBLIC_ADDRESS: http://localhost:${DEMO_PORT:-8090}
+    SAMTAL_MAIL_FROM: Exempelpartiet <hej@party.example>
+    # In the volume `mailbox`. `samtal demo` reads mailed codes there, and writes its progress for access to show.
+    SAMTAL_HOME: /var/lib/samtal
+
 services:
-  demo:
-    build: {context: ../.., dockerfile: infra/deploy/Dockerfile}
-    command: [samtal, demo]
-    # Anybody who reaches this port can sign in as the party's chair, so keep it on 127.0.0.1.
-    ports: ["127.0.0.1:${SAMTAL_DEMO_PORT:-8000}:8000"]
+  secrets:
+    <<: *demo
+    # --demo marks the databases as the demo's, when PostgreSQL creates them in its empty volume.
+    command: [bash, infra/deploy/prepare, --demo]
+    environment: {}
+    volumes: ["keys:/clone/secrets", "backups:/backups"]
+
+  # Anybody who reaches the gateway can sign in as the party's chair, so keep all ports on 127.0.0.1.
+  gateway:
+    ports: !override ["127.0.0.1:${DEMO_PORT:-8090}:8080"]
+    volumes: ["./infra/deploy/gateway/demo.conf:/etc/samtal/listen.conf:ro"]
+
+  rabbitmq:
+    ports: !override
+      - "127.0.0.1:${DEMO_BROKER_PORT:-5690}:5670"
+      - "127.0.0.1:${DEMO_MANAGEMENT_PORT:-15690}:15672"
+
+  membership: *demo
+  campaign: *demo
+  training: *demo
+  metrics: *demo
+  mail: *demo
+
+  access:
+    <<: *demo
+    volumes: ["mailbox:/var/lib/samtal:ro"]
+
+  migrate:
+    <<: *demo
     environment:
-      SAMTAL_INSTALLATION: demo
-      SAMTAL_HOME: /var/lib/samtal
-      SAMTAL_ACCESS_ADDRESS: 0.0.0.0:8000
-      SAMTAL_PUBLIC_ADDRESS: http://localhost:${SAMTAL_DEMO_PORT:-8000}
-    volumes: ["data:/var/lib/samtal"]
-    init: true
-    read_only: true
-    tmpfs: [/tmp]
-    cap_drop: [ALL]
-    security_opt: ["no-new-privileges:true"]
-    stop_grace_period: 40s
+      <<: *settings
+      SAMTAL_BROKER_PORT: ${DEMO_BROKER_PORT:-5690}
+    volumes: ["mailbox:/var/lib/samtal", "backups:/backups", "./examples:/examples:ro"]
+
+  # The demo has its chairs already, and needs no backups or alerts.
+  ready: !reset null
+  watch: !reset null
 
 volumes:
-  data:
+  keys:
+  backups:

@@ -21,10 +21,17 @@ def is_compose() -> bool:
     return os.environ.get("SAMTAL_INSTALLATION") == "compose"
 
 
+def is_compose_demo() -> bool:
+    """Whether this process is a container that scripts/compose-demo has started."""
+    return os.environ.get("SAMTAL_INSTALLATION") == "demo"
+
+
 def start_command(*names: str) -> str:
     """Return the command that starts these services or containers, or all if none is named."""
     if is_compose():
         words = ["docker compose up --detach", *names]
+    elif is_compose_demo():
+        words = ["scripts/compose-demo start", *names]
     elif "KUBERNETES_SERVICE_HOST" in os.environ:
         words = ["kubectl --namespace samtal rollout restart deployment", *names]
     elif names == ("watch",):

@@ -1,11 +1,11 @@
 """Checks that a request comes from this computer, because the demo lets anybody sign in."""
 
-import os
 from dataclasses import dataclass, fields
 from typing import Annotated
 from urllib.parse import urlsplit
 
 from infra.config import SERVICES, Config
+from infra.observability.remedies import is_compose_demo
 from infra.validation.fields import Text
 
 LOOPBACK = ("127.0.0.1", "localhost")
@@ -36,9 +36,8 @@ def is_local_demo(settings: Config, headers: HostHeader) -> bool:
     """Whether this is a demo that only this computer can reach, and the request used no proxy.
 
     The demo must listen on loopback only, except in Docker, where infra/deploy/demo.yml restricts
-    the published port instead.
+    the published port instead. The demo's own gateway adds none of a proxy's headers.
     """
     listeners = (HostHeader(host=settings.listen_address(name)) for name in SERVICES)
-    is_contained = os.environ.get("SAMTAL_INSTALLATION") == "demo"
-    is_private = is_contained or all(each.is_loopback for each in listeners)
+    is_private = is_compose_demo() or all(each.is_loopback for each in listeners)
     return settings.plays_demo and is_private and headers.is_loopback

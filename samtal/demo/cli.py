@@ -25,6 +25,12 @@ INTERRUPTED = 130
 UNAUTHORIZED = 401
 NOT_FOUND = 404
 
+WHAT_TO_TRY = """
+What to try:
+  Use the application:           {site}
+  Watch an event being counted:  {site}/demo/events
+  Read the API reference:        {site}/campaign/docs"""
+
 
 @click.command("demo")
 @click.option(
@@ -47,14 +53,15 @@ def command(scale: float | None, seed: int | None, exits: bool) -> None:
 
     Afterwards, the demo checks the numbers on the party's goal board against the data that it sent.
     With --exit, the check covers every unit and runs even if no data was added. The exit status is
-    1 if a number differs, or if a request was refused.
+    1 if a number differs, or if a request was refused. The check leaves out the units in which
+    visitors have changed something.
 
-    The demo supports only the Swedish programme, and only embedded mode. It refuses a folder that
-    contains real data.
+    The demo supports only the Swedish programme. It refuses a folder that contains real data, and
+    all PostgreSQL databases except those that scripts/compose-demo creates.
     """
     separation.check_programme()
     settings = config.load()
-    separation.check_embedded(settings)
+    separation.check_databases(settings)
     client = Client(settings, SCOPES, DEMO_CALLER)
     try:
         with _services(settings, client, scale, seed) as process:
@@ -78,15 +85,18 @@ def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool)
     settings, today, is_right = client.settings, clock.today(), True
     empty = not client.get("membership", "/members", unit=ROOT, limit=1)["items"]
     begun = state.begin(settings.home, scale, seed, today, empty=empty)
-    address = "" if exits else f"Open Samtal: {settings.site}"
     if begun.progress < 1 or exits:
-        click.echo(address, nl=not exits)
+        if not exits:
+            click.echo(f"Open Samtal: {settings.site}")
         run = import_module("samtal.demo.run")
         is_right = run.play(
             client, begun, max(today, begun.played_until or today), every_unit=exits
         )
-    outcome = "The demo is complete." if is_right else "The demo is played, with the faults above."
-    click.echo(f"{outcome} {address}".strip())
+    click.echo(
+        "The demo is complete." if is_right else "The demo is filled, with the faults above."
+    )
+    if not exits:
+        click.echo(WHAT_TO_TRY.format(site=settings.site))
     return is_right
 
 
@@ -95,7 +105,7 @@ def _services(
     settings: Config, client: Client, scale: float | None, seed: int | None
 ) -> Iterator[Process | None]:
     """Start the services and yield their process. Yield None if they are already running."""
-    if client.is_up("membership"):
+    if not settings.embedded or client.is_up("membership"):
         _check_installation(client)
         yield None
         return
@@ -114,7 +124,7 @@ def _services(
 
 def _check_installation(client: Client) -> None:
     try:
-        client.get_once("membership", "/vocabulary")
+        client.get("membership", "/vocabulary")
     except Refused as refusal:
         if refusal.is_from_samtal and refusal.status not in (UNAUTHORIZED, NOT_FOUND):
             raise

@@ -7,7 +7,7 @@ from datetime import date
 import click
 
 from samtal.client import Client
-from samtal.demo import check, story
+from samtal.demo import check, story, visitors
 from samtal.demo.plan import Plan
 from samtal.demo.player import Player
 from samtal.demo.progress import Progress
@@ -30,18 +30,26 @@ def play(client: Client, state: State, today: date, *, every_unit: bool) -> bool
         progress.begin("Counting")
         expected = check.Expected(c for each in stages for fact in each.facts for c in fact.counts)
         differences = check.compare_party(client, expected, plan)
-        if every_unit:
+        if every_unit or differences:
             differences += check.compare_units(client, expected, plan)
+        visited = visitors.find_changed_units(client) if differences else set()
+        differences = [each for each in differences if each.unit not in visited]
     replace(state, played_until=today, progress=1).save(home)
-    _warn("requests were refused", "an earlier run was interrupted, or ", player.refusals)
-    _warn("numbers on the board differ from what the demo played", "", differences)
+    _warn(
+        "requests were refused. This is expected if an earlier run was interrupted, or somebody "
+        "has changed data here",
+        player.refusals,
+    )
+    _warn("goal counters differ from the data that the demo sent", differences)
     if not differences:
         where = "in every unit" if every_unit else "for the whole party"
-        click.echo(f"The board shows every number that was played, {where}.")
+        if visited:
+            where = f"in all units except the {len(visited)} whose totals visitors have changed"
+        click.echo(f"Checked: the goal counters match the data that the demo sent, {where}.")
     return not (differences or player.refusals)
 
 
-def _warn(what: str, cause: str, items: Sequence[object]) -> None:
+def _warn(what: str, items: Sequence[object]) -> None:
     if items:
-        heading = f"{len(items)} {what}. This is expected if {cause}somebody has changed data here:"
+        heading = f"{len(items)} {what}:"
         click.echo("\n  ".join([heading, *map(str, items[:MAX_PRINTED])]), err=True)

@@ -25,11 +25,13 @@ def check_programme() -> None:
         )
 
 
-def check_embedded(settings: Config) -> None:
-    if not settings.embedded:
+def check_databases(settings: Config) -> None:
+    """Raise ClickException if the databases are in PostgreSQL, and were not created for a demo."""
+    if not (settings.embedded or settings.plays_demo):
         raise click.ClickException(
-            "The demo invents members, so it does not play into PostgreSQL. Unset SAMTAL_AMQP_URI "
-            "and SAMTAL_DATABASE_URL, and run it again."
+            "The demo invents members, so it does not play into PostgreSQL databases that were "
+            "created for real use. Run scripts/compose-demo, which creates its own, or unset "
+            "SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL."
         )
 
 
@@ -59,6 +61,11 @@ def check_not_demo(settings: Config, client: Client, command: str = "import") ->
 
     The message explains how to start an empty installation.
     """
+    if settings.plays_demo and not settings.embedded:
+        raise click.ClickException(
+            "Nothing was changed: this Samtal has the demo, which anybody at this computer can "
+            "sign in to. For a real installation, run scripts/install."
+        )
     if settings.plays_demo or _is_demo_running(client):
         home = quote(f"{settings.home}-real" if settings.plays_demo else str(settings.home))
         samtal = quote(str(Path(sys.executable).with_name("samtal")))

@@ -8,6 +8,7 @@ import click
 import orjson
 
 from infra.config import DEMO_FILE
+from infra.observability.remedies import is_compose_demo
 
 DEFAULT_SCALE = 0.02
 DEFAULT_SEED = 1
@@ -15,7 +16,7 @@ PARTY_NAME = "Exempelpartiet"
 RESUME_DAYS = 3
 """For how many days an interrupted first run can be resumed. Later, its canvass is too old."""
 
-VERSION = 11
+VERSION = 12
 """The version of the demo's data. Increment it when the same seed starts to give different data."""
 
 
@@ -59,11 +60,20 @@ def begin(home: Path, scale: float | None, seed: int | None, today: date, *, emp
     elif state.played_until is None and (today - state.started_on).days > RESUME_DAYS:
         raise click.ClickException(
             f"The demo in {home} was interrupted on {state.started_on}, too long ago to go on. "
-            "Delete that folder, or set SAMTAL_HOME to another one."
+            + _advise_new_start()
         )
     state = replace(state, progress=int(today <= (state.played_until or date.min)))
     state.save(home)
     return state
+
+
+def _advise_new_start() -> str:
+    if is_compose_demo():
+        return "Delete the demo's data with: scripts/compose-demo down --volumes"
+    return (
+        "Delete that folder, with everything that was recorded in it, or set SAMTAL_HOME to "
+        "another one."
+    )
 
 
 def _read(path: Path) -> State | None:
@@ -75,8 +85,7 @@ def _read(path: Path) -> State | None:
         fields = {}
     if fields.get("version") != VERSION:
         raise click.ClickException(
-            f"{path.parent} has the demo of another version of Samtal. Delete that folder, with "
-            "everything that was recorded in it, or set SAMTAL_HOME to another one."
+            f"{path.parent} has the demo of another version of Samtal. {_advise_new_start()}"
         )
     for name in ("started_on", "played_until"):
         if fields[name] is not None:

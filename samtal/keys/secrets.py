@@ -19,7 +19,7 @@ from cryptography.fernet import Fernet
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
-from infra.config import SERVICES
+from infra.config import DEMO_DATABASE, SERVICES
 from infra.errors import ConfigError
 from infra.rabbitmq import users
 from infra.secrets import Secrets, derive_webhook_keys
@@ -73,7 +73,10 @@ class KeyFile:
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 @click.option("--database", default="postgres:5432", help="PostgreSQL's host and port.")
 @click.option("--broker", multiple=True, default=["rabbitmq:5672"], help="Repeat it for a cluster.")
-def command(file: Path, folder: Path, database: str, broker: tuple[str, ...]) -> None:
+@click.option(
+    "--demo", is_flag=True, help="Use the demo's databases, to which anybody can sign in."
+)
+def command(file: Path, folder: Path, database: str, broker: tuple[str, ...], demo: bool) -> None:
     """Create FILE if it is missing, and write each container's secrets into a folder in FOLDER.
 
     Compose runs this at each start. Keep a copy of FILE, because every secret is derived from it.
@@ -81,7 +84,7 @@ def command(file: Path, folder: Path, database: str, broker: tuple[str, ...]) ->
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         keys = _load_or_create(file, folder / INSTALLED_COPY)
-        for container, files in contents(keys, database, broker).items():
+        for container, files in contents(keys, database, broker, is_demo=demo).items():
             (folder / container).mkdir(exist_ok=True)
             for name, text in files.items():
                 # The containers have different user ids. Nobody else reaches their folders.
@@ -123,8 +126,11 @@ def _write(path: Path, text: str, mode: int) -> None:
     Path(draft.name).replace(path)
 
 
-def contents(keys: KeyFile, database: str, broker: Sequence[str]) -> dict[str, dict[str, str]]:
+def contents(
+    keys: KeyFile, database: str, broker: Sequence[str], *, is_demo: bool = False
+) -> dict[str, dict[str, str]]:
     """Return the text of each file, by container and file name."""
+    database_name = DEMO_DATABASE if is_demo else "{service}"
     signing_key, data_key = keys.private_key("operator"), ",".join(keys.data_keys)
     service_keys = {name: keys.private_key(f"service:{name}") for name in SERVICES}
     operator = users.operator()
@@ -133,7 +139,7 @@ def contents(keys: KeyFile, database: str, broker: Sequence[str]) -> dict[str, d
     def credentials(role: str, user: str) -> dict[str, str]:
         login = f"{role}:{keys.password('database', role)}"
         return {
-            "database_url": f"postgresql://{login}@{database}/{{service}}",
+            "database_url": f"postgresql://{login}@{database}/{database_name}",
             "amqp_uri": ";".join(f"amqp://{user}:{passwords[user]}@{at}/samtal" for at in broker),
             "token_jwks.json": key_set(signing_key, service_keys),
         }
@@ -157,7 +163,7 @@ def contents(keys: KeyFile, database: str, broker: Sequence[str]) -> dict[str, d
     files["operator"]["database_url"] += "?options=-c%20role%3D{service}"
     files["postgres"] = {
         "admin_password": keys.password("database", "postgres"),
-        "databases.sql": _create_databases(keys),
+        "databases.sql": _create_databases(keys, database_name),
     }
     broker_users = [operator, *map(users.service, SERVICES)]
     definitions = users.definitions("samtal", broker_users, passwords)
@@ -165,7 +171,7 @@ def contents(keys: KeyFile, database: str, broker: Sequence[str]) -> dict[str, d
     return files
 
 
-def _create_databases(keys: KeyFile) -> str:
+def _create_databases(keys: KeyFile, name_template: str) -> str:
     """Return an idempotent script for psql, which gives each service a role and a database."""
 
     def create(what: str, existing: str) -> str:
@@ -179,9 +185,12 @@ def _create_databases(keys: KeyFile) -> str:
             f"ALTER ROLE {role} PASSWORD '{password}' CONNECTION LIMIT {MAX_CONNECTIONS};",
         ]
     for name in SERVICES:
+        database = name_template.format(service=name)
         statements += [
-            create(f"DATABASE {name} OWNER {name}", f"pg_database WHERE datname = '{name}'"),
-            f"REVOKE CONNECT ON DATABASE {name} FROM PUBLIC;",
+            create(
+                f"DATABASE {database} OWNER {name}", f"pg_database WHERE datname = '{database}'"
+            ),
+            f"REVOKE CONNECT ON DATABASE {database} FROM PUBLIC;",
             f"GRANT {name} TO operator;",
         ]
     return "\n".join(statements)

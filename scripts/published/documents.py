@@ -7,13 +7,15 @@ from importlib import metadata
 from pathlib import Path
 from typing import Any
 
-from samtal.feeds.catalogue import facts
+from samtal.feeds.catalogue import facts, summary
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import asyncapi, events_markdown, log_events, metric_names, schema
 from scripts.published.schema import Schema
 
 SCHEMAS = Path("docs/events")
 OPERATING = Path("docs/operating/monitor.md")
+DEMO_CATALOGUE = Path("web/demo/events/catalogue.json")
+"""The list of events that the demo shows, since an installation does not contain `docs/`."""
 
 
 def schemas() -> dict[str, Schema]:
@@ -37,6 +39,7 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         Path("docs/events.md"): events_markdown.page(events, by_type, subscribed),
         Path("docs/asyncapi.yaml"): dump_yaml(document),
         OPERATING: operating,
+        DEMO_CATALOGUE: _to_json({fact.type(): summary(fact) for fact in events}),
     }
 
 

@@ -71,6 +71,7 @@ BY_A_TOKEN_OF_ITS_OWN = {
     "/consultation-links/token",
     "/sessions",
     "/demo-roles/sign-in",
+    "/demo-token",
     "/token",
     "/codes",
     "/sign-in/begin",

@@ -1,45 +1,107 @@
-"""The README's Docker command for the demo."""
+"""The demo under Compose, in a clone that also has a real installation's settings."""
 
+import json
 import os
 import re
+import shutil
 import subprocess
-from contextlib import suppress
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
 
 import pytest
 import requests
 
-from tests.containers.stack import NAME
+from infra.config import SERVICES
+from tests.containers.stack import Stack, report
 from tests.servers import free_ports
 from tests.support.process import PROJECT, eventually
+from tests.support.ticker import running
 
-pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
+pytestmark = pytest.mark.timeout(1800)
+
+PORTS = ("DEMO_PORT", "DEMO_BROKER_PORT", "DEMO_MANAGEMENT_PORT")
+REAL = "of-the-real-installation"
 
 
-def test_demo_signs_in_and_is_published_on_loopback_only() -> None:
-    readme = (PROJECT / "README.md").read_text("utf-8")
-    [compose] = re.findall(r"(?m)^(docker compose .*) up --build$", readme)
-    [port] = free_ports(1)
-    env = os.environ | {"SAMTAL_DEMO_PORT": str(port), "COMPOSE_PROJECT_NAME": f"{NAME}-demo"}
-    site = f"http://localhost:{port}"
+@dataclass
+class Demo:
+    folder: Path
+    env: dict[str, str]
 
-    def run(arguments: str) -> str:
-        command = f"{compose} {arguments}".split()
-        return subprocess.check_output(command, cwd=PROJECT, env=env, text=True)
+    @property
+    def site(self) -> str:
+        return f"http://localhost:{self.env['DEMO_PORT']}"
 
-    def has_chair() -> bool:
-        with suppress(requests.RequestException):
-            roles = requests.get(f"{site}/access/demo-roles", timeout=60).json()["roles"]
-            return any(each["role"] == "chair" for each in roles)
-        return False
+    def run(self, *arguments: str) -> str:
+        command = ["scripts/compose-demo", *arguments]
+        return subprocess.check_output(command, cwd=self.folder, env=self.env, text=True)
 
+
+@pytest.fixture(scope="module")
+def demo(tmp_path_factory: pytest.TempPathFactory) -> Demo:
+    folder = tmp_path_factory.mktemp("demo")
+    Stack(folder).copy()
+    (folder / "examples").mkdir()
+    shutil.copy(PROJECT / "examples/with_pika.py", folder / "examples")
+    (folder / ".env").write_text(f"SAMTAL_PROGRAMME={REAL}\nSAMTAL_SMTP_URL={REAL}\n")
+    exported = dict.fromkeys(("SAMTAL_OIDC_ISSUER", "SAMTAL_TLS", "COMPOSE_PROJECT_NAME"), REAL)
+    ports = dict(zip(PORTS, map(str, free_ports(len(PORTS))), strict=True))
+    return Demo(folder, {**os.environ, **exported, **ports, "DEMO_SUFFIX": "-test"})
+
+
+@pytest.fixture(scope="module")
+def printed(demo: Demo) -> Iterator[str]:
+    """Start and fill the demo, and yield what the command printed."""
     try:
-        run("up --build --detach")
-        assert run("port demo 8000").split() == [f"127.0.0.1:{port}"]
-        complete = f"The demo is complete. Open Samtal: {site}"
-        eventually(lambda: complete in run("logs"), "the demo is complete", 1200)
-        eventually(has_chair, "the demo offers its roles")
-        chair, own = {"role": "chair", "unit": "SE"}, {"Sec-Fetch-Site": "same-origin"}
-        sign_in = f"{site}/access/demo-roles/sign-in"
-        assert requests.post(sign_in, json=chair, headers=own, timeout=60).cookies
+        yield demo.run()
     finally:
-        run("down --volumes --rmi local")
+        demo.run("down", "--volumes", "--remove-orphans")
+
+
+def test_demo_shares_nothing_with_a_real_installation(demo: Demo) -> None:
+    config = json.loads(demo.run("config", "--format", "json"))
+    services = config["services"]
+    assert services.keys() >= {*SERVICES, "postgres", "rabbitmq"}
+    assert REAL not in json.dumps(services)
+    assert all(each["name"].startswith("samtal-demo") for each in config["volumes"].values())
+    for name, service in services.items():
+        assert service["image"] == "samtal-demo:local" or "samtal" not in service["image"], name
+        for port in service.get("ports", []):
+            assert port["host_ip"] == "127.0.0.1"
+            assert port["published"] in map(demo.env.get, PORTS)
+        for mount in (each for each in service["volumes"] if each["type"] == "bind"):
+            folder = Path(mount["source"]).relative_to(demo.folder).parts[0]
+            assert folder in ("examples", "infra", "programmes"), name
+            assert mount["read_only"], name
+
+
+@pytest.mark.extended
+def test_printed_addresses_and_password_work(printed: str) -> None:
+    assert "The demo is complete." in printed
+    *pages, management = re.findall(r"http://\S+", printed.partition("What to try")[2])
+    assert [requests.get(url, timeout=60).status_code for url in pages] == [200] * 3
+    [login] = re.findall(r"the user (\w+), with the password (\w+)", printed)
+    queues = requests.get(f"{management}/api/queues", auth=login, timeout=60).json()
+    assert "metrics.subscription" in [each["name"] for each in queues]
+
+
+@pytest.mark.extended
+@pytest.mark.usefixtures("printed")
+@pytest.mark.parametrize("header", ["Host", "X-Forwarded-For", "X-Forwarded-Proto", "Via"])
+def test_sign_in_works_except_for_a_foreign_host_or_proxy(demo: Demo, header: str) -> None:
+    url, chair = f"{demo.site}/access/demo-roles/sign-in", {"role": "chair", "unit": "SE"}
+    assert requests.post(url, json=chair, timeout=60).cookies
+    refused = requests.post(url, json=chair, headers={header: "192.0.2.1"}, timeout=60)
+    assert refused.status_code == 404
+
+
+@pytest.mark.extended
+def test_printed_pika_command_receives_an_event(demo: Demo, printed: str) -> None:
+    [command] = re.findall(r"with pika: +(.*)", printed)
+    token = demo.run("samtal", "token", "--scope", "campaign:write").strip()
+    url, headers = f"{demo.site}/campaign/conversations", {"Authorization": f"Bearer {token}"}
+    with running(command.split(), demo.folder, demo.env) as read_output:
+        eventually(lambda: "Waiting" in read_output(), "the example has caught up", 300)
+        logged = requests.post(url, json=report(), headers=headers, timeout=60).json()
+        eventually(lambda: logged["id"] in read_output(), "the example prints the event")

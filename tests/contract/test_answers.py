@@ -21,7 +21,8 @@ CONFLICTS = {name: each.conflict for name, each in EXAMPLES.items() if each.conf
 
 NOT_THERE = {
     *(f"{service} GET /dead-letters/{{letter_id}}" for service in SERVICES),
-    # Signing in with a demo role works only in the demo.
+    # Demo roles and demo tokens exist only in the demo.
+    "access POST /demo-token",
     "access POST /demo-roles/sign-in",
     # Signing in with single sign-on needs an identity provider.
     "access POST /sign-in/begin",

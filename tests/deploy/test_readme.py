@@ -1,60 +1,64 @@
-"""Runs the README's request and subscriber as written, and compares the event that it shows."""
+"""Runs the README's requests and subscriber as written, and compares the event that it shows."""
 
 import json
 import re
 import subprocess
 import sys
+from collections.abc import Iterator, Mapping
+from contextlib import closing
 from pathlib import Path
 
 import pytest
+import requests
 
-from infra.config import DEFAULT_PORTS
-from tests.conftest import System
-from tests.support.process import PROJECT, eventually
+from infra.config import DEFAULT_PORTS, SERVICES
+from tests.fixed_clock import MACHINE_CLOCK
+from tests.support import process
+from tests.support.process import PROJECT, TIMEOUT_SECONDS, Running, eventually
+from tests.support.ticker import running
 
 pytestmark = pytest.mark.servers("curl")
 
 README = (PROJECT / "README.md").read_text("utf-8")
 
 
-def listing(language: str, system: System) -> str:
-    """Return the README's only listing in a language, with the test's URL of campaign."""
-    [code] = re.findall(rf"```{language}\n(.*?)```", README, re.DOTALL)
-    return str(code).replace(
-        f"http://127.0.0.1:{DEFAULT_PORTS['campaign']}", system.url("campaign")
-    )
+@pytest.fixture
+def samtal(tmp_path: Path) -> Iterator[Running]:
+    """Samtal on the machine's real date, since the README's request asks `date` for the day."""
+    with closing(process.start(SERVICES, tmp_path / "home", MACHINE_CLOCK)) as started:
+        yield started
 
 
-def count_conversations(system: System) -> list[int]:
-    """Return the conversations of the README's branch, of its district and of the party."""
-    system.settle()
-    paths = [f"/goals/conversations?year=2026&unit={unit}" for unit in ("1082", "blekinge", "SE")]
-    return [system.call("GET", "metrics", path).json()["value"] for path in paths]
+def listings(language: str) -> list[str]:
+    return re.findall(rf"```{language}\n(.*?)```", README, re.DOTALL)
 
 
 def test_readme_request_causes_shown_event_and_reaches_goals_and_subscriber(
-    embedded: System, tmp_path: Path
+    samtal: Running, tmp_path: Path
 ) -> None:
-    before = count_conversations(embedded)
-    head = embedded.call("GET", "campaign", "/events?limit=1").json()["head"]
-    printed = tmp_path / "printed"
+    [report, read_counter], [subscriber], [shown] = map(listings, ("sh", "python", "json"))
+    site = f"http://localhost:{DEFAULT_PORTS['access']}"
+
+    def shell(script: str, env: Mapping[str, str]) -> str:
+        return subprocess.check_output(["bash", "-euc", script], cwd=PROJECT, env=env, text=True)
+
+    # The later listings use the variables that the first one exports.
+    script = report.replace(site, samtal.url("access")) + 'echo " $SAMTAL $TOKEN"'
+    *_, url, token = shell(script, samtal.env).split()
+    env = {**samtal.env, "SAMTAL": url, "TOKEN": token}
+
+    def read_counters() -> list[int]:
+        scripts = [read_counter.replace("1082", unit) for unit in ("1082", "blekinge", "SE")]
+        return [json.loads(shell(each, env))["value"] for each in scripts]
+
+    eventually(lambda: read_counters() == [3, 3, 3], "the report is counted at three levels")
+
     [line] = re.findall(r"`(\d+ conversations in \d+)`", README)
+    with running([sys.executable, "-c", subscriber], tmp_path, env) as read_output:
+        eventually(lambda: line in read_output(), line)
 
-    # One shell runs both listings, because the subscriber uses the token that the request exports.
-    script = listing("sh", embedded) + 'exec "$0" -c "$1"'
-    command = ["bash", "-euc", script, sys.executable, listing("python", embedded)]
-    env = embedded.running["campaign"].env
-    with printed.open("wb") as output:
-        shell = subprocess.Popen(command, cwd=PROJECT, env=env, stdout=output)
-    try:
-        eventually(lambda: shell.poll() is not None or line in printed.read_text("utf-8"), line)
-        assert shell.poll() is None, printed.read_text("utf-8")
-    finally:
-        shell.kill()
-        shell.wait()
-
-    assert count_conversations(embedded) == [count + 3 for count in before]
-    feed = embedded.call("GET", "campaign", f"/events?names=conversation_logged&after={head}")
-    [event] = feed.json()["items"]
-    del event["data"]["conversation_id"]
-    assert json.loads(listing("json", embedded)).items() <= event.items()
+    feed = f"{url}/campaign/events?names=conversation_logged"
+    headers = {"Authorization": f"Bearer {token}"}
+    [event] = requests.get(feed, headers=headers, timeout=TIMEOUT_SECONDS).json()["items"]
+    del event["data"]["conversation_id"], event["data"]["held_on"]
+    assert json.loads(shown).items() <= event.items()

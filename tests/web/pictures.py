@@ -54,9 +54,25 @@ def take(page: Page, name: str, url: str) -> None:
         page.wait_for_function(IS_DRAWN)
         sheet.paste(Image.open(BytesIO(page.screenshot())), (left, MARGIN))
         left += width + MARGIN
-    sheet.quantize(method=Image.Quantize.MAXCOVERAGE, kmeans=1000).save(
+    save(sheet, name)
+
+
+def save(picture: Image.Image, name: str) -> None:
+    picture.quantize(method=Image.Quantize.MAXCOVERAGE, kmeans=1000).save(
         FOLDER / f"{name}.png", optimize=True
     )
+
+
+def take_events(page: Page) -> None:
+    """Save the demo's page of events at desk width, after each of its buttons was pressed."""
+    page.set_viewport_size({"width": WIDTHS[0], "height": HEIGHT})
+    page.goto("/demo/events")
+    for action in ("Complete a course", "Register a member", "Log a conversation"):
+        page.get_by_role("button", name=action).click()
+        page.get_by_text("Seen on the goal board").wait_for()
+    page.mouse.move(0, 0)
+    page.wait_for_function(IS_DRAWN)
+    save(Image.open(BytesIO(page.screenshot(full_page=True))).convert("RGB"), "events")
 
 
 def first_row(page: Page, url: str, text: str = "") -> str:
@@ -94,6 +110,8 @@ def take_all(browser: Browser) -> None:
     for prefix, locale in LOCALES.items():
         with visit(browser, "volunteer", locale=locale) as page:
             take(page, f"{prefix}ute", "/ute")
+    with visit(browser) as page:
+        take_events(page)
 
 
 if __name__ == "__main__":

@@ -64,6 +64,7 @@ export function demoBar(session) {
   const role = currentRole(session);
   return html`<aside class="demo-bar" aria-label="Demo">
     ${demo.progress < 1 ? progress() : html`<p><b>Demo</b> <span>${role?.title ?? t("invented")}</span></p>`}
+    <a class="entry demo-events" href="/demo/events" aria-label=${t("events.title")}>${icon("radio")}<span>${t("events.title")}</span></a>
     <button class="entry" @click=${() => openRoles(role?.key)}>${icon("users")}${t(role ? "switch" : "choose")}</button>
   </aside>`;
 }

@@ -45,6 +45,7 @@ FOLDER = Path(__file__).resolve().parents[3] / "web"
 WORKER = "screens/volunteer/worker.js"
 VOLUNTEER_PAGE = "screens/volunteer/page.html"
 FRAMELESS_PAGES = {ADDRESSES["volunteer"]: VOLUNTEER_PAGE, "/start": "screens/sign_in/page.html"}
+DEMO_PAGES = {"/demo/events": "demo/events/page.html", "/demo/catalogue": "demo/events/page.html"}
 DEMO_TAG = b'<meta name="demo" content="true">'
 MAIN_MODULE = "frame/main.js"
 
@@ -94,6 +95,8 @@ def find_page(path: str, tiles: MapTiles | None, *, is_demo: bool = False) -> Ra
     """
     if path in FRAMELESS_PAGES:
         return read_files(is_demo)[FRAMELESS_PAGES[path]]
+    if is_demo and path in DEMO_PAGES:
+        return read_files(is_demo)[DEMO_PAGES[path]]
     prefix = path.removeprefix("/").partition("/")[0]
     if path == "/" or prefix in _route_prefixes(is_demo):
         screen = find_screen(text_of(read_files(is_demo)["routes.js"]), path)

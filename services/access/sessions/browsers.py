@@ -72,8 +72,8 @@ def with_cookie(response: object, header: dict[str, str]) -> Raw:
 
 
 def _is_secure(settings: Config) -> bool:
-    """Whether cookies get the Secure flag. They do, except in embedded mode without HTTPS."""
-    return not settings.embedded or settings.site.startswith("https://")
+    """Whether cookies get the Secure flag. Only embedded mode and the demo can do without."""
+    return not (settings.embedded or settings.plays_demo) or settings.site.startswith("https://")
 
 
 # The order matters, because a User-Agent header also names the browsers and systems that are listed

@@ -84,6 +84,8 @@ def find_canvass_end(now: datetime) -> datetime:
 
 def read_progress(home: Path) -> float:
     """Return the share of the demo's data that has been filled in, from 0 to 1."""
+    if not (home / DEMO_FILE).exists():
+        return 0
     return float(orjson.loads((home / DEMO_FILE).read_bytes()).get("progress", 1))
 
 

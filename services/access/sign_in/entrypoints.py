@@ -38,7 +38,7 @@ from services.access.sessions.use_cases import (
     lock_member,
     open_session,
 )
-from services.access.sign_in import codes, demo_roles, passkeys, single_sign_on
+from services.access.sign_in import codes, demo_roles, demo_token, passkeys, single_sign_on
 from services.access.sign_in.codes import SignInCode
 from services.access.sign_in.passkeys import Passkey
 from services.access.sign_in.single_sign_on import IdentityProvider, SignInFailed
@@ -290,6 +290,19 @@ class SignInEntrypoints(AccessBase):
             phones.close_session(session, phone_secret)
             header = open_session(session, self.settings, headers, proof)
         return with_cookie(demo_roles.DemoSignInResponse(token=None), header)
+
+    @route("POST", "/demo-token", None)
+    def issue_demo_token(
+        self, headers: demo_roles.DemoHeaders, body: EmptyRequest
+    ) -> demo_token.DemoTokenResponse:
+        """Get a token that can cause and read the three core events in the demo.
+
+        The browser's sessions are neither needed nor changed.
+        """
+        headers.check_site()
+        if not is_local_demo(self.settings, headers):
+            raise NotFound("Demo tokens are issued only on the computer that runs the demo.")
+        return demo_token.issue_token(self.tokens)
 
     def _lock_confirmed(self, session: Session) -> Person:
         person: Person = self.caller.require_person()

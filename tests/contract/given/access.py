@@ -277,6 +277,7 @@ EXAMPLES = {
     "access POST /demo-roles/sign-in": Example(
         lambda _: {"role": "volunteer", "unit": "1082"}, replay="differs"
     ),
+    "access POST /demo-token": Example(empty, replay="differs"),
     "access GET /unit-tree/{code}": Example(path={"code": lambda given: given.district}),
     "access GET /covers/{name}": Example(path={"name": lambda _: "b5122e/users/tile-0.svg"}),
     "access GET /mot-oss/{name}": Example(path={"name": lambda _: "1280"}),

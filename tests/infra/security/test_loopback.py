@@ -1,3 +1,4 @@
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -29,3 +30,22 @@ def test_demo_container_is_open_only_under_a_loopback_name(
     (tmp_path / config.DEMO_FILE).touch()
     assert is_local_demo(config.load(), LOCAL)
     assert not is_local_demo(config.load(), HostHeader(host="evil.example"))
+
+
+@pytest.mark.parametrize(
+    ("database", "is_open"),
+    [
+        (config.DEMO_DATABASE, True),
+        ("{service}", False),
+        (config.DEMO_DATABASE + "?dbname={service}", False),
+    ],
+)
+def test_no_setting_or_file_opens_databases_that_were_not_created_for_a_demo(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, database: str, is_open: bool
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    monkeypatch.setenv("SAMTAL_INSTALLATION", "demo")
+    (tmp_path / config.DEMO_FILE).touch()
+    url = f"postgresql://postgres/{database}"
+    settings = replace(config.load(), amqp_uri="amqp://rabbitmq", database_url=url)
+    assert is_local_demo(settings, LOCAL) == is_open

@@ -1,5 +1,6 @@
 """Plays one small demo: the first run is interrupted, and the second completes it."""
 
+import re
 import signal
 import sqlite3
 import subprocess
@@ -17,7 +18,7 @@ import pytest
 import requests
 
 from infra import clock
-from infra.config import DEMO_FILE, SERVICES
+from infra.config import DEMO_CALLER, DEMO_FILE, SERVICES
 from samtal.demo import voice
 from services.access.sign_in.demo_roles import DEMO_ROLES
 from tests.servers import free_ports
@@ -68,7 +69,7 @@ def played(interrupted: Path) -> Iterator[Running]:
     """Running services with the complete demo."""
     with closing(fork_server.start(SERVICES, interrupted)) as running:
         result = fork_server.samtal([*SMALL, "--exit"], interrupted, running.env, seconds=400)
-        assert "The board shows every number that was played, in every unit." in result.stdout
+        assert "counters match the data that the demo sent, in every unit." in result.stdout
         assert result.stderr == ""
         assert progress_in(interrupted) == 1
         yield running
@@ -85,18 +86,37 @@ def test_address_is_printed_before_progress(interrupted: Path) -> None:
 
 def test_complete_demo_is_not_played_again(played: Running) -> None:
     output = fork_server.samtal(SMALL, home_of(played), played.env).stdout
-    assert output.startswith("The demo is complete. Open Samtal: http://localhost:")
+    assert output.startswith("The demo is complete.\n\nWhat to try:")
+    addresses = re.findall(r"http://localhost:\S+", output)
+    assert [requests.get(url, timeout=TIMEOUT_SECONDS).status_code for url in addresses] == [
+        200
+    ] * 3
 
 
 def test_demo_fails_if_board_differs(played: Running) -> None:
     year = clock.today().year - 1
     body = {"unit": "1080", "arena": "door", "held_on": f"{year}-01-15", "count": 3}
-    logged = played.call("POST", "campaign", "/conversations", body).json()
+    # With this id, the request passes for one of the demo's own.
+    headers = {"Authorization": f"Bearer {played.token()}", "X-Request-Id": DEMO_CALLER}
+    post = partial(requests.post, headers=headers, timeout=TIMEOUT_SECONDS)
+    url = f"{played.url('campaign')}/conversations"
+    logged = post(url, json=body).json()
     result = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env, ok=False)
-    played.call("POST", "campaign", f"/conversations/{logged['id']}/void", {})
+    post(f"{url}/{logged['id']}/void", json={})
     assert result.returncode == 1
     for difference in ("SE {} conversations.door:", "blekinge {} conv", "1080 {} conversations:"):
         assert difference.format(year) in result.stderr
+
+
+def test_visitors_events_cause_no_warning(played: Running) -> None:
+    today = str(clock.today())
+    report = {"unit": "1082", "arena": "door", "held_on": today, "count": 3}
+    member = {"unit": "1082", "name": "Ada Provsson", "source": "digital", "joined_on": today}
+    assert played.call("POST", "campaign", "/conversations", report).ok
+    assert played.call("POST", "membership", "/members", member).ok
+    result = fork_server.samtal([*SMALL, "--exit"], home_of(played), played.env)
+    assert "in all units except the 3 whose totals visitors have changed" in result.stdout
+    assert result.stderr == ""
 
 
 def test_real_data_cannot_enter_demo(played: Running, tmp_path: Path) -> None:

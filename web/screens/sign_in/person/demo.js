@@ -38,6 +38,7 @@ function view(offer) {
       <button class="primary" @click=${() => chooseRole(chair, nextAddress())}>
         ${t("demo.start")}<small aria-live="polite">${describeRole(chair)}</small>
       </button>
+      <a class="watch" href="/demo/events">${demoText("events.title")}<small>${demoText("events.teaser")}</small></a>
       ${notice()}
       <p class="soft">${demoText("invented")}</p>
       ${demo.progress < 1 ? progress() : nothing}

@@ -1,0 +1,36 @@
+"""The token with which the demo's page "Watch an event being counted" calls the API."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from infra import clock
+from infra.domain.tree import ROOT
+from infra.security.auth import Tokens
+from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT
+
+SUBJECT = "demo-visitor"
+"""Every token has the same subject, because only the sender of a request can repeat it."""
+
+SCOPES = "membership:join membership:read campaign:report training:write metrics:read events:read"
+CORE_EVENTS = (
+    "membership.member_joined.v1",
+    "campaign.conversation_logged.v1",
+    "training.course_completed.v1",
+)
+LIFETIME_SECONDS = 3600
+"""An hour gives the visitor time to experiment with a command that was copied from the page."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DemoTokenResponse:
+    """A token, the server's time, and the codes of the demo's branch, district and party."""
+
+    token: str
+    now: datetime
+    units: list[str]
+
+
+def issue_token(tokens: Tokens) -> DemoTokenResponse:
+    """Sign a token for the whole party, because the feeds refuse a token for a smaller unit."""
+    token = tokens.sign(SUBJECT, SCOPES, ROOT, LIFETIME_SECONDS, events=CORE_EVENTS)
+    return DemoTokenResponse(token=token, now=clock.now(), units=[DEMO_BRANCH, DEMO_DISTRICT, ROOT])

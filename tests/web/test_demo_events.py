@@ -1,0 +1,171 @@
+"""The demo's page "Watch an event being counted". No test here plays the demo."""
+
+import json
+import re
+import subprocess
+from collections.abc import Iterator
+from datetime import datetime, time, timedelta
+
+import pytest
+from playwright.sync_api import Browser, Locator, Page, Route, expect
+
+from infra.clock import TIME_ZONE, today
+from infra.domain.tree import ROOT
+from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT
+from tests.access.client import Member, ok
+from tests.access.conftest import set_progress  # noqa: F401
+from tests.conftest import System
+from tests.support.process import PROJECT
+from tests.web.conftest import DESK, PHONE, check, new_page, site_of
+
+pytestmark = pytest.mark.usefixtures("set_progress")
+
+BUTTONS = (
+    ("Register a member", "membership.member_joined.v1", "members_recruited"),
+    ("Complete a course", "training.course_completed.v1", "courses_completed"),
+    ("Log a conversation", "campaign.conversation_logged.v1", "conversations"),
+)
+
+
+@pytest.fixture
+def page(browser: Browser, embedded: System) -> Iterator[Page]:
+    with new_page(browser, embedded, locale="en-GB", viewport=DESK) as page:
+        yield page
+
+
+def button(page: Page, name: str) -> Locator:
+    return page.get_by_role("button", name=name, exact=True)
+
+
+def read_counters(system: System, goal: str) -> list[int]:
+    system.settle()
+    return [
+        ok(system.call("GET", "metrics", f"/goals/{goal}?unit={unit}"))["value"]
+        for unit in (DEMO_BRANCH, DEMO_DISTRICT, ROOT)
+    ]
+
+
+def expect_counters(page: Page, goal: str, before: list[int], added: int) -> None:
+    shown = page.locator(f"[data-goal={goal}] .counters b")
+    expect(shown).to_have_text([f"{value + added:,.0f}" for value in before])
+
+
+def paste(system: System, commands: str) -> str:
+    """Run commands in a terminal that has the installation's settings, and return the output."""
+    return subprocess.check_output(
+        ["bash", "-ec", commands], cwd=PROJECT, env=system.running["access"].env, text=True
+    )
+
+
+def readme_request(system: System) -> str:
+    """Return the README's first example, with the tests' address and the date of their clock."""
+    block = (PROJECT / "README.md").read_text().split("```sh\n")[1].split("```")[0]
+    block = re.sub(r"\$\(TZ=\S+ date \+%F\)", str(today()), block)
+    return block.replace("http://localhost:8000", site_of(system))
+
+
+@pytest.mark.story(21)
+def test_engineer_watches_each_core_event_being_counted(page: Page, embedded: System) -> None:
+    page.goto("/start")
+    page.get_by_role("link", name="Watch an event being counted").click()
+    status, listing = page.get_by_role("status"), page.locator("pre")
+    for action, event_type, goal in BUTTONS:
+        before = read_counters(embedded, goal)
+        expect_counters(page, goal, before, 0)
+        button(page, action).click()
+        expect(status).to_contain_text("Seen on the goal board")
+        expect_counters(page, goal, before, 1)
+        event = json.loads(listing.inner_text())
+        assert event["type"] == event_type
+
+    counted = read_counters(embedded, "conversations")
+    button(page, "Send the same request again").click()
+    expect(page.get_by_text("Nothing was counted twice")).to_be_visible()
+    button(page, "Request").click()
+    assert (
+        json.loads(paste(embedded, listing.inner_text()))["id"] == event["data"]["conversation_id"]
+    )
+    assert read_counters(embedded, "conversations") == counted
+    button(page, "Subscribe").click()
+    assert json.loads(paste(embedded, listing.inner_text()))["items"] == [event]
+
+    button(page, "Event").click()
+    report = json.loads(paste(embedded, readme_request(embedded)))
+    expect(listing).to_contain_text(report["id"])
+    expect(status).to_have_text("Counted on the goal board")
+    expect_counters(page, "conversations", counted, 3)
+    assert page.context.cookies() == []
+    page.set_viewport_size(PHONE)
+    check(page)
+
+    page.get_by_role("link", name="Event catalogue").click()
+    expect(page.get_by_text("training.course_completed.v1")).to_be_visible()
+
+
+def test_quick_clicks_in_two_tabs_complete_the_course_for_other_members(
+    page: Page, embedded: System
+) -> None:
+    for _ in range(8):
+        Member(embedded, DEMO_BRANCH)
+    before = read_counters(embedded, "courses_completed")
+    tabs = [page, page.context.new_page()]
+    for tab in tabs:
+        tab.goto("/demo/events")
+    for tab in tabs * 2:
+        button(tab, "Complete a course").dblclick()
+    for tab in tabs:
+        expect_counters(tab, "courses_completed", before, 8)
+
+
+def test_event_is_not_shown_as_counted_until_metrics_says_so(page: Page, embedded: System) -> None:
+    before = read_counters(embedded, "conversations")
+    old_lag = ok(embedded.call("GET", "metrics", "/freshness"))
+    page.route("**/metrics/freshness", lambda route: route.fulfill(json=old_lag))
+    page.route("**/metrics/*", lambda route: route.fulfill(status=503))
+    page.goto("/demo/events")
+    button(page, "Log a conversation").click()
+    expect(page.get_by_role("alert")).to_contain_text("No answer from metrics")
+    status = page.get_by_role("status")
+    expect(status).to_have_text("Published, but not yet counted")
+
+    # A counter that moves is no proof, because another event could have moved it.
+    page.unroute("**/metrics/*")
+    expect_counters(page, "conversations", before, 1)
+    expect(status).to_have_text("Published, but not yet counted")
+    page.unroute("**/metrics/freshness")
+    expect(status).to_contain_text("Seen on the goal board")
+
+
+def test_click_counts_once_despite_expired_token_and_lost_response(
+    page: Page, embedded: System
+) -> None:
+    def expire(route: Route) -> None:
+        route.fulfill(json=route.fetch().json() | {"token": embedded.token(seconds=-1)})
+
+    def lose_response(route: Route) -> None:
+        route.fetch()
+        route.fulfill(status=503)
+
+    before = read_counters(embedded, "conversations")
+    page.route("**/demo-token", expire, times=1)
+    page.route("**/campaign/conversations", lose_response, times=1)
+    page.goto("/demo/events")
+    expect_counters(page, "conversations", before, 0)
+    with page.expect_response(lambda each: each.url.endswith("/conversations") and each.ok):
+        button(page, "Log a conversation").click()
+    expect(page.get_by_role("status")).to_contain_text("Seen on the goal board")
+    assert read_counters(embedded, "conversations") == [value + 1 for value in before]
+
+
+def test_request_after_midnight_has_the_new_date(page: Page) -> None:
+    late = datetime.combine(today(), time.min, TIME_ZONE) - timedelta(minutes=5)
+
+    def set_server_time(route: Route) -> None:
+        route.fulfill(json=route.fetch().json() | {"now": late.isoformat()})
+
+    page.route("**/demo-token", set_server_time)
+    page.goto("/demo/events")
+    for day in (late.date(), late.date() + timedelta(days=1)):
+        button(page, "Log a conversation").click()
+        expect(page.locator("pre")).to_contain_text(f'"held_on": "{day}"')
+        page.evaluate("() => { const now = Date.now; Date.now = () => now() + 5 * 60_000; }")

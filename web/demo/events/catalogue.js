@@ -1,0 +1,31 @@
+/** The list of all events. `scripts/generate-documents` writes `catalogue.json` from the services' code. */
+
+import { send } from "../../api/requests.js";
+import { html } from "../../parts/html.js";
+import { card } from "../../parts/layout.js";
+import { load, part } from "../../parts/loading.js";
+import { t } from "../../texts/demo/index.js";
+
+/** @param {string} text */
+const withCode = (text) => text.split("`").map((piece, index) => (index % 2 ? html`<code>${piece}</code>` : piece));
+
+/** @type {(service: string, summaries: Record<string, string>) => unknown} */
+function serviceCard(service, summaries) {
+  const events = Object.entries(summaries).filter(([type]) => type.startsWith(`${service}.`));
+  return card(
+    { title: service, actions: html`<a href="/${service}/docs">${t("events.reference")}</a>` },
+    html`<dl class="catalogue" lang="en">
+      ${events.map(([type, summary]) => html`<div><dt><code>${type}</code></dt><dd>${withCode(summary)}</dd></div>`)}
+    </dl>`,
+  );
+}
+
+/** Starts to load the catalogue, and returns the function that draws it. */
+export function catalogue() {
+  const file = load(() => send(new URL("catalogue.json", import.meta.url).href));
+  return () =>
+    part(file, (summaries) => {
+      const services = new Set(Object.keys(summaries).map((type) => type.split(".")[0]));
+      return [...services].map((service) => serviceCard(service, summaries));
+    });
+}

@@ -1,0 +1,53 @@
+/** The diagram, in which each button leads through its service and its event to the counters. */
+
+/** @import { Lane } from "./state.js" */
+import { html, keyed, nothing } from "../../parts/html.js";
+import { button, tag } from "../../parts/layout.js";
+import { t } from "../../texts/demo/index.js";
+import { formatNumber } from "../../texts/formats.js";
+import { cause } from "./sending.js";
+import { LANES, state } from "./state.js";
+import { grant } from "./token.js";
+
+const OBSERVED_STEPS = { sending: 0, failed: 0, stored: 1, published: 2, counted: 3 };
+
+/** @type {(board: Metrics["BoardResponse"] | undefined, lane: Lane) => number | null} */
+const counterOf = (board, lane) => board?.goals.find((goal) => goal.key === lane.goal)?.value ?? null;
+
+/** @param {string} name */
+const service = (name) => html`<a class="service ${name}" href="/${name}/docs" title=${t("events.reference")}
+  ?data-away=${state.away.has(name)}>${name}</a>`;
+
+/** @type {(lane: Lane, level: number) => unknown} */
+function counter(lane, level) {
+  const [board, before] = [state.boards[level], state.boardsBefore[level]];
+  const value = counterOf(board, lane);
+  const change = before?.year === board?.year ? Number(value) - Number(counterOf(before, lane)) : 0;
+  return html`<li>
+    <p><b>${value === null ? "–" : formatNumber(value)}</b>
+      ${change ? keyed(value, tag(`${change > 0 ? "+" : ""}${formatNumber(change)}`, "success")) : nothing}</p>
+    <span class="soft">${state.unitNames.get(grant.units[level]) ?? "…"}</span></li>`;
+}
+
+/** @param {Lane} lane */
+function laneView(lane) {
+  const steps = state.selected?.lane === lane ? OBSERVED_STEPS[state.selected.step] : 0;
+  const variant = lane === (state.selected?.lane ?? LANES[1]) ? "primary" : "secondary";
+  return html`<div class="lane" data-goal=${lane.goal}>
+    ${button(t(`events.action.${lane.service}`), () => cause(lane), { variant, icon: lane.icon })}
+    <i class="wire arrow" ?data-lit=${steps >= 1}></i>
+    <div class="route">
+      ${service(lane.service)}
+      <i class="wire" ?data-lit=${steps >= 2}></i>
+      ${tag(html`<code>${lane.event}</code>`, steps >= 2 ? "success" : "neutral")}
+      <i class="wire arrow" ?data-lit=${steps >= 3}></i>
+    </div>
+    <i class="wire arrow last" ?data-lit=${steps >= 3}></i>
+    <div class="counters">
+      <h2>${t(`events.counter.${lane.service}`)} <span class="soft">${state.boards[0]?.year}</span></h2>
+      <ul>${[0, 1, 2].map((level) => counter(lane, level))}</ul>
+    </div>
+  </div>`;
+}
+
+export const lanes = () => html`<section class="card lanes">${LANES.map(laneView)}${service("metrics")}</section>`;

@@ -1,0 +1,123 @@
+/** The list of the latest events, and the details of the selected one. */
+
+/** @import { Published, Trace } from "./state.js" */
+import { redraw } from "../../parts/drawing.js";
+import { html, nothing, repeat } from "../../parts/html.js";
+import { button, card, empty, tag } from "../../parts/layout.js";
+import { t } from "../../texts/demo/index.js";
+import { formatDate } from "../../texts/formats.js";
+import { sendAgain } from "./sending.js";
+import { state } from "./state.js";
+import { grant } from "./token.js";
+
+const TABS = /** @type {const} */ (["request", "event", "subscribe"]);
+const COLOURS = /** @type {const} */ ({
+  sending: "neutral",
+  failed: "danger",
+  stored: "neutral",
+  published: "warning",
+  counted: "success",
+});
+
+/** @type {typeof TABS[number]} */
+let tab = "event";
+let copied = "";
+
+/** @param {Published} trace */
+function row(trace) {
+  const { event, lane, step } = trace;
+  const select = () => {
+    state.selected = trace;
+    redraw();
+  };
+  return html`<li><button class="entry" aria-pressed=${trace === state.selected} @click=${select}>
+    <time class="soft" datetime=${event.time}>${formatDate(event.time, { timeStyle: "medium" })}</time>
+    <code>${lane.event}</code>
+    <span class="soft">${step === "counted" ? state.unitNames.get(event.data.unit) : t("events.uncounted")}</span>
+  </button></li>`;
+}
+
+function togglePause() {
+  state.paused = state.paused ? null : [...state.latest];
+  redraw();
+}
+
+export function latestEvents() {
+  const traces = state.paused ?? state.latest;
+  const actions = button(t(state.paused ? "events.resume" : "events.pause"), togglePause, { variant: "tertiary" });
+  const list = html`<ul class="latest">${repeat(traces, ({ event }) => event.id, row)}</ul>`;
+  return card({ title: t("events.latest"), actions }, traces.length ? list : empty(t("events.none")));
+}
+
+/** The token comes last, because it is long and would hide the rest. @type {(path: string, ...options: string[]) => string} */
+const curl = (path, ...options) =>
+  [`curl '${location.origin}${path}'`, ...options, `--header 'Authorization: Bearer ${grant.token}'`].join(" \\\n  ");
+
+/** @param {string} text */
+const listing = (text) => html`<pre tabindex="0" role="group" aria-label=${t(`events.tab.${tab}`)}>${text}</pre>`;
+
+/** @type {(text: string, note: string) => unknown} */
+function command(text, note) {
+  const copy = async () => {
+    await navigator.clipboard.writeText(text);
+    copied = text;
+    redraw();
+  };
+  return html`${listing(text)}<div class="note"><p class="soft">${note}</p>
+    ${button(t(copied === text ? "events.copied" : "events.copy"), copy, { icon: "copy", variant: "tertiary" })}</div>`;
+}
+
+/** @type {Record<typeof TABS[number], (trace: Trace) => unknown>} */
+const PANELS = {
+  request({ id, lane, request }) {
+    if (!request) return empty(t(id ? "events.no_request" : "events.elsewhere"));
+    const json = JSON.stringify(request.body, null, 2).replaceAll("\n", "\n  ");
+    const text = curl(request.path, `--data '${json}'`, "--header 'Content-Type: application/json'");
+    return command(text, t(lane.service === "training" ? "events.note.completion" : "events.note.request"));
+  },
+  event({ event }) {
+    if (!event) return empty(t("events.no_event"));
+    // The whole event is shown, but the fields that say what happened come first.
+    const { type, source, data, ...envelope } = event;
+    return listing(JSON.stringify({ type, source, data, ...envelope }, null, 2));
+  },
+  subscribe({ lane, event }) {
+    const text = curl(`/${lane.service}/events?names=${lane.event}&after=${event ? event.position - 1 : 0}`);
+    return command(text, t("events.note.subscribe", { exchange: `${lane.service}.events`, key: lane.event }));
+  },
+};
+
+/** @param {typeof TABS[number]} name */
+function tabButton(name) {
+  const open = () => {
+    tab = name;
+    redraw();
+  };
+  return html`<button aria-pressed=${tab === name} @click=${open}>${t(`events.tab.${name}`)}</button>`;
+}
+
+/** @param {Trace} trace */
+function stepTag({ step, sentAt, countedAt }) {
+  const text =
+    sentAt && countedAt
+      ? t("events.counted_after", { count: Math.round(countedAt - sentAt) })
+      : t(`events.step.${step}`);
+  return tag(text, COLOURS[step], step === "counted" ? "check" : undefined);
+}
+
+export function details() {
+  const trace = state.selected;
+  if (!trace)
+    return card({ title: t("events.begin") }, html`<div class="panel">${empty(t("events.begin_about"))}</div>`);
+  const isStored = trace.step !== "sending" && trace.step !== "failed";
+  const title = t(isStored ? `events.done.${trace.lane.service}` : `events.action.${trace.lane.service}`);
+  return card(
+    { title, actions: html`<div class="segments">${TABS.map(tabButton)}</div>` },
+    html`<div class="outcome">
+        <p role="status">${stepTag(trace)}</p>
+        ${trace.request ? button(t("events.repeat"), () => sendAgain(trace), { icon: "repeat" }) : nothing}
+      </div>
+      ${trace.isRepeated ? html`<p class="ds-alert" data-color="success" role="alert">${t("events.repeated")}</p>` : nothing}
+      <div class="panel">${PANELS[tab](trace)}</div>`,
+  );
+}

@@ -1,0 +1,166 @@
+/** Follows the three feeds and the counters. Each has its own loop, so a slow service delays none of the others. */
+
+/** @import { Lane, Published } from "./state.js" */
+import { get } from "../../api/client.js";
+import { ApiError, hasCode, Unreachable } from "../../api/requests.js";
+import { redraw } from "../../parts/drawing.js";
+import { demo } from "../roles.js";
+import { LANES, state } from "./state.js";
+import { grant, refreshToken, withToken } from "./token.js";
+
+const POLL_MS = 1000;
+const BOARD_POLL_MS = 4000;
+const FIRST_POLL_MS = 25;
+/** While the demo is being filled, the pauses are this many times longer, because every request slows the filling. */
+const FILLING_FACTOR = 3;
+const LISTED_EVENTS = 9;
+/** A newly opened page looks this far back in each feed. */
+const HISTORY_POSITIONS = 1000;
+
+/** The functions that make a loop read at once, by the loop's name. @type {Map<string, () => void>} */
+const wakers = new Map();
+
+/** @param {Lane["service"] | "lag"} name */
+export const wake = (name) => wakers.get(name)?.();
+
+/**
+ * Calls `read` for as long as the page is open and visible. After `wake`, the pauses start short and double.
+ * @param {string} name
+ * @param {() => Promise<unknown>} read
+ */
+async function poll(name, read, longestPauseMs = POLL_MS) {
+  let pauseMs = longestPauseMs;
+  let resume = () => {};
+  wakers.set(name, () => {
+    pauseMs = FIRST_POLL_MS;
+    resume();
+  });
+  while (state.isLocal) {
+    if (!document.hidden) await read().then(redraw);
+    await new Promise((resolve) => {
+      resume = () => resolve(null);
+      setTimeout(resolve, pauseMs * (demo.progress < 1 ? FILLING_FACTOR : 1));
+    });
+    pauseMs = Math.min(2 * pauseMs, longestPauseMs);
+  }
+}
+
+/** Notes whether a service answers. @type {(service: string, reading: Promise<unknown>) => Promise<void>} */
+async function noteOutage(service, reading) {
+  try {
+    await reading;
+    state.away.delete(service);
+  } catch (error) {
+    if (error instanceof Unreachable || error instanceof ApiError) state.away.add(service);
+    else reportError(error);
+  }
+}
+
+export function watch() {
+  poll("access", () => noteOutage("access", readAccess()));
+  poll("boards", () => noteOutage("metrics", readBoards()), BOARD_POLL_MS);
+  poll("lag", async () => uncounted().length && noteOutage("metrics", confirmCounted()));
+  for (const lane of LANES) poll(lane.service, () => noteOutage(lane.service, readFeed(lane)));
+}
+
+/** Keeps the token fresh, and looks up the names of the units in the list. */
+async function readAccess() {
+  await refreshToken().catch((error) => {
+    if (hasCode(error, "not_found")) state.isLocal = false;
+    throw error;
+  });
+  for (const code of [...grant.units, ...state.latest.map(({ event }) => String(event.data.unit))]) {
+    if (state.unitNames.has(code)) continue;
+    const unit = await withToken((token) => get("/access/unit-tree/{code}", { path: { code }, token }));
+    state.unitNames.set(code, unit.name);
+  }
+}
+
+/** How far each feed has been read, and where it ended at first. @type {Map<Lane, {after: number, epoch: string, start: number}>} */
+const cursors = new Map();
+
+/** @type {(lane: Lane, after: number) => Promise<Campaign["FeedPage"]>} */
+export const readEvents = (lane, after) =>
+  withToken((token) => get(`/${lane.service}/events`, { query: { after }, token }));
+
+/** @param {Lane} lane */
+async function readFeed(lane) {
+  let cursor = cursors.get(lane);
+  if (!cursor) {
+    const { head, epoch } = await readEvents(lane, Number.MAX_SAFE_INTEGER);
+    cursor = { after: Math.max(0, head - HISTORY_POSITIONS), epoch, start: head };
+    cursors.set(lane, cursor);
+  }
+  const page = await readEvents(lane, cursor.after);
+  // Another epoch means that a new demo has replaced the one whose events the page shows.
+  if (page.epoch !== cursor.epoch) return location.reload();
+  cursor.after = page.next;
+  for (const event of page.items) addEvent(lane, event, event.position > cursor.start);
+  state.latest.sort((first, second) => Date.parse(second.event.time) - Date.parse(first.event.time));
+  state.latest.splice(LISTED_EVENTS);
+}
+
+/** @type {(lane: Lane, event: Campaign["FeedEvent"], isNew: boolean) => void} */
+function addEvent(lane, event, isNew) {
+  const own = state.expected.get(event.data[lane.idField]);
+  state.expected.delete(own?.id);
+  const step = /** @type {const} */ ("published");
+  const trace = Object.assign(own ?? { lane }, { step, event, publishedAt: performance.now() });
+  state.latest.unshift(trace);
+  // The demo's own flood of events must neither take over the page, nor make it ask so often that the demo slows down.
+  if (!own && demo.progress < 1) return;
+  const isAwaitingOwn = state.selected?.id && !["counted", "failed"].includes(state.selected.step);
+  if (isNew && !own && !state.paused && !isAwaitingOwn) {
+    state.selected = trace;
+    state.boardsBefore = confirmedBoards;
+  }
+  wake("lag");
+}
+
+let boardsAskedAt = 0;
+/**
+ * The goal boards when an event was last confirmed as counted. Later boards may include an event that the feed has yet to show.
+ * @type {Metrics["BoardResponse"][]}
+ */
+let confirmedBoards = [];
+
+async function readBoards() {
+  const askedAt = performance.now();
+  // Reading one board at a time keeps a slow metrics from using up the browser's six connections.
+  const boards = await withToken(async (token) => {
+    const read = [];
+    for (const unit of grant.units) read.push(await get("/metrics/goals", { query: { unit }, token }));
+    return read;
+  });
+  // A slow answer must not replace a newer one.
+  if (askedAt < boardsAskedAt) return;
+  boardsAskedAt = askedAt;
+  state.boards = boards;
+}
+
+function uncounted() {
+  const shown = [state.selected, ...state.latest, ...(state.paused ?? [])];
+  return /** @type {Published[]} */ (shown.filter((trace) => trace?.step === "published"));
+}
+
+/** Asks metrics which events it has handled. A moving counter proves nothing, since another event may have moved it. */
+async function confirmCounted() {
+  const [waiting, askedAt] = [uncounted(), performance.now()];
+  const lag = await withToken((token) => get("/metrics/freshness", { token }));
+  const counted = waiting.filter((trace) => isHandled(trace, lag, askedAt));
+  if (!counted.length) return;
+  await readBoards();
+  confirmedBoards = state.boards;
+  for (const trace of counted) Object.assign(trace, { step: "counted", countedAt: performance.now() });
+}
+
+/**
+ * Whether metrics has handled the event. Passing its position is not enough, because events can fail or arrive out of
+ * order. So there must be no dead letter, and the oldest unhandled event, if there is any, must be younger than this one.
+ * @type {(trace: Published, lag: Metrics["Lag"], askedAt: number) => boolean}
+ */
+function isHandled({ lane, event, publishedAt }, lag, askedAt) {
+  const source = lag.sources.find((each) => each.source === lane.service);
+  if (lag.kept || !source?.position || source.position < event.position) return false;
+  return (source.behind_seconds ?? Infinity) * 1000 <= askedAt - publishedAt;
+}

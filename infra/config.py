@@ -1,5 +1,6 @@
 """The settings, from environment variables. docs/operating/configure.md lists them."""
 
+import os
 import re
 from dataclasses import dataclass, field
 from ipaddress import ip_network
@@ -129,6 +130,11 @@ class Config:
     def public_url(self, service: str) -> str:
         """The URL at which other systems reach the service, through the gateway if any."""
         return f"{self.public_address}/{service}" if self.public_address else self.url(service)
+
+
+def is_compose_demo() -> bool:
+    """Whether this process is a container that scripts/compose-demo has started."""
+    return os.environ.get("SAMTAL_INSTALLATION") == "demo"
 
 
 def load(*, decrypts: bool = False) -> Config:

@@ -3,7 +3,7 @@
 import os
 import re
 
-from infra.config import SERVICES
+from infra.config import SERVICES, is_compose_demo
 
 SERVERS = {"postgres": "PostgreSQL", "rabbitmq": "RabbitMQ"}
 """Maps the Docker Compose containers of the database and the broker to their product names."""
@@ -19,11 +19,6 @@ HANGING = re.compile("timeout expired|timed out|Timeout")
 
 def is_compose() -> bool:
     return os.environ.get("SAMTAL_INSTALLATION") == "compose"
-
-
-def is_compose_demo() -> bool:
-    """Whether this process is a container that scripts/compose-demo has started."""
-    return os.environ.get("SAMTAL_INSTALLATION") == "demo"
 
 
 def start_command(*names: str) -> str:

@@ -4,8 +4,7 @@ from dataclasses import dataclass, fields
 from typing import Annotated
 from urllib.parse import urlsplit
 
-from infra.config import SERVICES, Config
-from infra.observability.remedies import is_compose_demo
+from infra.config import SERVICES, Config, is_compose_demo
 from infra.validation.fields import Text
 
 LOOPBACK = ("127.0.0.1", "localhost")

@@ -39,13 +39,12 @@ INCLUDED = {
 
 
 def find_author(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Member:
-    """Return the member whom a visitor becomes: the earliest without a role of the 100 newest."""
+    """Return the member whom a visitor becomes: the one without a role who joined first."""
     day, holders = plan.started_on, {each.member.id for each in roles}
     current = [
         each for each in members if each.joined_on <= day and (each.left_on or date.max) > day
     ]
-    newest = sorted(current, key=lambda each: (each.joined_on, each.id))[-100:]
-    return next((each for each in newest if each.id not in holders), newest[0])
+    return min(current, key=lambda each: (each.id in holders, each.joined_on, each.id))
 
 
 def proposals(plan: Plan, author: Member, calendar: list[Activity]) -> Iterator[Fact]:

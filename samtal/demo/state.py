@@ -7,8 +7,7 @@ from pathlib import Path
 import click
 import orjson
 
-from infra.config import DEMO_FILE
-from infra.observability.remedies import is_compose_demo
+from infra.config import DEMO_FILE, is_compose_demo
 
 DEFAULT_SCALE = 0.02
 DEFAULT_SEED = 1

@@ -13,10 +13,13 @@ from infra.clock import TIME_ZONE, today
 from infra.domain.tree import ROOT
 from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT
 from tests.access.client import Member, ok
-from tests.access.conftest import set_progress  # noqa: F401
+from tests.access.conftest import set_progress
 from tests.conftest import System
 from tests.support.process import PROJECT
 from tests.web.conftest import DESK, PHONE, check, new_page, site_of
+from tests.web.own_installation import embedded
+
+__all__ = ["embedded", "set_progress"]
 
 pytestmark = pytest.mark.usefixtures("set_progress")
 

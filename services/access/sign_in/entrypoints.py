@@ -357,7 +357,14 @@ class SignInEntrypoints(AccessBase):
             with self.database.read_only() as session:
                 return next(iter(holder_ids(session, [role], unit)), None)
         token = self.tokens.sign(f"service:{self.name}", "membership:read", unit, 60)
-        members = self.call_membership("list_members", token, query={"status": "member"})["items"]
+        # Choose the member who joined first, who stays the same when visitors register others.
+        query, members = {"status": "member"}, []
+        while True:
+            page = self.call_membership("list_members", token, query=query)
+            members += page["items"]
+            if page["next"] is None:
+                break
+            query["cursor"] = page["next"]
         with self.database.read_only() as session:
             tree, ids = self.units.tree(session), [UUID(each["id"]) for each in members]
             return next((each for each in ids[::-1] if not held_roles(session, tree, each)), None)

@@ -119,6 +119,17 @@ def test_visitors_events_cause_no_warning(played: Running) -> None:
     assert result.stderr == ""
 
 
+def test_member_role_keeps_its_proposals_after_a_hundred_have_joined(played: Running) -> None:
+    member = {"unit": "1082", "source": "digital", "joined_on": str(clock.today())}
+    for _ in range(100):
+        assert played.call("POST", "membership", "/members", {**member, "name": "Bo Provsson"}).ok
+    access = f"{played.url('access')}/access"
+    with requests.Session() as browser:
+        browser.post(f"{access}/demo-roles/sign-in", json={"role": "member", "unit": "1082"})
+        token = browser.post(f"{access}/me/token", json={}).json()["token"]
+    assert played.call("GET", "campaign", "/me/proposals", token=token).json()["items"]
+
+
 def test_real_data_cannot_enter_demo(played: Running, tmp_path: Path) -> None:
     home, members = home_of(played), ["import", "members", __file__]
     for command in (["setup"], members):

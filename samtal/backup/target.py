@@ -28,6 +28,11 @@ def check(settings: Config, *, replace: bool) -> bool:
             f"The database of {used[0]} has data: add --replace, which deletes the present data, "
             "and repeats its erasures and resets."
         )
+    if settings.plays_demo and not settings.embedded:
+        raise click.ClickException(
+            "These databases belong to the demo, which anybody at this computer can sign in to: "
+            "restore with scripts/samtal instead."
+        )
     if settings.plays_demo:
         raise click.ClickException(
             f"{settings.home} belongs to the demo, which anybody at this computer can sign in to: "

@@ -88,6 +88,7 @@ def _play(client: Client, scale: float | None, seed: int | None, *, exits: bool)
     if begun.progress < 1 or exits:
         if not exits:
             click.echo(f"Open Samtal: {settings.site}")
+            click.echo("You can look around while the demo is filled, which can take some minutes.")
         run = import_module("samtal.demo.run")
         is_right = run.play(
             client, begun, max(today, begun.played_until or today), every_unit=exits

@@ -56,7 +56,8 @@ def printed(demo: Demo) -> Iterator[str]:
     try:
         yield demo.run()
     finally:
-        demo.run("down", "--volumes", "--remove-orphans")
+        demo.run("down", "--volumes")
+    assert "samtal-demo-test" not in subprocess.check_output(["docker", "volume", "ls"], text=True)
 
 
 def test_demo_shares_nothing_with_a_real_installation(demo: Demo) -> None:

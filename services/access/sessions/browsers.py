@@ -63,7 +63,10 @@ class Cookie:
         return {"Set-Cookie": cookie}
 
     def _full_name(self, settings: Config) -> str:
-        return f"__Host-{self.name}" if _is_secure(settings) else self.name
+        if _is_secure(settings):
+            return f"__Host-{self.name}"
+        # Browsers share cookies between ports, so the two demos would sign each other out.
+        return self.name if settings.embedded else f"{self.name}_compose"
 
 
 def with_cookie(response: object, header: dict[str, str]) -> Raw:

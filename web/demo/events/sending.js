@@ -22,7 +22,6 @@ class NotPossible extends Error {}
 
 /** Each lane sends one request at a time, so that quick clicks don't flood a service. @type {Map<Lane, Promise<void>>} */
 const queues = new Map();
-let queued = 0;
 
 /** Sends a new request that causes the lane's event. @param {Lane} lane */
 export function cause(lane) {
@@ -50,14 +49,14 @@ export function sendAgain(trace) {
 
 /** @type {(trace: Trace, work: () => Promise<void>) => void} */
 function enqueue(trace, work) {
-  if (!queued) Object.assign(state, { failures: [], boardsBefore: state.boards });
-  queued += 1;
+  if (!state.queued) Object.assign(state, { failures: [], boardsBefore: state.boards });
+  state.queued += 1;
   const run = async () => {
     await work().catch((error) => {
       if (trace.step === "sending") trace.step = "failed";
       state.failures.push(error instanceof NotPossible ? error.message : describeFailedChange(error));
     });
-    queued -= 1;
+    state.queued -= 1;
     redraw();
   };
   queues.set(trace.lane, Promise.resolve(queues.get(trace.lane)).then(run));

@@ -58,5 +58,7 @@ export const state = {
   away: new Set(),
   /** Why requests have failed since the page last had nothing to send. @type {Content[]} */
   failures: [],
+  /** The number of requests that are being sent, or are waiting for their turn. */
+  queued: 0,
   isLocal: true,
 };

@@ -101,7 +101,7 @@ function stepTag({ step, sentAt, countedAt }) {
   const text =
     sentAt && countedAt
       ? t("events.counted_after", { count: Math.round(countedAt - sentAt) })
-      : t(`events.step.${step}`);
+      : t(`events.step.${step}`, { count: state.queued });
   return tag(text, COLOURS[step], step === "counted" ? "check" : undefined);
 }
 

@@ -5,10 +5,10 @@ import { redraw } from "../../parts/drawing.js";
 import { html, nothing, repeat } from "../../parts/html.js";
 import { button, card, empty, tag } from "../../parts/layout.js";
 import { t } from "../../texts/demo/index.js";
-import { formatDate } from "../../texts/formats.js";
+import { dayOf, formatDate } from "../../texts/formats.js";
 import { sendAgain } from "./sending.js";
 import { state } from "./state.js";
-import { grant } from "./token.js";
+import { grant, serverDay } from "./token.js";
 
 const TABS = /** @type {const} */ (["request", "event", "subscribe"]);
 const COLOURS = /** @type {const} */ ({
@@ -23,6 +23,12 @@ const COLOURS = /** @type {const} */ ({
 let tab = "event";
 let copied = "";
 
+/** @param {string} time */
+function timeOrDay(time) {
+  const isToday = dayOf(Date.parse(time)) === serverDay();
+  return formatDate(time, isToday ? { timeStyle: "medium" } : { day: "numeric", month: "short" });
+}
+
 /** @param {Published} trace */
 function row(trace) {
   const { event, lane, step } = trace;
@@ -31,7 +37,7 @@ function row(trace) {
     redraw();
   };
   return html`<li><button class="entry" aria-pressed=${trace === state.selected} @click=${select}>
-    <time class="soft" datetime=${event.time}>${formatDate(event.time, { timeStyle: "medium" })}</time>
+    <time class="soft" datetime=${event.time}>${timeOrDay(event.time)}</time>
     <code>${lane.event}</code>
     <span class="soft">${step === "counted" ? state.unitNames.get(event.data.unit) : t("events.uncounted")}</span>
   </button></li>`;

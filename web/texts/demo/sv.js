@@ -39,7 +39,7 @@ export default {
   "events.action.training": "Slutför en kurs",
   "events.counter.membership": "Värvade medlemmar",
   "events.counter.campaign": "Väljarsamtal",
-  "events.counter.training": "Genomförda kurser",
+  "events.counter.training": "Avslutade kurser",
   "events.done.membership": "En medlem gick med",
   "events.done.campaign": "Ett samtal rapporterades",
   "events.done.training": "En kurs slutfördes",

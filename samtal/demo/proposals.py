@@ -5,6 +5,7 @@ from datetime import date
 from functools import partial
 from uuid import UUID
 
+from infra.domain.organisation.roles import OFFICER_ROLES
 from samtal.demo.activities import Activity
 from samtal.demo.facts import Fact, Request
 from samtal.demo.members import Member
@@ -39,8 +40,9 @@ INCLUDED = {
 
 
 def find_author(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Member:
-    """Return the member whom a visitor becomes: the one without a role who joined first."""
-    day, holders = plan.started_on, {each.member.id for each in roles}
+    """Return the member whom a visitor becomes: the first to join of those who are not officers."""
+    day = plan.started_on
+    holders = {each.member.id for each in roles if each.role in OFFICER_ROLES}
     current = [
         each for each in members if each.joined_on <= day and (each.left_on or date.max) > day
     ]

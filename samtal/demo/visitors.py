@@ -14,6 +14,7 @@ def find_changed_units(client: Client) -> set[str]:
     """Return the codes of the units that visitors' events name, and of all units above them."""
     events = [event for service in COUNTED_SERVICES for event in _read_feed(client, service)]
     requests = {event["correlationid"] for event in events if _is_from_visitor(event)}
+    # Every change can affect the party's totals, so a missing field stands for the party.
     named = {
         event["data"].get(field, ROOT)
         for event in events

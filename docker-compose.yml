@@ -157,7 +157,11 @@ services:
     image: postgres:18-bookworm
     user: "999:999"
     # Two replicas of each service hold up to 190 connections; during an upgrade there are more.
-    command: [postgres, -c, max_connections=400, -c, shared_buffers=256MB]
+    # The log settings keep the values of statements out of the log: see docs/operating/monitor.md.
+    command: [
+      postgres, -c, max_connections=400, -c, shared_buffers=256MB,
+      -c, log_min_messages=log, -c, log_min_error_statement=panic, -c, log_error_verbosity=terse, -c, log_lock_waits=off,
+    ]
     shm_size: 256M
     tmpfs: [/tmp, /var/run/postgresql]
     environment:

@@ -89,6 +89,7 @@ nav:
           - operating/import.md
           - operating/monitor.md
           - operating/back-up.md
+          - operating/failover.md
           - operating/upgrade.md
           - operating/runbook.md
       - Reference:

@@ -3793,7 +3793,7 @@ operations:
     - $ref: '#/channels/membership.merge_voided.v1/messages/event'
     tags:
     - name: campaign
-    description: Reads `member_id`, `revision`.
+    description: Reads `member_id`, `into_id`, `revision`.
   mail.merge_and_erase_members.membership.merge_voided.v1:
     action: receive
     channel:
@@ -8508,7 +8508,7 @@ components:
         epoch:
           type: string
           minLength: 1
-          description: The epoch of the position. A new one begins after a restore.
+          description: The position's epoch. A new one begins after a failover or a restore.
       required:
       - specversion
       - id

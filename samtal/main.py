@@ -30,10 +30,12 @@ COMMANDS = {
     "events": "Follow the published events, or list their types.",
     "logs": "Follow one request through the logs of all services.",
     "dead-letters": "List, retry or discard events that failed.",
+    "verify": "Compare the counters with the records.",
     "rebuild": "Rebuild the counters from the event feeds.",
     "backup": "Save all data in one file, while the services run.",
     "restore": "Restore a backup into a stopped installation.",
     "begin-epoch": "Begin a new feed epoch after restoring a database.",
+    "acknowledge-loss": "Confirm that you have checked lost events.",
     "secrets": "Make the key file, and the secrets of each container.",
     "data-key": "Put the data key into a file outside the data folder.",
     "rotate-keys": "Encrypt stored personal data with the newest key.",
@@ -46,6 +48,7 @@ COMMANDS = {
     "doctor": "Find problems, and say how to solve them.",
 }
 MODULES = {
+    "acknowledge-loss": "feeds.acknowledge_loss",
     "affected-people": "party.affected_people",
     "backup": "backup.take",
     "begin-epoch": "feeds.begin_epoch",
@@ -73,6 +76,7 @@ MODULES = {
     "subscriber": "integrations.subscriber",
     "token": "integrations.token",
     "training": "party.open_obligations",
+    "verify": "monitoring.verify",
     "watch": "monitoring.watch",
     "webhook": "integrations.webhook",
 }

@@ -57,16 +57,16 @@ class EventWait:
         self._invalidate_caches()
         return True
 
-    def require_current(self, source: str) -> None:
+    def require_current(self, source: str, *, even_if_down: bool = False) -> None:
         """Wait for the service `source`'s earlier events, and raise Unavailable if they are late.
 
-        The request goes on if `source` is down, so that its outage does not stop this service.
-        Never call this inside a transaction.
+        By default, the request goes on if `source` is down, so that its outage does not stop this
+        service. Never call this inside a transaction.
         """
         progress = self._progress_in(source)
         if progress is None or progress.wait(self._arrived_at, WAIT_SECONDS):
             return
-        if progress.has_read_feed(since=self._arrived_at - WAIT_SECONDS):
+        if even_if_down or progress.has_read_feed(since=self._arrived_at - WAIT_SECONDS):
             raise Unavailable(BEHIND.format(source))
 
     def check_final(self, problem: Problem) -> None:

@@ -117,15 +117,15 @@ def _dumped(item: Any, response_cls: type[Any] | None) -> Any:
     return item if response_cls is None else dump(response_cls, item)
 
 
-def as_problem(error: Exception) -> Problem:
-    """Convert an exception to the Problem that the caller receives.
+def as_problem(error: Exception, endpoint: object) -> Problem:
+    """Convert an exception to the Problem that the caller of `endpoint` receives.
 
     An unexpected error is logged, and its message is not shown to the caller.
     """
     if isinstance(error, Problem):
         return error
     if isinstance(error, DATABASE_ERRORS):
-        outages.database(context.current().service or "samtal").failed(error)
+        outages.database(context.current().service or "samtal").failed(error, endpoint)
         return Unavailable("The database is unavailable. Try again in a few seconds.")
     if isinstance(error, ContainerBeingKilled):
         return Unavailable("The service is stopping. Try again in a few seconds.")

@@ -58,6 +58,7 @@ READ_ONLY_SQLSTATE = "25006"
 
 SESSION_SETTINGS = {
     "idle_in_transaction_session_timeout": "15s",
+    "lock_timeout": "12s",
     "tcp_keepalives_idle": 10,
     "tcp_keepalives_interval": 5,
     "tcp_keepalives_count": 3,
@@ -67,6 +68,9 @@ SESSION_SETTINGS = {
 
 The timeouts make PostgreSQL release the locks of a killed or frozen client. JIT is off, because
 compiling a count over the whole register takes seconds, far longer than running it.
+
+`lock_timeout` is shorter than the time for which a service waits for an answer, so that a lock is
+reported as a lock, and not as a silent server.
 """
 
 

@@ -19,6 +19,7 @@ class AdvisoryLock(Enum):
     TOKEN_REVOCATIONS = 20261363
     # Access
     CONNECTIONS = 20266701
+    KNOWN_ROLES = 20270105
     # Campaign
     MEMBER_MERGES = 20190906
     PROPOSALS = 20261288

@@ -59,6 +59,8 @@ def upgrade(engine: Engine, service: str) -> None:
 def _upgrade(engine: Engine, service: str) -> None:
     with _lock, engine.execution_options(writing=True).begin() as connection:
         if connection.dialect.name == "postgresql":
+            # Another process may be running a long migration.
+            connection.exec_driver_sql("SET LOCAL lock_timeout = 0")
             connection.exec_driver_sql(
                 f"SELECT pg_advisory_xact_lock({AdvisoryLock.MIGRATIONS.value})"
             )

@@ -26,6 +26,7 @@ from infra.errors import DecodeError, NotFound
 from infra.events import inbox
 from infra.events.event import Event, decode
 from infra.events.feed_table import Entry
+from infra.observability.correlation_ids import trace_fields
 from infra.observability.error_text import summary
 from infra.validation.fields import UNSTORABLE
 from infra.validation.query_strings import Paging
@@ -73,6 +74,15 @@ class DeadLetter(Base):
         """
         return _event_of(self.type, self.body)
 
+    def log_fields(self) -> dict[str, object]:
+        """Return the fields that describe this dead letter in the log."""
+        fields: dict[str, object] = {"subscription": self.subscription, "type": self.type}
+        if event := self.event():
+            fields |= trace_fields(
+                event.correlation_id, event_id=str(event.id), dead_letter=str(self.id)
+            )
+        return fields
+
 
 @dataclass(frozen=True, slots=True)
 class Selection:
@@ -84,8 +94,8 @@ class Selection:
 
 def store(
     session: Session, subscription: str, body: bytes, error: Exception, event_type: str | None
-) -> bool:
-    """Store a failed message as a dead letter, and return False if it was already stored.
+) -> DeadLetter | None:
+    """Store a failed message and return its dead letter, or None if it was already stored.
 
     An undecodable message is not retried.
     """
@@ -101,7 +111,16 @@ def store(
         failed_at=now,
         retry_at=None if isinstance(error, DecodeError) else now + RETRY_DELAYS[0],
     )
-    return bool(insert_ignore(session, DeadLetter, [letter]))
+    return letter if insert_ignore(session, DeadLetter, [letter]) else None
+
+
+def store_suspect(session: Session, subscription: str, body: bytes, event_type: str) -> UUID:
+    """Store an event that may crash the process as a dead letter without retries. Return its id."""
+    store(session, subscription, body, RuntimeError(), event_type)
+    letter_id = _id_of(subscription, body, event_type)
+    error = "The process ended several times while it was handling this event and others."
+    session.execute(update(DeadLetter).filter_by(id=letter_id).values(error=error, retry_at=None))
+    return letter_id
 
 
 def stored_among(session: Session, subscription: str, entries: Sequence[Entry]) -> set[int]:
@@ -128,9 +147,11 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
     return list(session.scalars(query))
 
 
-def lock_due(session: Session, letter_id: UUID) -> DeadLetter | None:
+def lock(session: Session, letter_id: UUID, *, only_if_due: bool) -> DeadLetter | None:
     """Lock and return a dead letter, or None if another replica has already retried it."""
-    query = select(DeadLetter).where(DeadLetter.id == letter_id, DeadLetter.retry_at <= clock.now())
+    query = select(DeadLetter).where(DeadLetter.id == letter_id)
+    if only_if_due:
+        query = query.where(DeadLetter.retry_at <= clock.now())
     return session.scalars(query.with_for_update()).one_or_none()
 
 
@@ -156,8 +177,10 @@ def make_due(session: Session, subscription: str, selection: Selection) -> list[
     return list(session.scalars(statement))
 
 
-def discard(session: Session, subscription: str, selection: Selection) -> int:
-    """Delete the selected dead letters, and return the number deleted.
+def discard(
+    session: Session, subscription: str, selection: Selection
+) -> tuple[int, list[str | None]]:
+    """Delete the selected dead letters, and return their number and their correlation ids.
 
     Their events are marked as processed, so they are not redelivered or counted as lag.
     """
@@ -176,7 +199,7 @@ def discard(session: Session, subscription: str, selection: Selection) -> int:
         ]
     # Mark all events in one call, so locks are taken in the same order as in event handling.
     inbox.mark_processed(session, subscription, events)
-    return len(ids)
+    return len(ids), [event.correlation_id for event in events]
 
 
 def get(session: Session, subscription: str, letter_id: UUID) -> DeadLetter:

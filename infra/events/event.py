@@ -94,7 +94,7 @@ class Event(NamedTuple, Generic[Data_co]):
     """An event as a consumer receives it. `data` holds the fields that the consumer reads.
 
     `position` is its sequence number in the producer's feed. `epoch` identifies the feed's
-    generation, which changes when the producer's database is restored. `body` is the raw message.
+    generation, which changes after a database failover or a restore. `body` is the raw message.
     """
 
     id: UUID

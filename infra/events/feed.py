@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Protocol
+from typing import NamedTuple, Protocol
 from uuid import UUID
 
 import orjson
@@ -29,8 +29,8 @@ class Feed(Protocol):
     ) -> Page:
         """Return the events after position `after`. Raises OSError if the service is unreachable.
 
-        Pass the `epoch` of the last event read. A restored database reuses positions under a new
-        epoch, so events could otherwise be missed.
+        Pass the `epoch` of the last event read. After a failover or a restore, positions are reused
+        under a new epoch, so events could otherwise be missed.
         """
 
 
@@ -42,9 +42,7 @@ class LocalFeed:
         self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
     ) -> Page:
         with self.database.read_only() as session:
-            if epoch is not None:
-                after = feed_table.in_new_epoch(session, after, epoch)
-            return feed_table.read(session, after, limit, names)
+            return feed_table.read(session, after, limit, names, epoch)
 
 
 class RemoteFeed:
@@ -133,16 +131,25 @@ def select_names(
     return names or granted
 
 
+class Unread(NamedTuple):
+    """The part of a feed that a download has yet to send: from a reader's place up to `end`."""
+
+    after: int
+    epoch: str | None = None
+    end: int = END_OF_FEED
+
+
 def lines(
-    database: Database, after: int, end: int, names: Collection[str] | None = None
-) -> tuple[bytes, tuple[int, int] | None]:
-    """Return a batch of events as JSON lines, and the next `(after, end)`, or None if none remain.
+    database: Database, unread: Unread, names: Collection[str] | None = None
+) -> tuple[bytes, Unread | None]:
+    """Return a batch of events as JSON lines, and what remains unread, if anything.
 
     The first call sets `end` to the feed's last position, so that a slow reader gets no events
     published after its token was revoked. `names` filters the events by routing key.
     """
+    after, epoch, end = unread
     with database.read_only() as session:
-        page = feed_table.read(session, after, STREAM_BATCH_SIZE, names, counting=False)
+        page = feed_table.read(session, after, STREAM_BATCH_SIZE, names, epoch, counting=False)
     end = min(end, page.head)
-    rest = (page.next, end) if page.next < end else None
+    rest = Unread(page.next, page.epoch, end) if page.next < end else None
     return b"".join(entry.body + b"\n" for entry in page.entries if entry.position <= end), rest

@@ -42,6 +42,9 @@ class FeedProgress:
         `since` is a value of `time.monotonic()`. The wait lasts at most `seconds`.
         """
         deadline = time.monotonic() + seconds
+        if not self._waiting:
+            # Start again from the stored cursor, since a failover can undo the handling of events.
+            self._handled = 0
         self._waiting += 1
         has_room = self._waiting <= MAX_WAITING
         try:

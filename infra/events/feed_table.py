@@ -56,12 +56,21 @@ class FeedHead(Base):
 
 
 class FeedEpoch(Base):
-    """One generation of the event feed. Each database restore starts a new generation."""
+    """An epoch of the feed, and the position of its first event. See `epochs.py`."""
 
     __tablename__ = "feed_epoch"
 
     since: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
     epoch: Mapped[str] = mapped_column(String(36))
+
+
+class EmptyEpoch(Base):
+    """An epoch that ended without a surviving event. Readers may still resume from it."""
+
+    __tablename__ = "empty_epoch"
+
+    epoch: Mapped[str] = mapped_column(String(36), primary_key=True)
+    since: Mapped[int] = mapped_column(BigInteger)
 
 
 # Statements on Core tables take half the time of statements on mapped classes.
@@ -118,6 +127,7 @@ def read(
     after: int,
     limit: int,
     names: Collection[str] | None = None,
+    epoch: str | None = None,
     *,
     counting: bool = True,
 ) -> Page:
@@ -126,11 +136,15 @@ def read(
     `names` filters the events by routing key. One call scans at most SCAN_POSITIONS positions, so a
     filtered page can be empty even though more events follow.
 
+    `epoch` is the epoch in which the reader reached `after`. See `in_new_epoch`.
+
     With `counting=True`, the page also gives the number of events in the outbox. That count needs a
     table scan.
     """
     epochs = session.execute(EPOCHS_HEAD_AND_PENDING if counting else EPOCHS_AND_HEAD).all()
     current = epochs[0]
+    if epoch is not None and epoch != current.epoch:
+        after = in_new_epoch(session, after, epoch)
     # Positions have no gaps.
     last = max(after, min(current.head, after + (limit if names is None else SCAN_POSITIONS)))
     pending = current.pending if counting else 0
@@ -141,9 +155,9 @@ def read(
     rows = session.execute(events, {**bounds, "names": list(names or ())})
     entries = []
     for position, event_id, name, body in rows:
-        epoch = next(row.epoch for row in epochs if row.since <= position)
-        message = with_position(body, position, epoch)
-        entries.append(Entry(position, event_id, name, message, epoch))
+        own_epoch = next(row.epoch for row in epochs if row.since <= position)
+        message = with_position(body, position, own_epoch)
+        entries.append(Entry(position, event_id, name, message, own_epoch))
     reached = entries[-1].position if len(entries) == limit else last
     return Page(entries, reached, current.head, current.epoch, pending)
 
@@ -157,11 +171,12 @@ def in_new_epoch(session: Session, after: int, epoch: str) -> int:
     """Return the position from which a reader should resume the feed.
 
     `after` and `epoch` identify the last event that the reader saw. Normally the result equals
-    `after`. If a database restore lost that event, the result is the last position that survived
-    the restore. Returns 0 for an unknown epoch.
+    `after`. If a failover or a restore lost that event, the result is the last position that
+    survived. Returns 0 for an unknown epoch.
     """
     first_positions = {row.epoch: row.since for row in session.scalars(select(FeedEpoch))}
     if epoch not in first_positions:
-        return 0
+        empty = session.get(EmptyEpoch, epoch)
+        return 0 if empty is None else min(after, empty.since - 1)
     later = [since for since in first_positions.values() if since > first_positions[epoch]]
     return min([after, *(since - 1 for since in later)])

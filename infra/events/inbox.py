@@ -13,8 +13,13 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore, upsert_all
 from infra.events.event import Event
+from infra.events.feed import END_OF_FEED
+from infra.events.feed_table import Entry
 
 BLOCK_POSITIONS = 1024
+MAX_SKIPPED_BLOCKS = 100
+"""The most rows of markers that one call of `marked_until` reads."""
+
 _BLANK = bytes(BLOCK_POSITIONS // 8)
 
 Feed = tuple[str, str]
@@ -49,6 +54,10 @@ LAST_BLOCK = BLOCKS.order_by(
     PROCESSED_EVENTS.c.block.desc(),
 ).limit(1)
 LAST_BLOCK_OF_PREVIOUS_FEED = LAST_BLOCK.where(FEED_COLUMNS < FEED_PARAMETERS)
+BLOCKS_BETWEEN = BLOCKS.where(
+    FEED_COLUMNS == FEED_PARAMETERS,
+    PROCESSED_EVENTS.c.block.between(bindparam("first"), bindparam("last")),
+)
 LOCK_BLOCKS = (
     BLOCKS.where(
         PROCESSED_EVENTS.c.source == bindparam("source"),
@@ -97,16 +106,34 @@ def is_processed(
     return key in blocks and bool(blocks[key][byte] & mask)
 
 
-def blocks_after(
-    session: Session, subscription: str, feeds: Iterable[Feed], position: int
-) -> dict[Key, bytes]:
-    """Return the deduplication bitmaps that cover the given position and later ones."""
-    query = select(ProcessedEvents).where(
-        ProcessedEvents.subscription == subscription,
-        tuple_(ProcessedEvents.source, ProcessedEvents.epoch).in_(feeds),
-        ProcessedEvents.block >= position // BLOCK_POSITIONS,
-    )
-    return {(row.source, row.epoch, row.block): row.bits for row in session.scalars(query)}
+def unmarked(
+    session: Session, subscription: str, source: str, entries: Sequence[Entry]
+) -> list[Entry]:
+    """Return the entries that have not been processed. `entries` is a page of the source's feed."""
+    blocks: dict[Key, bytes] = {}
+    for epoch in {entry.epoch for entry in entries}:
+        positions = range(entries[0].position, entries[-1].position + 1)
+        blocks |= _blocks_of(session, subscription, (source, epoch), positions)
+    return [e for e in entries if not is_processed(blocks, source, e.epoch, e.position)]
+
+
+def marked_until(session: Session, subscription: str, feed: Feed, after: int) -> int:
+    """Return a position such that every position between `after` and it has been processed."""
+    positions = range(after + 1, after + MAX_SKIPPED_BLOCKS * BLOCK_POSITIONS)
+    blocks = _blocks_of(session, subscription, feed, positions)
+    while is_processed(blocks, *feed, after + 1):
+        after += 1
+    return after
+
+
+def count_after(session: Session, subscription: str, feed: Feed, after: int) -> int:
+    """Return how many positions beyond `after` have been processed."""
+    count = 0
+    blocks = _blocks_of(session, subscription, feed, range(after + 1, END_OF_FEED))
+    for (_, _, block), bits in blocks.items():
+        earlier_positions = max(0, after - block * BLOCK_POSITIONS)
+        count += (int.from_bytes(bits, "little") >> earlier_positions).bit_count()
+    return count
 
 
 def lock_markers(session: Session) -> None:
@@ -147,6 +174,17 @@ def _place(source: str, epoch: str, position: int) -> tuple[Key, int, int]:
     """Return the block key, byte index and bit mask for a feed position."""
     block, bit = divmod(position - 1, BLOCK_POSITIONS)
     return (source, epoch, block), bit // 8, 1 << bit % 8
+
+
+def _blocks_of(
+    session: Session, subscription: str, feed: Feed, positions: range
+) -> dict[Key, bytes]:
+    """Return the stored bitmaps that cover these positions, without locking them."""
+    source, epoch = feed
+    first, last = ((each - 1) // BLOCK_POSITIONS for each in (positions[0], positions[-1]))
+    chosen = {"subscription": subscription, "source": source, "epoch": epoch}
+    rows = session.execute(BLOCKS_BETWEEN, {**chosen, "first": first, "last": last})
+    return {(source, epoch, row.block): row.bits for row in rows}
 
 
 def _lock_blocks(session: Session, subscription: str, keys: set[Key]) -> dict[Key, bytearray]:

@@ -12,6 +12,7 @@ import structlog
 from infra.database import DATABASE_ERRORS, Database
 from infra.events.feed import LocalFeed
 from infra.events.feed_reader import FeedReader
+from infra.events.losses import LossFinder
 from infra.events.outbox import SEQUENCED
 from infra.events.subscription import Subscription
 from infra.observability import outages
@@ -54,6 +55,8 @@ class Consumer:
         self._subscription = subscription
         self._bus = bus
         self._reader = FeedReader(subscription, bus.feeds, BATCH_SIZE)
+        self._losses = LossFinder(subscription, bus.feeds)
+        self._unchecked = set(subscription.sources)
         self._signal = Signal()
         self._stopping = False
         self._published: set[str] = set()
@@ -98,5 +101,9 @@ class Consumer:
         published, self._published = self._published, set()
         for source in published & self._bus.feeds.keys():
             self._reader.run(source, lambda: not self._stopping)
+            # Here only a restore loses events, and the process is stopped for that.
+            if source in self._unchecked:
+                self._losses.find()
+                self._unchecked.remove(source)
         if is_poll:
             self._subscription.retry()

@@ -18,7 +18,7 @@ from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 from infra import clock, context
 from infra.context import NOTHING, Context
 from infra.database import Base, BigKey, Instant, insert_all
-from infra.events import partitions
+from infra.events import epochs, partitions
 from infra.events.event import Event, Fact
 from infra.events.feed_table import FEED, HEAD
 from infra.formats import json
@@ -108,6 +108,7 @@ def sequence(session: Session, limit: int = 1000) -> int:
     if room is None:
         count = _move_on_sqlite(session, head, limit)
     else:
+        epochs.begin_after_recovery(session)
         if room < partitions.required_room(head + limit):
             # Near a partition boundary, count the waiting events and move no more than that.
             limit = session.execute(COUNT_WAITING, {"limit": limit}).scalar_one()

@@ -130,9 +130,11 @@ class Relay:
         else:
             log.error("relay_failed", exc_info=error)
             return
-        for other in (database, broker):
-            if other is not down:
-                other.succeeded(self)
+        # Only the steps before the failed one have succeeded.
+        for earlier in (database, broker):
+            if earlier is down:
+                break
+            earlier.succeeded(self)
         down.failed(error, self)
 
     def _back_off(self) -> float:

@@ -27,6 +27,7 @@ from infra.events.fast_validation import loader_of
 from infra.events.feed_table import Entry
 from infra.observability import telemetry, tracing
 from infra.observability.correlation_ids import split_into_lines
+from infra.observability.error_text import summary
 
 log = structlog.get_logger(__name__)
 
@@ -83,9 +84,21 @@ class Subscription:
     def routing_keys(self, source: str) -> set[str]:
         return {routing_key(h.type) for h in self.handlers.values() if h.source == source}
 
-    def process_feed(self, source: str, entries: Sequence[Entry]) -> None:
-        """Decode and handle events read from the event log (feed) of the service named `source`."""
-        self.handle([self.read(each.body, type_of(source, each.name)) for each in entries])
+    def process_feed(self, source: str, entries: Sequence[Entry]) -> list[Event[Any]]:
+        """Decode and handle events from the feed of `source`, and return those that took effect."""
+        return self.handle([self.read(each.body, type_of(source, each.name)) for each in entries])
+
+    def process_suspects(self, source: str, entries: Sequence[Entry]) -> None:
+        """Handle events from the feed of `source` one by one, because one may crash the process.
+
+        Each event is a dead letter while it is being handled. The culprit therefore remains one,
+        and the next process leaves it alone.
+        """
+        for entry in entries:
+            event_type = type_of(source, entry.name)
+            with self.database.transaction() as session:
+                letter_id = dead_letters.store_suspect(session, self.name, entry.body, event_type)
+            self._retry_one(letter_id, only_if_due=False)
 
     def read(self, body: bytes, sent_as: str | None = None) -> Message:
         """Decode a message into an Event, or into an UndecodableMessage if it is invalid.
@@ -103,11 +116,11 @@ class Subscription:
             return event
         return UndecodableMessage(body, DecodeError(FOREIGN))
 
-    def handle(self, messages: Sequence[Message]) -> None:
+    def handle(self, messages: Sequence[Message]) -> list[Event[Any]]:
         """Handle each message from `read`, or store it as a dead letter if it fails.
 
-        Afterwards, all the messages can be acknowledged. Raises one of `DATABASE_ERRORS` if the
-        database is unavailable.
+        Returns the events that took effect, which excludes duplicates. Afterwards, all the messages
+        can be acknowledged. Raises one of `DATABASE_ERRORS` if the database is unavailable.
         """
         events = []
         for message in messages:
@@ -115,8 +128,7 @@ class Subscription:
                 self._store_letter(message.body, message.error, message.error.event_type)
             else:
                 events.append(message)
-        if events:
-            self._handle_or_split(events)
+        return self._handle_or_split(events) if events else []
 
     def retry(self, letters: Sequence[UUID] | None = None) -> int:
         """Retry dead letters, and return how many were retried.
@@ -140,7 +152,7 @@ class Subscription:
         except ValidationError as error:
             raise DecodeError(f"the data is wrong: {error}", event_type) from error
 
-    def _handle_or_split(self, events: list[Event[Any]]) -> None:
+    def _handle_or_split(self, events: list[Event[Any]]) -> list[Event[Any]]:
         started = time.perf_counter()
         try:
             with (
@@ -154,12 +166,11 @@ class Subscription:
         except Exception as error:
             if len(events) == 1:
                 self._store_letter(events[0].body, error, events[0].type)
-                return
+                return []
             half = len(events) // 2
-            self._handle_or_split(events[:half])
-            self._handle_or_split(events[half:])
-        else:
-            self._record_handled(new, len(events), time.perf_counter() - started)
+            return self._handle_or_split(events[:half]) + self._handle_or_split(events[half:])
+        self._record_handled(new, len(events), time.perf_counter() - started)
+        return [event for events_of_type in new.values() for event in events_of_type]
 
     def _handle_new(self, session: Session, events: list[Event[Any]]) -> ByType:
         """Handle the events that are not duplicates, and return them."""
@@ -202,23 +213,22 @@ class Subscription:
     def _store_letter(self, body: bytes, error: Exception, event_type: str | None) -> None:
         valid_type = dead_letters.valid_type(event_type)
         with self.database.transaction() as session:
-            is_new = dead_letters.store(session, self.name, body, error, valid_type)
-        if not is_new:
+            letter = dead_letters.store(session, self.name, body, error, valid_type)
+        if letter is None:
             return
         telemetry.DEAD_LETTERED.labels(self.name).inc()
         log.warning(
             "event_dead_lettered",
-            subscription=self.name,
-            type=valid_type,
-            error=type(error).__name__,
+            **letter.log_fields(),
+            error=summary(error),
             exc_info=None if isinstance(error, DecodeError) else error,
         )
 
-    def _retry_one(self, letter_id: UUID) -> None:
+    def _retry_one(self, letter_id: UUID, *, only_if_due: bool = True) -> None:
         started = time.perf_counter()
         try:
             with self.database.transaction() as session:
-                letter = dead_letters.lock_due(session, letter_id)
+                letter = dead_letters.lock(session, letter_id, only_if_due=only_if_due)
                 if letter is None:
                     return
                 message = self.read(letter.body, letter.type or "")
@@ -229,22 +239,22 @@ class Subscription:
         except DATABASE_ERRORS:
             raise
         except Exception as error:
-            self._record_failed_retry(letter_id, error)
+            self._record_failed_retry(letter_id, error, only_if_due=only_if_due)
         else:
             self._record_handled(new, 1, time.perf_counter() - started)
-            log.info("event_recovered", subscription=self.name, type=letter.type)
+            log.info("event_recovered", **letter.log_fields())
 
-    def _record_failed_retry(self, letter_id: UUID, error: Exception) -> None:
+    def _record_failed_retry(self, letter_id: UUID, error: Exception, *, only_if_due: bool) -> None:
         # This needs a transaction of its own, because the retry may have failed at its commit.
         with self.database.transaction() as session:
-            letter = dead_letters.lock_due(session, letter_id)
+            letter = dead_letters.lock(session, letter_id, only_if_due=only_if_due)
             if letter is None:
                 return
             dead_letters.record_failure(letter, error)
         log.warning(
             "event_retry_failed",
-            subscription=self.name,
-            type=letter.type,
+            **letter.log_fields(),
+            error=summary(error),
             attempts=letter.attempts,
             set_aside=letter.set_aside,
         )

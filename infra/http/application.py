@@ -18,7 +18,7 @@ from infra.context import Context, working_on
 from infra.errors import Malformed, NotAllowed, NotFound, Problem
 from infra.http import not_found
 from infra.http.responses import problem_response, response_to
-from infra.observability import telemetry, tracing
+from infra.observability import outages, telemetry, tracing
 from infra.observability.refusals import describe_refusal
 
 log = structlog.get_logger("infra.http")
@@ -90,9 +90,11 @@ class Application:
             try:
                 response = endpoint.handle_request(request)
             except Exception as error:
-                response, refusal = self._refuse(request, endpoint, as_problem(error))
+                response, refusal = self._refuse(request, endpoint, as_problem(error, endpoint))
                 # A refused request waits for no worker, so a stream of them could starve others.
                 sleep(0)
+            else:
+                outages.database(self._service).succeeded_if_awaited(endpoint)
             seconds = time.perf_counter() - started
             self._record(request.method, endpoint, response.status_code, seconds, refusal)
         if endpoint.polled and response.status_code >= 400:

@@ -1,9 +1,21 @@
-"""Splits the correlation ids of a batch of events over log lines of a limited length."""
+"""Puts the correlation ids of events in log lines, so that a request can be traced."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
+from infra.context import REQUEST_ID
+
 IDS_PER_LINE = 100
+
+
+def trace_fields(correlation_id: object, **identifiers: object) -> dict[str, object]:
+    """Return the log fields that identify one event, or none if it has no valid correlation id.
+
+    An anonymous event has no correlation id, and the log must not say when it came.
+    """
+    if isinstance(correlation_id, str) and REQUEST_ID.match(correlation_id):
+        return {**identifiers, "correlation_ids": [correlation_id]}
+    return {}
 
 
 def split_into_lines(

@@ -1,5 +1,6 @@
 """Describes exceptions without their messages, which can contain personal data."""
 
+import sqlite3
 import traceback
 
 
@@ -31,4 +32,13 @@ def format_traceback(error: BaseException | None) -> str:
 
 def _codes(error: object) -> str:
     codes = [getattr(error, name, None) for name in ("pgcode", "sqlite_errorname", "errno")]
-    return "".join(f" [{each}]" for each in codes if each)
+    return "".join(f" [{each}]" for each in (*codes, _constraint(error)) if each)
+
+
+def _constraint(error: object) -> str | None:
+    """Return the name of the constraint that failed, or its columns if it has no name."""
+    if isinstance(error, sqlite3.IntegrityError):
+        # Unlike PostgreSQL, SQLite never quotes the row in this message.
+        return str(error).partition("constraint failed: ")[2]
+    details = getattr(error, "diag", None)
+    return getattr(details, "constraint_name", None) or getattr(details, "column_name", None)

@@ -1,6 +1,7 @@
 """Deduplicates repeated warnings.
 
-The first occurrence is logged in full. Repeats are logged as a count, once a minute.
+The first occurrence is logged in full. Repeats are logged as a count, once a minute. A line about
+particular events, which has `correlation_ids`, is needed for tracing and loses only its traceback.
 """
 
 import sys
@@ -66,6 +67,9 @@ class LogDeduplicator:
         repeats = self._repeats.get(key)
         if repeats is None:
             self._repeats[key] = Repeats()
+            return line
+        if "correlation_ids" in line:
+            line.pop("exc_info", None)
             return line
         repeats.times += 1
         if "correlation_id" in line and len(repeats.correlation_ids) < MAX_CORRELATIONS:

@@ -1,5 +1,6 @@
 """Logs each outage of a service's dependency: its start, a line every minute, and its end."""
 
+import math
 import time
 from collections.abc import Hashable, Sequence
 from functools import cache
@@ -7,10 +8,11 @@ from threading import Lock
 
 import structlog
 from amqp import AMQPError
-from psycopg2.errors import DeadlockDetected
+from psycopg2.errors import DeadlockDetected, LockNotAvailable, ReadOnlySqlTransaction
 
 from infra.database import DATABASE_ERRORS
-from infra.observability.remedies import STOPPED, is_compose, start_command
+from infra.observability.error_text import summary
+from infra.observability.remedies import DISCONNECTED, STOPPED, is_compose, start_command
 
 log = structlog.get_logger(__name__)
 
@@ -22,26 +24,42 @@ SETTLE_SECONDS = 2.0
 Under overload, failures and successes alternate. They must count as one outage.
 """
 
-UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which shows why that service does not answer."
+EXPIRY_SECONDS = 55.0
+"""How long a database outage waits for failed work to be tried again.
+
+A request may never be repeated, and some jobs run only once a day.
+"""
+
+UNKNOWN_CAUSE_REMEDY = "Run `samtal doctor`, which looks for the cause of `error`."
 
 
 class Dependency:
     """Tracks and logs the outages of something that a service needs, such as its database.
 
     `causes` are this dependency's own dependencies. While one of them is down, this dependency's
-    failures are not logged. `remedy` tells the operator what to do.
+    failures are not logged. The operator is told `if_stopped` if the connection was refused, and
+    `otherwise` after any other error.
     """
 
     def __init__(
-        self, service: str, name: str, remedy: str, causes: Sequence["Dependency"] = ()
+        self,
+        service: str,
+        name: str,
+        if_stopped: str,
+        causes: Sequence["Dependency"] = (),
+        otherwise: str = UNKNOWN_CAUSE_REMEDY,
     ) -> None:
         self._causes = causes
-        self._remedy = remedy
-        self._fields = {"service": service, "down": name, "remedy": remedy}
+        self._if_stopped, self._otherwise = if_stopped, otherwise
+        self._fields = {"service": service, "down": name}
         self._lock = Lock()
-        self._reporters: set[Hashable] = set()
-        self._error = ""
-        self._started_at = self._remind_at = self._settled_at = 0.0
+        self._awaited: dict[Hashable, float] = {}
+        """The reporters whose work must succeed, and until when the outage waits for each."""
+        self._settling: dict[Hashable, float] = {}
+        """The reporters for which any success will do, and from when."""
+        self._diagnosis: dict[str, str] = {}
+        self._logged_remedies: set[str] = set()
+        self._started_at = self._remind_at = 0.0
         self._back_at: float | None = None
 
     @property
@@ -51,52 +69,101 @@ class Dependency:
     def failed(self, error: Exception, reporter: Hashable = None) -> None:
         """Record a failure, and log the start of an outage if none is in progress.
 
-        A retry loop passes itself as `reporter`. The outage then lasts until that loop succeeds.
+        `reporter` identifies the work, such as a retry loop. The outage lasts until it succeeds.
         A deadlock is logged separately, because a database that detects one is running.
         """
         if isinstance(getattr(error, "orig", None), DeadlockDetected):
-            log.warning("transaction_deadlocked", service=self._fields["service"])
+            log.warning(
+                "transaction_deadlocked", service=self._fields["service"], error=summary(error)
+            )
             return
         if self._is_explained():
             return
         with self._lock:
             now = time.monotonic()
-            # A service that runs can time out too, for example while it waits for its database.
-            may_be_running = self._causes and not STOPPED.search(repr(error))
-            self._fields["remedy"] = UNKNOWN_CAUSE_REMEDY if may_be_running else self._remedy
-            self._error, self._back_at = _describe(error), None
-            if reporter is None:
-                self._settled_at = now + SETTLE_SECONDS
+            remedy = self._remedy_for(error)
+            self._diagnosis, self._back_at = {"remedy": remedy, "error": _describe(error)}, None
+            if seconds := self._seconds_to_await(error, reporter):
+                self._awaited[reporter] = now + seconds
             else:
-                self._reporters.add(reporter)
+                self._settling[reporter] = now + SETTLE_SECONDS
             if not self.is_down:
                 _down.add(self)
                 self._started_at, self._remind_at = now, now + REMINDER_INTERVAL_SECONDS
-                log.warning("outage_started", **self._fields, error=self._error)
+                self._logged_remedies = {self._otherwise}
+                log.warning("outage_started", **self._fields, **self._diagnosis)
+            elif remedy not in self._logged_remedies:
+                # The first error is often just a lost connection, and a later one shows why.
+                self._log_reminder(now)
+            self._logged_remedies.add(remedy)
 
     def succeeded(self, reporter: Hashable = None) -> None:
-        """Record a success. The outage ends once no retry loop fails and failures have ceased."""
+        """Record a success. The outage ends once no work is awaited and failures have ceased."""
         with self._lock:
-            self._reporters.discard(reporter)
-            if self._reporters or not self.is_down:
+            if reporter is not None:
+                self._awaited.pop(reporter, None)
+                self._settling.pop(reporter, None)
+            now = time.monotonic()
+            if not self.is_down or any(now < until for until in self._awaited.values()):
                 return
-            self._back_at = self._back_at or time.monotonic()
-            if time.monotonic() >= self._settled_at:
-                _down.remove(self)
-                seconds = round(self._back_at - self._started_at, 1)
-                fields = self._fields | {"remedy": "None. Waiting work continues by itself."}
-                log.info("outage_ended", **fields, seconds=seconds)
+            self._back_at = self._back_at or now
+            if any(now < until for until in self._settling.values()):
+                return
+            _down.remove(self)
+            seconds = round(self._back_at - self._started_at, 1)
+            if self._awaited:
+                self._awaited.clear()
+                log.info("outage_expired", **self._fields, seconds=seconds)
+            else:
+                remedy = "None. Waiting work continues by itself."
+                log.info("outage_ended", **self._fields, remedy=remedy, seconds=seconds)
+
+    def succeeded_if_awaited(self, reporter: Hashable) -> None:
+        """Record the success of work that may not use this dependency, if it had failed on it."""
+        if reporter in self._awaited:
+            self.succeeded(reporter)
 
     def remind(self) -> None:
         with self._lock:
             now = time.monotonic()
             if self.is_down and now >= self._remind_at and not self._is_explained():
-                self._remind_at = now + REMINDER_INTERVAL_SECONDS
-                seconds = round(now - self._started_at, 1)
-                log.warning("outage_continued", **self._fields, error=self._error, seconds=seconds)
+                self._log_reminder(now)
+
+    def _log_reminder(self, now: float) -> None:
+        self._remind_at = now + REMINDER_INTERVAL_SECONDS
+        seconds = round(now - self._started_at, 1)
+        log.warning("outage_continued", **self._fields, **self._diagnosis, seconds=seconds)
 
     def _is_explained(self) -> bool:
         return any(cause.is_down for cause in self._causes)
+
+    def _remedy_for(self, error: Exception) -> str:
+        return self._if_stopped if STOPPED.search(repr(error)) else self._otherwise
+
+    def _seconds_to_await(self, _error: Exception, reporter: Hashable) -> float:
+        return 0 if reporter is None else math.inf
+
+
+class DatabaseDependency(Dependency):
+    """A database, which can fail some work while other work succeeds, as when a table is locked."""
+
+    def _remedy_for(self, error: Exception) -> str:
+        cause = getattr(error, "orig", None)
+        sqlite_code = getattr(cause, "sqlite_errorname", "")
+        if isinstance(cause, LockNotAvailable):
+            return "Another database session holds a lock. Run `samtal doctor`, which names it."
+        if isinstance(cause, ReadOnlySqlTransaction):
+            return "The database is read-only. Run `samtal doctor`, which says why."
+        if sqlite_code.startswith("SQLITE_BUSY"):
+            return "Another program holds a lock on the database file. Close that program."
+        if sqlite_code.startswith("SQLITE_READONLY"):
+            return "The database file is read-only. Check its permissions and its disk."
+        return super()._remedy_for(error)
+
+    def _seconds_to_await(self, error: Exception, _reporter: Hashable) -> float:
+        # If it was the connection that failed, any work that succeeds shows that it is back.
+        is_unreachable = STOPPED.search(repr(error)) or DISCONNECTED.search(repr(error))
+        return 0 if is_unreachable else EXPIRY_SECONDS
 
 
 _down: set[Dependency] = set()
@@ -104,7 +171,7 @@ _down: set[Dependency] = set()
 
 @cache
 def database(service: str) -> Dependency:
-    return Dependency(service, "database", _remedy("the database", "postgres"))
+    return DatabaseDependency(service, "database", _remedy("the database", "postgres"))
 
 
 @cache
@@ -119,7 +186,7 @@ def publishing(service: str) -> Dependency:
         "RabbitMQ is running, but rejects events. Run `samtal doctor`, which finds a full queue "
         "or a memory or disk alarm."
     )
-    return Dependency(service, "publishing", remedy)
+    return Dependency(service, "publishing", remedy, otherwise=remedy)
 
 
 @cache
@@ -141,7 +208,7 @@ def mail_server() -> Dependency:
 @cache
 def bounce_mailbox() -> Dependency:
     remedy = "Check the IMAP server and SAMTAL_BOUNCE_URL. Mail is still sent."
-    return Dependency("mail", "bounce mailbox", remedy)
+    return Dependency("mail", "bounce mailbox", remedy, otherwise=remedy)
 
 
 def is_any_down() -> bool:

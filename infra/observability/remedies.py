@@ -10,9 +10,15 @@ SERVERS = {"postgres": "PostgreSQL", "rabbitmq": "RabbitMQ"}
 
 STOPPED = re.compile(
     "translate host name|gaierror|NameResolution|Connection ?[Rr]efused|No route"
-    "|shutting down|starting up"
+    "|shutting down|starting up|stopped or unknown|failed to resolve|Nothing answers at"
 )
 """Matches the connection errors that indicate that a server is not running."""
+
+DISCONNECTED = re.compile(
+    "closed the connection|terminating connection|already closed|SSL SYSCALL"
+    "|reset by peer|the database system is"
+)
+"""Matches the errors of a connection to PostgreSQL that was lost, for example in a restart."""
 
 HANGING = re.compile("timeout expired|timed out|Timeout")
 

@@ -33,6 +33,16 @@ LAG_AGE = Gauge("samtal_feed_lag_seconds", "Age of the oldest of them", ["subscr
 LETTERS = Gauge(
     "samtal_dead_letters", "Failed events, with or without retries left", ["subscription", "state"]
 )
+LOST = Gauge(
+    "samtal_lost_events",
+    "Handled events that their publisher has lost, until they are acknowledged",
+    ["subscription"],
+)
+JOB_FAULT = Gauge(
+    "samtal_job_fault",
+    "1 while a job keeps failing, keeps skipping a record or has stalled",
+    ["service", "name"],
+)
 DATABASE_UP = Gauge("samtal_database_up", "1 while the service's database answers", ["service"])
 CONNECTIONS = Gauge(
     "samtal_database_connections", "Connections with an open transaction", ["service"]

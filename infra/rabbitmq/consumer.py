@@ -2,14 +2,12 @@
 
 import time
 from collections.abc import Callable
-from functools import partial
-from threading import Event as Signal
 
 import amqp
 import eventlet
 
 from infra.database import DATABASE_ERRORS
-from infra.events.feed_reader import FeedReader
+from infra.events.feed_repair import FeedRepair
 from infra.events.subscription import Message, Subscription
 from infra.observability import outages, telemetry
 from infra.rabbitmq.connections import AMQP_ERRORS, Nodes, time_limit
@@ -30,33 +28,31 @@ IDLE_SECONDS = 0.2
 
 BACKOFF_SECONDS = (0.2, 0.5)
 DATABASE_RETRY_SECONDS = 0.5
-FEED_RETRY_SECONDS = 1.0
 DEAD_LETTER_INTERVAL_SECONDS = 1.0
 DECLARE_TIMEOUT_SECONDS = 15.0
 
 
 class Consumer:
-    """Consumes a subscription's queue, and fetches missed events from the producers' event logs."""
+    """Consumes a subscription's queue. If the queue is new, `repair` fetches what it missed."""
 
-    def __init__(self, uri: str, subscription: Subscription, reader: FeedReader) -> None:
+    def __init__(self, uri: str, subscription: Subscription, repair: FeedRepair) -> None:
         self._nodes = Nodes(uri)
         self._subscription = subscription
-        self._reader = reader
+        self._repair = repair
+        self._reader = repair.reader
         self._queue = queue_of(subscription.name)
         self._stopping = False
         self._failures = 0
         self._broker = outages.broker(subscription.database.service)
         self._database = outages.database(subscription.database.service)
         self._last_retry = 0.0
-        self._declarations = 0
         self._has_bound = False
-        self._fell_behind = Signal()
         self._count_redelivered = telemetry.REDELIVERED.labels(subscription.name).inc
 
     def stop(self) -> None:
         """Make `run` return after the current batch is acknowledged."""
         self._stopping = True
-        self._fell_behind.set()
+        self._repair.stop()
 
     def run(self) -> None:
         """Consume until stopped, retrying while the broker or the database is down.
@@ -69,22 +65,6 @@ class Consumer:
             except (*AMQP_ERRORS, *DATABASE_ERRORS) as error:
                 self._note_failure(error)
                 eventlet.sleep(BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1])
-
-    def catch_up(self) -> None:
-        """Fetch events that the queue missed from the producers' event logs, until stopped."""
-        self._fell_behind.wait()
-        while not self._stopping:
-            self._fell_behind.clear()
-            should_continue = partial(self._is_current, self._declarations)
-            try:
-                wait = None if self._reader.run_all(should_continue) else FEED_RETRY_SECONDS
-            except DATABASE_ERRORS as error:
-                self._database.failed(error)
-                wait = FEED_RETRY_SECONDS
-            self._fell_behind.wait(wait)
-
-    def _is_current(self, declaration: int) -> bool:
-        return not self._stopping and declaration == self._declarations
 
     def _consume(self) -> None:
         connection = self._nodes.connect()
@@ -132,13 +112,11 @@ class Consumer:
             for source in self._subscription.sources:
                 routing_keys = sorted(self._subscription.routing_keys(source))
                 bind_queue(channel, self._queue, exchange_of(source), routing_keys)
-        # Restart any feed reader that began before the queue was bound, since it may have missed
-        # events.
-        self._declarations += 1
+        # A catch-up that ended before the queue was bound has missed the events in between.
         if is_new:
             self._reader.fall_behind()
         self._has_bound = True
-        self._fell_behind.set()
+        self._repair.wake()
 
     def _handle_suspects(self, connection: amqp.Connection) -> None:
         """Handle messages one at a time for as long as they are suspected of causing crashes.
@@ -186,6 +164,7 @@ class Consumer:
                 eventlet.sleep(DATABASE_RETRY_SECONDS)
                 check()
             else:
+                self._database.succeeded(self)
                 self._note_success()
                 return
 
@@ -199,13 +178,15 @@ class Consumer:
         try:
             self._subscription.retry()
         except DATABASE_ERRORS as error:
-            self._note_failure(error)
+            self._database.failed(error, "dead letters")
+        else:
+            self._database.succeeded("dead letters")
 
     def _note_failure(self, error: Exception) -> None:
         if isinstance(error, DATABASE_ERRORS):
             # The consumer uses the database only while it is connected to the broker.
             self._broker.succeeded(self)
-            self._database.failed(error)
+            self._database.failed(error, self)
         else:
             self._broker.failed(error, self)
         self._failures += 1

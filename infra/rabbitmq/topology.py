@@ -2,8 +2,8 @@
 
 Exchanges are durable and have no arguments, so plain nameko subscribers can declare them too.
 
-A queue must be declared only by its own subscriber. The subscriber detects lost events by finding
-its queue missing, and would not notice the loss if anyone else recreated the queue.
+A queue must be declared only by its own subscriber. A subscriber that finds its queue missing binds
+it again and catches up at once, which it would not do if anyone else had recreated the queue.
 """
 
 from collections.abc import Mapping

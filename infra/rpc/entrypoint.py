@@ -17,7 +17,7 @@ from infra.api.declaration import PATH_VARIABLE, Route, check_size, parse_body
 from infra.api.results import Raw, as_json, as_problem
 from infra.errors import Malformed, Problem, Unauthorized, invalid
 from infra.formats import json
-from infra.observability import telemetry, tracing
+from infra.observability import outages, telemetry, tracing
 from infra.rpc.server import RpcServer
 from infra.validation.fields import Count, Id, Text, safe_field_name
 from infra.workers import Resources, run_worker
@@ -64,14 +64,17 @@ class RpcEntrypoint(Entrypoint):
         started = time.perf_counter()
         with context.working_on(about):
             try:
-                return self._run(payload, headers)
+                result = self._run(payload, headers)
             except Exception as raised:
                 is_nameko = isinstance(raised, IncorrectSignature | MalformedRequest)
-                reported = raised if is_nameko else as_problem(raised)
+                reported = raised if is_nameko else as_problem(raised, self)
                 error, status = type(reported).__name__, getattr(reported, "status", 400)
                 problem = reported if isinstance(reported, Problem) else Malformed()
                 refusal = self.route.describe_refusal(problem)
                 raise reported from None
+            else:
+                outages.database(service).succeeded_if_awaited(self)
+                return result
             finally:
                 seconds = time.perf_counter() - started
                 if self.route.polled and error:

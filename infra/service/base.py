@@ -31,6 +31,7 @@ from infra.service.dependencies import (
     TokensProvider,
     UnitsProvider,
 )
+from infra.service.job_monitor import JobMonitor, JobsReport
 from infra.service.schemas import FeedPage, Liveness, Readiness
 from infra.service.unit_access import UnitAccess
 from infra.validation.fields import QueryCount, QueryNames
@@ -56,7 +57,7 @@ class FeedQuery:
     after: Annotated[int, QueryCount(0)] = 0
     """The feed position of the last event that you have read."""
     epoch: UUID | None = None
-    """The `epoch` field of the last event you read, so that a database restore skips no events."""
+    """The `epoch` field of the last event you read, so that a failover or restore skips none."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -89,6 +90,7 @@ class Service(DeadLetters, UnitAccess):
     subscription = SubscriptionProvider()
     event_wait = EventWaitProvider()
     gauges = gauges.Gauges()
+    job_monitor = JobMonitor()
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
@@ -150,7 +152,9 @@ class Service(DeadLetters, UnitAccess):
     def read_gauges(self) -> None:
         """Update the gauges for a Prometheus scrape. Services can extend this with their own."""
         lag_report = self.subscription.lag_report()
-        gauges.read(self.database, lag_report, publishing=not self.settings.embedded)
+        gauges.read(
+            self.database, lag_report, self.job_monitor, publishing=not self.settings.embedded
+        )
 
     @route("GET", "/openapi.json", None)
     def get_openapi(self) -> dict[str, Any]:
@@ -178,6 +182,11 @@ class Service(DeadLetters, UnitAccess):
         self.invalidate_caches()
         return lag
 
+    @route("GET", "/jobs", "ops", polled=True)
+    def list_jobs(self) -> JobsReport:
+        """List the service's background jobs, and whether each fails, skips records or hangs."""
+        return self.job_monitor.report()
+
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""
 
@@ -188,27 +197,23 @@ class Service(DeadLetters, UnitAccess):
         The list contains only the event types that the token grants.
         """
         names = feed.select_names(self.name, self.caller.events, query.names)
-        after = self._start_position(query)
+        start = self._unread(query)
         with self.database.read_only() as session:
-            page = feed_table.read(session, after, query.limit, names)
+            page = feed_table.read(session, start.after, query.limit, names, start.epoch)
         return Raw(feed.render(page), "application/json")
 
     @route("GET", "/events.jsonl", "events:read", public=True)
     def export_event_lines(self, query: FeedQuery) -> Raw:
         """Stream the events after a position as JSON Lines, limited to the granted event types."""
         names = feed.select_names(self.name, self.caller.events)
-        start = self._start_position(query), feed.END_OF_FEED
+        start = self._unread(query)
 
-        def read(rest: tuple[int, int] | None) -> tuple[bytes, tuple[int, int] | None]:
-            after, end = rest or start
-            return feed.lines(self.database, after, end, names)
+        def read(rest: feed.Unread | None) -> tuple[bytes, feed.Unread | None]:
+            return feed.lines(self.database, rest or start, names)
 
         return Raw.streamed(read, "application/x-ndjson")
 
-    def _start_position(self, query: FeedQuery) -> int:
+    def _unread(self, query: FeedQuery) -> feed.Unread:
         if self.caller.unit != ROOT:
             raise Forbidden("The feed needs a token whose unit is the whole organisation.")
-        if query.epoch is None:
-            return int(query.after)
-        with self.database.read_only() as session:
-            return feed_table.in_new_epoch(session, query.after, str(query.epoch))
+        return feed.Unread(query.after, None if query.epoch is None else str(query.epoch))

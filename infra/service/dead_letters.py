@@ -15,6 +15,7 @@ from infra.database.paging import Page
 from infra.events import dead_letters
 from infra.events.dead_letters import DeadLetter, Selection
 from infra.http import route
+from infra.observability.correlation_ids import split_into_lines
 from infra.validation.fields import QueryFlag
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -130,9 +131,12 @@ class DeadLetters:
     def discard_dead_letters(self, body: SelectionRequest) -> dict[str, int]:
         """Discard dead letters permanently. This service will never handle their events."""
         with self.database.transaction() as session:
-            count = dead_letters.discard(session, self.name, _selection(body))
-        log.info("dead_letters_discarded", count=count, subscription=self.name)
-        return {"discarded": count}
+            total, correlation_ids = dead_letters.discard(session, self.name, _selection(body))
+        for count, ids in split_into_lines(correlation_ids, total):
+            log.info(
+                "dead_letters_discarded", count=count, subscription=self.name, correlation_ids=ids
+            )
+        return {"discarded": total}
 
 
 def _selection(body: SelectionRequest) -> Selection:

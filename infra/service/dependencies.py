@@ -4,13 +4,14 @@ import time
 from contextlib import suppress
 from typing import Any
 
+import eventlet
 from nameko.extensions import DependencyProvider, SharedExtension
 
 from infra import context
 from infra.api.event_wait import EventWait
 from infra.config import Config
 from infra.context import Context
-from infra.database import DATABASE_ERRORS, Database, migrate
+from infra.database import DATABASE_ERRORS, Database, migrate, restarts
 from infra.domain.organisation.units import TREE_CHANGED, Units
 from infra.errors import ConfigError, Unavailable
 from infra.events import local_bus
@@ -22,6 +23,7 @@ from infra.service.subscribe import SubscriptionRunner
 from infra.workers import Resources, spawn_thread
 
 PREPARE_RETRY_SECONDS = 1.0
+RECORD_STOP_SECONDS = 2.0
 
 
 class Provider(DependencyProvider):
@@ -86,9 +88,12 @@ class DatabaseProvider(Provider):
         return self.resources.database
 
     def stop(self) -> None:
-        self.resources.database.close()
+        with eventlet.Timeout(RECORD_STOP_SECONDS, False):
+            restarts.record_stop(self.resources.database, self.resources.settings)
+        self.kill()
 
-    kill = stop
+    def kill(self) -> None:
+        self.resources.database.close()
 
 
 class CallerProvider(DependencyProvider):

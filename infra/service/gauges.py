@@ -16,6 +16,7 @@ from infra.events.lag_report import LagReport
 from infra.events.subscription import Subscription
 from infra.observability import outages, telemetry
 from infra.rabbitmq.unpublished import unpublished
+from infra.service.job_monitor import JobMonitor
 
 READ_TIMEOUT_SECONDS = 3.0
 """How long a scrape waits for fresh values. Prometheus times out after ten seconds."""
@@ -55,13 +56,15 @@ class Gauges(DependencyProvider):
         try:
             read_gauges()
         except DATABASE_ERRORS as error:
-            outages.database(self.container.service_name).failed(error)
+            outages.database(self.container.service_name).failed(error, self)
+        else:
+            outages.database(self.container.service_name).succeeded_if_awaited(self)
         finally:
             self._reading = None
             self._read_at = time.monotonic()
 
 
-def read(database: Database, lag_report: LagReport, *, publishing: bool) -> None:
+def read(database: Database, lag_report: LagReport, jobs: JobMonitor, *, publishing: bool) -> None:
     """Update the gauges common to all services. Unavailable values are set to NaN."""
     service, subscription = database.service, lag_report.subscription.name
     telemetry.CONNECTIONS.labels(service).set(database.busy)
@@ -75,7 +78,11 @@ def read(database: Database, lag_report: LagReport, *, publishing: bool) -> None
     telemetry.OUTBOX_AGE.labels(service).set(age)
     telemetry.LETTERS.labels(subscription, "retried").set(letters - exhausted)
     telemetry.LETTERS.labels(subscription, "set_aside").set(exhausted)
-    for lag in lag_report.report().sources:
+    for job in jobs.report().jobs:
+        telemetry.JOB_FAULT.labels(service, job.name).set(job.state != "well")
+    report = lag_report.report()
+    telemetry.LOST.labels(subscription).set(sum(loss.count for loss in report.lost))
+    for lag in report.sources:
         labels = (subscription, lag.source)
         telemetry.LAG.labels(*labels).set(_or_unknown(lag.behind_events))
         telemetry.LAG_AGE.labels(*labels).set(_or_unknown(lag.behind_seconds))

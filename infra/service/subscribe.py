@@ -16,6 +16,7 @@ from infra.events.event import data_class_of
 from infra.events.feed import Feed, RemoteFeed
 from infra.events.feed_progress import FeedProgress
 from infra.events.feed_reader import FeedReader
+from infra.events.feed_repair import FeedRepair
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handle, Handler, Subscription
 from infra.observability import outages
@@ -47,9 +48,9 @@ class SubscriptionRunner(SharedExtension):
         if uri is None:
             self._consumer = local_bus.Consumer(self.subscription)
         else:
-            reader = FeedReader(self.subscription, self.feeds())
-            self._consumer = Consumer(uri, self.subscription, reader)
-            spawn_thread(self.container, self._consumer.catch_up)
+            repair = FeedRepair(self.subscription, self.feeds())
+            self._consumer = Consumer(uri, self.subscription, repair)
+            spawn_thread(self.container, repair.run)
             spawn_thread(self.container, self._probe_feeds)
         self._thread = spawn_thread(self.container, self._consumer.run)
 

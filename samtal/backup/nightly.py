@@ -33,7 +33,7 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
         for taken_at, path in backups[:-MIN_BACKUPS]:
             if taken_at < clock.now() - RETENTION.backups:
                 path.unlink()
-        if backups and backups[-1][0] >= _last_night():
+        if backups and backups[-1][0] >= last_night():
             return
         _check_room(folder, backups[-1][1].stat().st_size if backups else 0)
         path, manifest = take(settings, folder)
@@ -59,7 +59,7 @@ def _list_backups(folder: Path) -> list[tuple[datetime, Path]]:
     return sorted(backup for backup in backups if backup[0] <= clock.now())
 
 
-def _last_night() -> datetime:
+def last_night() -> datetime:
     today = datetime.combine(clock.today(), BACKUP_TIME, clock.TIME_ZONE)
     return today if today <= clock.now() else today - timedelta(days=1)
 

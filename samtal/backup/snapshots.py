@@ -24,7 +24,7 @@ def open_snapshots(databases: Sequence[Database]) -> Iterator[dict[str, Connecti
         readers = {each.service: stack.enter_context(each.engine.connect()) for each in databases}
         with _lock_all(list(databases)):
             for reader in readers.values():
-                _begin_snapshot(reader)
+                begin_snapshot(reader)
         yield readers
 
 
@@ -65,7 +65,7 @@ def _try_lock(connection: Connection) -> bool:
     return True
 
 
-def _begin_snapshot(connection: Connection) -> None:
+def begin_snapshot(connection: Connection) -> None:
     """Begin a transaction and read, because the first read fixes the snapshot."""
     if connection.dialect.name == "sqlite":
         connection.exec_driver_sql("SELECT count(*) FROM sqlite_master").all()

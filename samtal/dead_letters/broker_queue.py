@@ -76,7 +76,11 @@ def retry(service: str) -> None:
 @SERVICE
 @YES
 def discard(service: str, yes: bool) -> None:
-    """Discard the messages permanently. Their events stay in the feeds."""
+    """Discard the broker's copies of the messages.
+
+    The service fetches their events from the feeds by itself. An event that still crashes it
+    becomes an ordinary dead letter, which `samtal dead-letters discard` removes for good.
+    """
     with connect(_load_settings()) as connection:
         if not yes:
             ready, _ = queue_counts(connection, dead_letter_queue_of(service)) or (0, 0)

@@ -2,12 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime, timedelta
+from datetime import datetime
 from email.utils import parsedate_to_datetime
 
-import click
-
-from infra import clock
 from infra.config import SERVICES, Config
 from infra.observability.remedies import is_compose, start_command
 from samtal.backup import last_backup
@@ -19,20 +16,20 @@ from samtal.doctor import (
     first_start,
     images,
     key_location,
+    lost_events,
     mail,
+    management,
     programme,
+    services,
     webhooks,
 )
+from samtal.doctor.counters import check_counters
 from samtal.doctor.finding import Finding, about, check
 from samtal.doctor.gateway import certificate_findings, check_gateway
 from samtal.doctor.machine import check_clock, check_disk
 from samtal.doctor.sign_in import check_address, check_chair, check_matching, check_provider
 
 SCOPES = ("metrics:read", "events:read", "ops", "access:settings")
-
-RECENT = timedelta(hours=1)
-MAX_LETTERS = 500
-MAX_LAG_SECONDS = 10.0
 
 
 class Examination:
@@ -60,7 +57,9 @@ class Examination:
                 return [unstarted]
         data = [stored]
         if self._allows(data):
-            data += [*database.schema_findings(settings), data_key.finding(settings)]
+            data += database.schema_findings(settings)
+        if self._allows(data):
+            data.append(data_key.finding(settings))
         findings = [*about("database", data), *about("broker", [connected])]
         if self._allows(data):
             findings += self._check_services()
@@ -89,16 +88,41 @@ class Examination:
         yield from programme.findings(client, running)
         yield from self._check_sign_in()
         for service in running:
-            yield from _event_findings(client, service)
+            yield from services.findings(client, service)
+            yield from services.restart_findings(settings, service)
+        for service in running:
+            yield from lost_events.findings(settings, service)
+        if "metrics" in running:
+            yield check("counters", check_counters, settings)
         if "mail" in running:
             yield from about("mail", mail.findings(client))
         yield from webhooks.findings(settings)
+
+    def check_remaining(self) -> Iterator[Finding]:
+        """Check the work of what still runs, when a failure makes `check_details` skip it."""
+        for service in SERVICES:
+            if service in self.running:
+                yield from services.findings(self.client, service)
+                yield from services.restart_findings(self.settings, service)
+                yield from lost_events.findings(self.settings, service)
+            else:
+                yield Finding(False, service, "stopped", summary="stopped")
+        if self.settings.broker_api:
+            yield from management.subscriber_findings(self.settings)
+        if "access" in self.running:
+            yield from webhooks.findings(self.settings)
 
     def _allows(self, findings: Sequence[Finding]) -> bool:
         return self.everything or all(finding.ok for finding in findings)
 
     def _check_services(self) -> Iterator[Finding]:
-        if stopped := [service for service in SERVICES if service not in self.running]:
+        stopped = []
+        for service in (each for each in SERVICES if each not in self.running):
+            if restarts := services.restart_findings(self.settings, service):
+                yield from restarts
+            else:
+                stopped.append(service)
+        if stopped:
             command = start_command(*(SERVICES if self.settings.embedded else stopped))
             text = f"stopped, or still starting: {', '.join(stopped)}. Run: {command}"
             yield Finding(False, "services", text)
@@ -127,36 +151,3 @@ def _check_live(client: Client, service: str) -> str:
 
 def _check_ready(client: Client, service: str) -> str:
     return f"knows {client.get_once(service, '/health/ready')['units']} units"
-
-
-def _event_findings(client: Client, service: str) -> Iterator[Finding]:
-    try:
-        report = client.get_once(service, "/freshness")
-        recent = _count_recent_letters(client, service) if report["kept"] else 0
-    except click.ClickException as error:
-        yield Finding(False, f"{service} events", error.message)
-        return
-    for source in report["sources"] if service == "metrics" else ():
-        seconds = source["behind_seconds"] or 0
-        text = f"metrics is {source['behind_events']} events and {seconds:.1f} s behind"
-        if seconds > MAX_LAG_SECONDS:
-            text += ". Wait a little. If the lag stays, read the log of metrics"
-        yield Finding(seconds <= MAX_LAG_SECONDS, f"lag from {source['source']}", text)
-    stopped = report["set_aside"]
-    text = "none"
-    if report["kept"]:
-        text = f"{report['kept']}, of which {stopped} are not retried automatically"
-    if recent:
-        text += f". {recent}{' or more' if recent == MAX_LETTERS else ''} are from the last hour"
-    if stopped or recent:
-        text += f". List them with: samtal dead-letters list --subscription {service}"
-    yield Finding(not (stopped or recent), f"{service} dead letters", text)
-    for event in report["returned"]:
-        text = f"{event['count']} {event['name']}, the last at {event['returned_at'][:19]}Z"
-        yield Finding(True, f"{service} unroutable", f"{text}. No queue is bound to them")
-
-
-def _count_recent_letters(client: Client, service: str) -> int:
-    since = clock.now() - RECENT
-    letters = client.get_once(service, f"/dead-letters?limit={MAX_LETTERS}")["items"]
-    return sum(datetime.fromisoformat(each["first_failed_at"]) > since for each in letters)

@@ -10,7 +10,7 @@ from infra.errors import ConfigError
 from infra.observability.remedies import start_command
 from samtal.client import Client
 from samtal.doctor.checks import Examination
-from samtal.doctor.finding import CHORES, Finding, list_causes, state_of
+from samtal.doctor.finding import CHORES, Finding, list_causes, list_rows, state_of
 from services.access.pages.status import PARTS
 
 POLL_SECONDS = 3
@@ -29,6 +29,7 @@ def command(everything: bool, wait: int) -> None:
 
     If something is wrong, the output names the cause and the remedy, and the exit status is 1.
     A note, such as the one about container images older than three months, leaves the status at 0.
+    One row follows for each service, subscriber and webhook.
     """
     try:
         settings = config.load()
@@ -36,10 +37,10 @@ def command(everything: bool, wait: int) -> None:
         Finding(False, "configuration", str(error)).print(0)
         sys.exit(1)
     deadline = time.monotonic() + wait
-    findings = _examine(settings, everything=everything)
+    examination, findings = _examine(settings, everything=everything)
     while time.monotonic() < deadline and (list_causes(findings) or not _is_healthy(settings)):
         time.sleep(POLL_SECONDS)
-        findings = _examine(settings, everything=everything)
+        examination, findings = _examine(settings, everything=everything)
     causes = list_causes(findings)
     if everything:
         for finding in findings:
@@ -49,15 +50,28 @@ def command(everything: bool, wait: int) -> None:
             click.echo(_summarise(findings))
         for finding in [*causes, *(each for each in findings if each.remark == "note")]:
             finding.print(0)
+        _print_rows(examination, findings)
     sys.exit(1 if causes else 0)
 
 
-def _examine(settings: Config, *, everything: bool) -> list[Finding]:
+def _examine(settings: Config, *, everything: bool) -> tuple[Examination, list[Finding]]:
     examination = Examination(settings, everything=everything)
     findings = [*examination.check_essentials(), *examination.check_details()]
     if examination.is_running:
         findings += _watcher_findings(examination.client)
-    return findings
+    return examination, findings
+
+
+def _print_rows(examination: Examination, findings: list[Finding]) -> None:
+    if not examination.is_running:
+        # Without their database, the services cannot say how they are.
+        if not examination.running or state_of("database", findings) == "failing":
+            return
+        findings = [*findings, *examination.check_remaining()]
+    rows = list_rows(findings)
+    click.echo()
+    for row in rows:
+        row.print(max(len(each.name) for each in rows))
 
 
 def _is_healthy(settings: Config) -> bool:

@@ -1,5 +1,6 @@
 """Checks of a service's PostgreSQL database."""
 
+import time
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from pathlib import Path
@@ -30,6 +31,7 @@ CONNECTION_ADVICE = (
         "The host name does not exist. Start PostgreSQL, or correct it",
     ),
     ("refused", "The port is closed. Check that PostgreSQL is running, and the host and port"),
+    ("lock timeout", "Another database session holds a lock"),
     ("time.*out|No route|unreachable", "The host does not answer. Check for a firewall"),
     ("pg_hba.conf", "PostgreSQL refuses this machine. Add a line to its pg_hba.conf"),
     ("too many clients|connection slots", "All connections are in use. Raise max_connections"),
@@ -43,6 +45,24 @@ PostgreSQL gives no error codes for failed connections, so the text is matched.
 WRITTEN_TABLES = ("outbox", "feed", "processed_events", "dead_letter")
 MAX_PUBLISHING_SECONDS = 30.0
 
+MAX_LOCK_SECONDS = 2.0
+
+BLOCKING_SESSIONS = text("""
+    SELECT DISTINCT pid, usename, application_name, virtualtransaction
+    FROM pg_locks JOIN pg_stat_activity USING (pid)
+    WHERE datname = current_database() AND usename IS NOT NULL
+      AND (application_name NOT LIKE 'samtal-%' OR xact_start < now() - interval '1 minute')
+      AND pid NOT IN (SELECT pid FROM pg_locks WHERE NOT granted)
+      AND (pid IN (SELECT unnest(pg_blocking_pids(pid)) FROM pg_locks WHERE NOT granted)
+           OR mode ~ '^(Share|ShareRowExclusive|Exclusive|AccessExclusive)Lock'
+              AND locktype = 'relation' AND pg_table_is_visible(relation))
+""")
+"""Finds the sessions that others wait for, or that have locked a whole table against writes.
+
+Samtal's own sessions often wait for each other, so they get a minute. The sessions' statements are
+not read, because they can contain personal data.
+"""
+
 
 def connection_finding(settings: Config) -> Finding:
     if settings.embedded:
@@ -52,7 +72,7 @@ def connection_finding(settings: Config) -> Finding:
 
 def schema_findings(settings: Config) -> Iterator[Finding]:
     for service in () if settings.embedded else SERVICES:
-        yield check(f"{service} database", _query, settings, service, _check_schema)
+        yield check(f"{service} database", _query, settings, service, _check_usable)
 
 
 def findings(settings: Config, service: str) -> Iterator[Finding]:
@@ -79,6 +99,42 @@ def _query(settings: Config, service: str, function: Check) -> str:
 
 def _check_version(session: Session, _service: str) -> str:
     return f"PostgreSQL {session.scalar(text('SHOW server_version'))}"
+
+
+def _check_usable(session: Session, service: str) -> str:
+    _require_writable(session)
+    _require_unlocked(session)
+    return _check_schema(session, service)
+
+
+def _require_writable(session: Session) -> None:
+    if session.scalar(text("SHOW transaction_read_only")) == "off":
+        return
+    if session.scalar(text("SELECT pg_is_in_recovery()")):
+        raise click.ClickException(
+            "it is read-only, because the server is a standby. Point SAMTAL_DATABASE_URL at the "
+            "primary, or promote the standby if the primary is lost"
+        )
+    raise click.ClickException(
+        "it is read-only, because default_transaction_read_only is on. Check that the disk is not "
+        "full, and reset that setting with ALTER DATABASE, ALTER ROLE or ALTER SYSTEM"
+    )
+
+
+def _require_unlocked(session: Session) -> None:
+    # PostgreSQL hides the age of other users' transactions, so look twice.
+    if blocking := set(session.execute(BLOCKING_SESSIONS)):
+        time.sleep(MAX_LOCK_SECONDS)
+        blocking &= set(session.execute(BLOCKING_SESSIONS))
+    if blocking:
+        names = [
+            f"session {pid} (user {user}, program {program or 'unknown'})"
+            for pid, user, program, _ in sorted(blocking)
+        ]
+        raise click.ClickException(
+            f"work is blocked by a lock of {' and '.join(names)}. Finish that transaction, or "
+            f"run as PostgreSQL's administrator: SELECT pg_terminate_backend({min(blocking).pid})"
+        )
 
 
 def _check_schema(session: Session, service: str) -> str:

@@ -11,7 +11,9 @@ from services.access.pages.status import Part, State
 
 NAME_WIDTH = 28
 
-CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
+NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL = "nightly backup", "renewal", "operator mail"
+VERIFICATION = "nightly verification"
+CHORES = NIGHTLY_BACKUP, RENEWAL, OPERATOR_MAIL, VERIFICATION
 """The names under which `samtal watch` reports failures of its own background jobs."""
 
 UPDATES = "security updates"
@@ -32,7 +34,8 @@ class Finding(NamedTuple):
     """The result of a check. If the check failed, `text` says how to fix the problem.
 
     `part` is the row of the status page that shows the result. `time` is set only for the checks of
-    the last backup and of the certificate's expiry.
+    the last backup and of the certificate's expiry. `summary` is what the check adds to the
+    doctor's row for its service, subscriber or webhook.
     """
 
     ok: bool
@@ -41,6 +44,7 @@ class Finding(NamedTuple):
     part: Part = "services"
     remark: Literal["unused", "note"] | None = None
     time: datetime | None = None
+    summary: str | None = None
 
     @property
     def kind(self) -> str:
@@ -84,6 +88,20 @@ def list_causes(findings: Iterable[Finding]) -> list[Finding]:
             text = f"{first.text} (also in {services})" if others else first.text
             causes.append(first._replace(text=text))
     return causes
+
+
+def list_rows(findings: Iterable[Finding]) -> list[Finding]:
+    """Combine the findings into one row for each service, subscriber and webhook."""
+    by_subject: dict[str, list[Finding]] = {service: [] for service in SERVICES}
+    for finding in findings:
+        first = finding.name.partition(" ")[0]
+        by_subject.setdefault(first if first in SERVICES else finding.name, []).append(finding)
+    rows = []
+    for subject, own in by_subject.items():
+        if summaries := [each.summary for each in own if each.summary]:
+            summaries += [f"{each.kind} not ok" for each in own if not (each.ok or each.summary)]
+            rows.append(Finding(all(each.ok for each in own), subject, ", ".join(summaries)))
+    return rows
 
 
 def state_of(part: Part, findings: Sequence[Finding]) -> State:

@@ -36,7 +36,7 @@ def findings(settings: Config) -> Iterator[Finding]:
     yield check("broker memory", _check_memory, management)
     yield check("broker queues", check_overflow, management)
     yield check("broker users", check_users, management, Client(settings, ["access:settings"]))
-    yield from _subscriber_findings(settings, management)
+    yield from subscriber_findings(settings)
 
 
 def check_overflow(management: ManagementApi) -> str:
@@ -79,21 +79,21 @@ def check_users(management: ManagementApi, client: Client) -> str:
     return "each has a connection"
 
 
-def _subscriber_findings(settings: Config, management: ManagementApi) -> Iterator[Finding]:
+def subscriber_findings(settings: Config) -> Iterator[Finding]:
     try:
         with connect(settings) as connection:
-            subscribers = rabbitmq_subscribers.load_queues(management, connection)
+            subscribers = rabbitmq_subscribers.load_queues(ManagementApi(settings), connection)
     except click.ClickException as error:
         yield Finding(False, "subscribers", error.message)
         return
     for each in subscribers:
-        text = f"{each.waiting} of {each.max_events} waiting, {each.consumers} consumers"
+        text = summary = f"{each.waiting} of {each.max_events} waiting, {each.consumers} consumers"
         ok = 2 * each.waiting < each.max_events
         if each.is_full:
             text += ". The queue drops its oldest events. Restart the subscriber to read the feed"
         elif not ok:
             text += ". Check that the subscriber is running"
-        yield Finding(ok, f"subscriber {each.name}", text)
+        yield Finding(ok, f"subscriber {each.name}", text, summary=summary)
 
 
 def _check_bindings(management: ManagementApi, service: str) -> str:

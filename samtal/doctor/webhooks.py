@@ -25,12 +25,13 @@ def findings(settings: Config) -> Iterator[Finding]:
         failing = {f"{f['source']} ({f['error']})": f for f in feeds if f["failures"]}
         stopped = [text for text, feed in failing.items() if feed["is_stopped"]]
         text = f"failed, and is retried: {', '.join(failing)}" if failing else "no failed delivery"
+        summary = "stopped" if stopped else text
         if stopped:
             text = (
                 f"stopped: {', '.join(stopped)}. Solve the problem, then run: "
                 f"samtal webhook replay {name}"
             )
-        yield Finding(not stopped, f"webhook {name}", text)
+        yield Finding(not stopped, f"webhook {name}", text, summary=summary)
 
 
 def _suspension(name: str, command: str) -> Finding:
@@ -38,4 +39,4 @@ def _suspension(name: str, command: str) -> Finding:
         "suspended, because its owner is no longer a chair. Ask a chair to take it over or remove "
         f"it, under Settings. If you know and trust the system, you can instead run: {command}"
     )
-    return Finding(False, name, text)
+    return Finding(False, name, text, summary="suspended")

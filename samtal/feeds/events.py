@@ -77,12 +77,9 @@ class Feed:
     def read(self) -> list[dict[str, Any]]:
         """Return the next page of events, which may be empty."""
         page = self._page(PAGE_SIZE)
-        if self._epoch and page["epoch"] != self._epoch:
-            # The database was restored from a backup, so read the feed from the beginning.
-            self._position = 0
-            page = self._page(PAGE_SIZE)
         self._position, self._epoch = page["next"], page["epoch"]
         return list(page["items"])
 
     def _page(self, limit: int) -> dict[str, Any]:
-        return self._client.get(self._source, "/events", after=self._position, limit=limit)
+        place = {"after": self._position, "epoch": self._epoch or None}
+        return self._client.get(self._source, "/events", limit=limit, **place)

@@ -6,8 +6,10 @@ import click
 
 from infra import config
 from infra.config import SERVICES
+from infra.database import restarts
 from infra.observability import library_output
 from samtal.installation import preflight
+from samtal.installation.migrate import open_database
 
 
 @click.command("run")
@@ -24,6 +26,10 @@ def command(services: tuple[str, ...]) -> None:
     names = services or SERVICES
     settings = config.load(decrypts=not {"membership", "campaign", "mail"}.isdisjoint(names))
     preflight.check(settings, names)
+    # This comes before the imports, during which a process with too little memory is killed.
+    for name in names:
+        with open_database(settings, name) as database:
+            restarts.record_start(database, settings)
     # Import the runner before the services, because it monkey-patches the standard library for
     # eventlet.
     runner_module: Any = import_module("infra.startup.runner")

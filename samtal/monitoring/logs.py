@@ -105,4 +105,4 @@ def format_line(line: Line) -> str:
     )
     log_event = LOG_EVENTS.get(event)
     advice = log_event.action if log_event and line.get("level") != "info" else ""
-    return f"{time[11:23]}  {service:<10}  {event:<18}  {details}" + (advice and f"\n    {advice}")
+    return f"{time[11:23]}  {service:<10}  {event:<22}  {details}" + (advice and f"\n    {advice}")

@@ -28,11 +28,13 @@ from samtal.doctor.finding import (
     OPERATOR_MAIL,
     RENEWAL,
     UPDATES,
+    VERIFICATION,
     Finding,
     list_causes,
     state_of,
 )
 from samtal.keys import certificate
+from samtal.monitoring.verify import verify_if_due
 from services.access.pages.status import MAX_PROBLEM_LENGTH, MAX_PROBLEMS, PARTS, Part
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import Envelope, ServerDown, mailbox_path, open_transport
@@ -56,8 +58,9 @@ MAX_UNSENT = 10
 def command(folder: Path | None) -> None:
     """Run the doctor's checks until stopped, and mail SAMTAL_OPERATOR_EMAIL when they change.
 
-    The status page and /health show the result. The command also renews the certificate. With
-    FOLDER, it takes a backup there every night, and deletes those older than 30 days.
+    The status page and /health show the result. The command also renews the certificate, and runs
+    `samtal verify` every night. With FOLDER, it takes a backup there every night, and deletes those
+    older than 30 days.
     """
     settings = config.load(decrypts=folder is not None)
     logging.setup(settings.log_level, settings.log_format, settings.replica, "watch")
@@ -105,6 +108,7 @@ class Watcher:
         self._backup = Chore(
             NIGHTLY_BACKUP, "backup", lambda: back_up_if_due(settings, folder) if folder else None
         )
+        self._verification = Chore(VERIFICATION, "services", partial(verify_if_due, settings))
         self._details: list[Finding] = []
         self._details_due_at = 0.0
         self._quiet_until = time.monotonic() + START_SECONDS
@@ -136,6 +140,10 @@ class Watcher:
         elif time.monotonic() >= self._details_due_at or self._notifier.is_in_doubt:
             self._details, self._quiet_until = list(examination.check_details()), 0
             self._details_due_at = time.monotonic() + DETAILS_INTERVAL_SECONDS
+            self._verification.start_if_due()
+        if examination.is_running and self._verification.failures:
+            self._verification.start_if_due()
+            findings += self._verification.failures
         self._renewal.start_if_due()
         # A renewal may fail for days before it matters.
         if state_of("certificate", findings) == "failing":

@@ -72,7 +72,7 @@ def envelope() -> Schema:
         },
         "epoch": {
             **text,
-            "description": "The epoch of the position. A new one begins after a restore.",
+            "description": "The position's epoch. A new one begins after a failover or a restore.",
         },
     }
     optional = {"correlationid", "causationid", "traceparent"}

@@ -4,6 +4,8 @@ from collections.abc import Callable, Sequence
 from typing import Any, TypeVar
 from uuid import UUID
 
+from sqlalchemy import exists, select
+
 from infra.domain.correspondence.sign_in import (
     Accepted,
     AddressOwners,
@@ -20,11 +22,21 @@ from infra.domain.correspondence.sign_in import (
     SingleSignOnMemberRequest,
 )
 from infra.errors import Forbidden, Unauthorized, Unavailable
+from infra.events.dead_letters import DeadLetter
 from infra.rpc.client import RpcClient
 from infra.service import Service
 from infra.validation.schema import dump, schema_of
 
 Result = TypeVar("Result")
+
+ROLE_AND_DEPARTURE_EVENTS = (
+    "membership.role_started.v1",
+    "membership.role_ended.v1",
+    "membership.role_voided.v1",
+    "membership.member_left.v1",
+    "membership.member_merged.v1",
+    "membership.member_erased.v1",
+)
 
 
 class AccessBase(Service):
@@ -35,6 +47,22 @@ class AccessBase(Service):
 
     call_membership = RpcClient("membership")
     call_mail = RpcClient("mail", 5.0)
+
+    def require_current_roles(self) -> None:
+        """Raise Unavailable unless this service's copy of the roles is known to be up to date.
+
+        Call this before granting access that would outlast the request: a connection, a webhook, a
+        secret or an invitation. Check the caller's role afterwards, because it may just have ended.
+        Revoking must never depend on this.
+        """
+        self.event_wait.require_current("membership", even_if_down=True)
+        has_failed = exists().where(DeadLetter.type.in_(ROLE_AND_DEPARTURE_EVENTS))
+        with self.database.read_only() as session:
+            if session.scalar(select(has_failed)):
+                raise Unavailable(
+                    "A change of roles or members has not taken effect, so no new access can be "
+                    "given. Ask the operator to run samtal doctor."
+                )
 
     def find_address_owners(self, email: str) -> AddressOwners:
         request = AddressRequest(email=email)

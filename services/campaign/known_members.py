@@ -9,7 +9,7 @@ from datetime import date, datetime
 from typing import NamedTuple, TypeVar
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, bindparam, delete, exists, func, select
+from sqlalchemy import String, bindparam, delete, exists, func, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
@@ -24,7 +24,7 @@ from infra.domain.organisation.departures import (
     departed,
     store_departures,
 )
-from infra.domain.organisation.merges import ChainEnd, follow_merges
+from infra.domain.organisation.merges import follow_merges, with_duplicates
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Forbidden, based_on_copy, unknown_member
@@ -111,12 +111,7 @@ def store_erased(session: Session, member_ids: Collection[UUID]) -> None:
     upsert_all(session, FormerMember, rows, "into_id")
 
 
-def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> UUID | None:
-    """Store a merge, and return the surviving member's current id.
-
-    Events can arrive out of order, so the surviving member may already be merged or erased. Returns
-    None if that member was erased.
-    """
+def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     row = {
         "member_id": member_id,
@@ -125,7 +120,6 @@ def store_merge(session: Session, member_id: UUID, into_id: UUID, revision: int 
         "merged_on": clock.today(),
     }
     upsert_all(session, FormerMember, [row], "into_id", "revision", "merged_on")
-    return resolve_member_ids(session, [into_id])[into_id]
 
 
 def is_erased(session: Session, member_id: UUID) -> bool:
@@ -137,14 +131,14 @@ def is_erased(session: Session, member_id: UUID) -> bool:
     return resolve_member_ids(session, [member_id])[member_id] is None
 
 
-def is_merge_void(session: Session, member_id: UUID, revision: int) -> bool:
-    """Return whether a member's merge was undone by an event that is newer than `revision`.
+def is_merge_outdated(session: Session, member_id: UUID, revision: int) -> bool:
+    """Return whether the member was erased, or the merge with this `revision` was undone.
 
     Blocks merges until this transaction ends, so that the result stays valid.
     """
     advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
     member = session.get(FormerMember, member_id, populate_existing=True)
-    return member is not None and member.revision > revision
+    return member is not None and (member.into_id is None or member.revision > revision)
 
 
 def void_merge(session: Session, member_id: UUID, revision: int) -> bool:
@@ -173,19 +167,12 @@ def lock_merges(session: Session) -> None:
 def resolve_member_ids(session: Session, ids: Collection[UUID]) -> dict[UUID, UUID | None]:
     """Map each member id to its current id after merges, or to None if it was erased."""
     ends = follow_merges(session, FormerMember, ids)
-    return {member_id: _current_id(end) for member_id, end in ends.items()}
+    return {each: None if end.has_null_target else end.last_id for each, end in ends.items()}
 
 
-def with_merged_ids(
-    session: Session, ids: Collection[UUID], *only: ColumnElement[bool]
-) -> set[UUID]:
+def with_merged_ids(session: Session, ids: Collection[UUID]) -> set[UUID]:
     """Return these member ids, plus the ids of all duplicates that were merged into them."""
-    all_ids, new = set(ids), set(ids)
-    while new:
-        query = select(FormerMember.member_id).where(FormerMember.into_id.in_(new), *only)
-        new = set(session.scalars(query)) - all_ids
-        all_ids |= new
-    return all_ids
+    return with_duplicates(session, FormerMember, ids)
 
 
 def own_ids(session: Session, member_id: UUID) -> set[UUID]:
@@ -195,14 +182,7 @@ def own_ids(session: Session, member_id: UUID) -> set[UUID]:
     another person's data.
     """
     is_final = FormerMember.merged_on < clock.today() - RETENTION.merged_duplicates
-    return with_merged_ids(session, [member_id], is_final)
-
-
-def _current_id(end: ChainEnd) -> UUID | None:
-    if end.has_null_target:
-        return None
-    # If the merges form a cycle, the target of the last merge keeps its id and gets the records.
-    return end.cycle[0] if end.cycle else end.last_id
+    return with_duplicates(session, FormerMember, [member_id], is_final)
 
 
 def store_units(
@@ -252,6 +232,17 @@ def has_imposed_address(session: Session, member_ids: Collection[UUID], since: d
 def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None:
     for model in (MemberUnit, MemberConfirmation, MemberDeparture, ImposedAddress):
         session.execute(delete(model).where(model.member_id.in_(member_ids)))
+
+
+def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
+    """Delete what late events have just stored about those of the members who are erased.
+
+    Handlers call this last, because its lock makes requests wait until the commit.
+    """
+    advisory_lock(session, AdvisoryLock.MEMBER_MERGES)
+    query = select(FormerMember.member_id).where(FormerMember.member_id.in_(member_ids))
+    if erased := session.scalars(query.where(FormerMember.into_id.is_(None))).all():
+        delete_known_members(session, erased)
 
 
 def units_of_members(session: Session, member_ids: Iterable[UUID]) -> dict[UUID, str]:

@@ -156,6 +156,7 @@ FROM_THE_ROOT = {
     "POST /panel/waves/{wave_id}/invitations",
     "POST /panel/waves/{wave_id}/close",
     "GET /dead-letters",
+    "GET /jobs",
     "GET /dead-letters/{letter_id}",
     "POST /dead-letters/retry",
     "POST /dead-letters/discard",

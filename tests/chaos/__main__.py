@@ -16,7 +16,7 @@ from tests.chaos.post import Correspondent
 from tests.chaos.report import line, table
 from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, schedule, under_faults, until
 from tests.chaos.stage import stage, watched
-from tests.chaos.traffic import traffic
+from tests.chaos.traffic import Appointer, traffic
 from tests.chaos.truth import Truth
 from tests.support.machine_lock import machine_lock
 
@@ -57,7 +57,8 @@ def run(home: Path, options: argparse.Namespace, chosen: Sequence[Fault]) -> Out
         platform = stack.enter_context(stage(home, full, options.mutate))
         watch = stack.enter_context(watched(platform))
         writer = Correspondent(platform, truth, options.seed)
-        with traffic(platform.urls, platform.token, truth, options.seed, writer) as busy:
+        appointer = Appointer(platform.urls, platform.token, truth, options.seed)
+        with traffic(platform.urls, platform.token, truth, options.seed, writer, appointer) as busy:
             watch.await_progress("at the start")
             under_faults(platform, watch, busy, plan, outcome, chance, options.pace, _tell)
             until(options.events, truth, busy)

@@ -4,6 +4,7 @@ The fork server runs this file. The first argument names the bug, which the chao
 to detect. For example, `no-markers run metrics` runs the metrics service with the "no-markers" bug.
 """
 
+import math
 import os
 import sys
 import time
@@ -16,7 +17,7 @@ import eventlet
 import time_machine
 from sqlalchemy.orm import Session
 
-from infra.events import inbox
+from infra.events import feed_repair, inbox
 from infra.events.event import Event
 from infra.events.subscription import Message
 from infra.rabbitmq.deliveries import Deliveries
@@ -53,7 +54,8 @@ def no_markers() -> None:
 
 
 def ack_first() -> None:
-    """Inject a bug that acknowledges messages before handling them."""
+    """Inject a bug that acknowledges messages before handling them, and never repairs gaps."""
+    feed_repair.GRACE_SECONDS = math.inf
     take, acknowledge = Deliveries.take, Deliveries.acknowledge
 
     def take_and_acknowledge(self: Deliveries, limit: int, timeout: float) -> list[Message]:

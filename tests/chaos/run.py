@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from random import Random
 
-from tests.chaos import post
+from tests.chaos import copies, post
 from tests.chaos.faults.fault import ALONE, Fault
 from tests.chaos.stage import Stage
 from tests.chaos.traffic import Traffic
@@ -120,6 +120,9 @@ def conclude(stage: Stage, truth: Truth, outcome: Outcome, units: Sequence[str] 
     start = time.monotonic()
     with suppress(AssertionError):
         stage.settle(SETTLED)
+        if stage.has_failed_over:
+            copies.await_losses(stage)
+            stage.settle(SETTLED)
         outcome.catch_up = time.monotonic() - start
     if not outcome.catch_up:
         outcome.complaints.append(f"not caught up after {SETTLED:g} s")
@@ -127,8 +130,10 @@ def conclude(stage: Stage, truth: Truth, outcome: Outcome, units: Sequence[str] 
     _compare_letters(stage, outcome)
     outcome.differences = truth.differences(stage.board, units)
     owed = stage.get("training", "/obligations/summary?unit=SE")
-    if sum(owed[status] for status in STATUSES) != 2 * truth.joined:
-        outcome.complaints.append(f"{truth.joined} joined, but training's obligations are {owed}")
+    expected = 2 * len(truth.member_ids) + _count_other_obligations(stage)
+    if sum(owed[status] for status in STATUSES) != expected:
+        outcome.complaints.append(f"training should have {expected} obligations, but has {owed}")
+    outcome.complaints += copies.mistakes(stage)
     outcome.events = sum(
         stage.get(name, "/events?limit=1")["head"] for name in ("membership", "campaign")
     )
@@ -165,6 +170,7 @@ def under_faults(
     A fault with a time limit waits for the backlog of the one before, which it would be blamed for.
     So does a fault of the broker, which needs a working cluster to begin.
     """
+    stage.reporters = busy.reporters
     for faults in plan:
         if any(each.limit or each.after or each.family == "broker" for each in faults):
             eventually(lambda: stage.waiting() < USUAL_BACKLOG, "the backlog is gone", SETTLED)
@@ -186,6 +192,17 @@ def until(events: int, truth: Truth, busy: Traffic, seconds: float = 1800.0) -> 
         return truth.events >= events
 
     eventually(enough, f"{events} events", seconds)
+
+
+def _count_other_obligations(stage: Stage) -> int:
+    """Count the obligations for elected offices, and those of members whom a failover lost."""
+    lost = ",".join(stage.lost_member_ids)
+    where = f"kind = 'leader_education' OR member_id = ANY('{{{lost}}}')"
+    return int(
+        stage.database.execute(
+            f"SELECT count(*) FROM obligation WHERE {where}", database="training"
+        )
+    )
 
 
 def _all_at_once(works: Sequence[Callable[[], None]]) -> None:

@@ -19,6 +19,7 @@ from infra.security.scopes import SCOPES
 from tests.chaos.clock import Clock
 from tests.chaos.disk import Disk
 from tests.chaos.proxy import Network
+from tests.chaos.traffic import Reporter
 from tests.chaos.watch import Watch
 from tests.e2e import scripted
 from tests.samtal import in_process
@@ -73,6 +74,10 @@ class Stage:
         self.running: dict[str, Running] = {}
         self.complaints: list[str] = []
         self.expected_letters: set[str] = set()
+        self.reporters: list[Reporter] = []
+        self.has_failed_over = False
+        self.lost_member_ids: set[str] = set()
+        """The members whose registration was accepted, and then lost in a failover."""
         self.offered_again = 0
         self.nodes_restarted = 0
         # The token must stay valid for the whole run, even when the clock is set ahead.
@@ -163,12 +168,12 @@ class Stage:
 
     def is_current(self) -> bool:
         """Whether every event has reached its subscribers."""
-        subscribers = ("campaign", "training", "metrics", "mail")
-        reports = [self.get(name, "/freshness") for name in subscribers]
+        reports = [self.get(name, "/freshness") for name in SERVICES]
         behind = [s["behind_events"] for report in reports for s in report["sources"]]
         # Events that are waiting for a retry have not been handled yet.
         tried_again = [report["kept"] - report["set_aside"] for report in reports]
-        return all(n == 0 for n in behind + tried_again)
+        is_rebuilding = reports[SERVICES.index("metrics")]["lost"]
+        return not is_rebuilding and all(n == 0 for n in behind + tried_again)
 
     def settle(self, seconds: float = 180.0) -> None:
         """Wait until all events are handled and the queues are empty."""

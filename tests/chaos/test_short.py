@@ -17,8 +17,9 @@ from tests.chaos.post import Correspondent
 from tests.chaos.report import line, table
 from tests.chaos.run import Outcome, Strike, conclude, conclude_mail, under_faults
 from tests.chaos.stage import Stage, stage, watched
-from tests.chaos.traffic import traffic
+from tests.chaos.traffic import Appointer, traffic
 from tests.chaos.truth import Difference, Truth, lost_and_double
+from tests.samtal.in_process import operate
 from tests.support.databases import is_published
 from tests.support.process import eventually
 
@@ -71,11 +72,14 @@ def test_nothing_is_lost_or_counted_twice_under_faults(short: Short) -> None:
     outcome, chance = Outcome(SEED), Random(SEED)
     plan = [[ALL[name] for name in names] for names in PLAN]
     writer = Correspondent(short.stage, short.truth, SEED)
+    appointer = Appointer(short.stage.urls, short.stage.token, short.truth, SEED)
     with (
         watched(short.stage) as watch,
-        traffic(short.stage.urls, short.stage.token, short.truth, SEED, writer) as busy,
+        traffic(short.stage.urls, short.stage.token, short.truth, SEED, writer, appointer) as busy,
     ):
         under_faults(short.stage, watch, busy, plan, outcome, chance, PACE, tell)
+        # Unlike the run in `conclude`, this one has the clients still working.
+        operate(short.stage.running["metrics"], "verify")
     # Every event counts in the whole party, which is the first of these units.
     conclude(short.stage, short.truth, outcome, short.truth.units[::10])
     conclude_mail(short.stage, writer, outcome)

@@ -35,6 +35,8 @@ class Reporter(threading.Thread):
         self._reports: list[dict[str, Any]] = []
         self._members: list[dict[str, Any]] = []
         self.pause = PAUSE_SECONDS
+        self.turn = threading.Lock()
+        """Held during each step. A fault takes it to pause the reporter."""
         self.most = 20
         self.asked = 0
         self.asked_again = 0
@@ -47,7 +49,8 @@ class Reporter(threading.Thread):
         try:
             while not self.stopping and self.failure is None:
                 (step,) = self._random.choices(names, weights)
-                getattr(self, f"_{step}")()
+                with self.turn:
+                    getattr(self, f"_{step}")()
                 time.sleep(self.pause)
         # Store the error for the main thread, which would not see it otherwise.
         except Exception as error:
@@ -163,6 +166,47 @@ class Reporter(threading.Thread):
 
     def _id(self) -> str:
         return str(UUID(int=self._random.getrandbits(128), version=4))
+
+
+class Appointer(Reporter):
+    """Gives new members a role and an elected office. Later it removes or erases some of them."""
+
+    steps = (("appoint", 3), ("remove", 1), ("erase", 1))
+
+    def __init__(
+        self, urls: Mapping[str, str], token: str, truth: Truth, seed: int, role: str = "chair"
+    ) -> None:
+        super().__init__(urls, token, truth, seed * 1000 + 999)
+        self.pause = 0.5
+        self._role = role
+
+    def hurry(self) -> None:
+        """Keep the pace, since roles cannot be sent in batches."""
+
+    def _appoint(self) -> None:
+        member = self._member()
+        if any(each["unit"] == member["unit"] for each in self._members):
+            return
+        self._ask("membership", "/members", member)
+        held = {"member_id": member["id"], "unit": member["unit"], "started_on": "2026-09-01"}
+        office = {"role": "elected_office", "title": "Ledamot", "sphere": "party"}
+        roles = [held | each | {"id": self._id()} for each in ({"role": self._role}, office)]
+        for role in roles:
+            self._ask("membership", "/roles", role)
+        self._joined([member | {"roles": roles}])
+
+    def _remove(self) -> None:
+        if self._members:
+            for role in self._take(self._members)["roles"]:
+                self._ask("membership", f"/roles/{role['id']}/end", {"ended_on": "2026-10-01"})
+
+    def _erase(self) -> None:
+        if self._members:
+            member, day, reason = self._take(self._members), "2026-10-01", "own_request"
+            path = f"/members/{member['id']}"
+            self._ask("membership", f"{path}/leave", {"left_on": day, "reason": reason})
+            self._truth.leaves(member["unit"], day, reason)
+            self._ask("membership", f"{path}/erase", {})
 
 
 class Traffic:

@@ -54,7 +54,7 @@ class Truth:
         self.above = organisation()
         self.branches = [code for code, path in self.above.items() if len(path) == 3]
         self.units = list(self.above)
-        self.joined = 0
+        self.member_ids: set[str] = set()
         self.events = 0
         self._counts: Counter[Key] = Counter()
         self._lock = threading.Lock()
@@ -72,7 +72,7 @@ class Truth:
             counted.append("welcome_call.due")
         self._happened(*((unit, measure, day, 1) for measure in counted))
         with self._lock:
-            self.joined += 1
+            self.member_ids.add(member["id"])
 
     def leaves(self, unit: str, day: str, reason: str) -> None:
         """Update the expected counts for a member who left the party.

@@ -31,6 +31,8 @@ PLUMBING = {
     "processed_events",
     "cursor",
     "webhook_position",
+    "job_fault",
+    "process_start",
     # A daily job counts the segments, and it may run during a test.
     "segment_published",
     "segment_run",

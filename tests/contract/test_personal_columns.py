@@ -92,6 +92,8 @@ MERGES = "it links two ids of one person, and the export follows it"
 LINKS = "anybody can send a stranger's details by their own link, and would see them join"
 RESEMBLES = "it would tell that somebody similar is or was a member"
 NOT_EXPORTED = {
+    "access erased_member.member_id": "only the id",
+    "mail erased_member.member_id": "only the id",
     "campaign former_member.into_id": MERGES,
     "campaign former_member.member_id": MERGES,
     "campaign joined_prospect.member_id": MERGES,
@@ -122,6 +124,8 @@ NOT_EXPORTED = {
 COUNTS = "counts must stay right, also when late events arrive"
 LOG = "the party must be able to tell who read or changed personal data"
 NOT_ERASED = {
+    "access erased_member.member_id": "late events may still name the id",
+    "mail erased_member.member_id": "late events may still name the id",
     "campaign former_member.into_id": "phones may still send the id",
     "campaign former_member.member_id": "phones may still send the id",
     "membership access_log.member_id": LOG,

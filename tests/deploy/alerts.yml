@@ -32,6 +32,7 @@ tests:
       - {eval_time: 10m, alertname: EventsLate}
       - {eval_time: 1m, alertname: EventsLate}
       - {eval_time: 10m, alertname: BoardStandsStill}
+      - {eval_time: 10m, alertname: EventsLost}
       - {eval_time: 10m, alertname: DeadLetters}
       - {eval_time: 45s, alertname: DeadLetters}
       - {eval_time: 10m, alertname: RequestsFail}
@@ -121,6 +122,7 @@ tests:
       - {series: 'samtal_dead_letters{subscription="metrics", state="set_aside", instance="a"}', values: "2x40"}
       - {series: 'samtal_dead_letters{subscription="metrics", state="set_aside", instance="b"}', values: "2x40"}
       - {series: 'samtal_dead_letters{subscription="metrics", state="retried", instance="a"}', values: "1x40"}
+      - {series: 'samtal_lost_events{subscription="access"}', values: "2x40"}
       - {series: 'samtal_http_request_seconds_count{service="campaign", route="/", status="500"}', values: "_ _ 1x38"}
       - {series: 'samtal_loop_delay_seconds_bucket{instance="a", le="0.5"}', values: "0x40"}
       - {series: 'samtal_loop_delay_seconds_bucket{instance="a", le="1"}', values: "0+30x40"}
@@ -163,6 +165,13 @@ tests:
             exp_annotations:
               summary: metrics keeps 3 events that it could not handle
               runbook: docs/operating/runbook.md#deadletters
+      - eval_time: 2m
+        alertname: EventsLost
+        exp_alerts:
+          - exp_labels: {severity: warning, subscription: access}
+            exp_annotations:
+              summary: access has handled 2 events that their publisher has lost
+              runbook: docs/operating/runbook.md#eventslost
       - {eval_time: 15s, alertname: RequestsFail}
       - eval_time: 30s
         alertname: RequestsFail
@@ -258,3 +267,19 @@ tests:
             exp_annotations:
               summary: A connection or webhook is suspended
               runbook: docs/operating/runbook.md#connectionsuspended
+
+  - name: a job's fault alerts if any replica reports it
+    interval: 1m
+    input_series:
+      - {series: 'samtal_job_fault{service="membership", name="expire_terms", instance="a"}', values: "0 1 1 1 0"}
+      - {series: 'samtal_job_fault{service="membership", name="expire_terms", instance="b"}', values: "0x4"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: JobFails}
+      - eval_time: 3m
+        alertname: JobFails
+        exp_alerts:
+          - exp_labels: {severity: warning, service: membership, name: expire_terms}
+            exp_annotations:
+              summary: The job expire_terms of membership keeps failing, keeps skipping a record or has stalled
+              runbook: docs/operating/runbook.md#jobfails
+      - {eval_time: 4m, alertname: JobFails}

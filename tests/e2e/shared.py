@@ -125,7 +125,7 @@ class Platform:
         event = self.last_event()
         data = {**event["data"], "count": count}
         return json.dumps(
-            {**event, "id": str(uuid4()), "epoch": str(uuid4()), "position": 1, "data": data}
+            {**event, "id": str(uuid4()), "epoch": uuid4().hex[:12], "position": 1, "data": data}
         ).encode()
 
     def join(self) -> None:

@@ -412,6 +412,7 @@ def live_three_years(life: Life, *, does_tasks: bool) -> None:
     life.found_party()
     for day in VISITS:
         life.visit(day, does_tasks=does_tasks)
+    process.samtal(["verify"], life.home, life.running.env)
     life.rebuild()
     life.settle("metrics")
     last_year = VISITS[-1].year - 1

@@ -1,23 +1,22 @@
 """Runs the metrics handlers over in-memory feeds, without a running service or broker."""
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from typing import Any
 from uuid import uuid4
 
 import orjson
-from nameko.extensions import ENTRYPOINT_EXTENSIONS_ATTR
 from sqlalchemy import or_, select
 from sqlalchemy.orm import Session
 
 from infra.database import Base, Database
-from infra.events.event import Event, data_class_of
+from infra.events.event import Event
 from infra.events.feed_table import Entry, Page
 from infra.events.inbox import ProcessedEvents
-from infra.events.subscription import Handle, Handler, Subscription
-from infra.service.subscribe import Subscribe
+from infra.events.subscription import Handler
 from services.metrics.rebuilds.replay import REBUILT_TABLES, Plan
 from services.metrics.service import MetricsService
 from tests.infra.takes import process
+from tests.support.handlers import subscription_of
 
 
 class MemoryFeed:
@@ -62,11 +61,7 @@ class Metrics:
     def __init__(self, database: Database) -> None:
         self.database = database
         self.feeds = {name: MemoryFeed(name) for name in ("membership", "campaign", "training")}
-        self.subscription = Subscription("metrics", database)
-        service = MetricsService()
-        for method, entrypoint in subscriptions(service):
-            data_class = data_class_of(method, entrypoint.data_class)
-            self.subscription.add(Handler(entrypoint.event_type, data_class, method))
+        self.subscription = subscription_of(MetricsService(), database)
         self.delivered = dict.fromkeys(self.feeds, 0)
 
     def deliver(self, limit: int = 10**9) -> None:
@@ -98,15 +93,6 @@ class Metrics:
 
         self.subscription.add(Handler(event_type, before.data_class, fail))
         return before
-
-
-def subscriptions(service: MetricsService) -> Iterable[tuple[Handle, Subscribe]]:
-    """Yield each event handler method of `service` with its `Subscribe` entrypoint."""
-    for name in dir(type(service)):
-        function = getattr(type(service), name)
-        for entrypoint in getattr(function, ENTRYPOINT_EXTENSIONS_ATTR, ()):
-            if isinstance(entrypoint, Subscribe):
-                yield getattr(service, name), entrypoint
 
 
 def rows(database: Database, *models: type[Base]) -> dict[str, list[tuple[Any, ...]]]:

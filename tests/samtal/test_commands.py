@@ -164,7 +164,8 @@ def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
 def test_doctor_passes_on_healthy_installation(running: Running) -> None:
     def well() -> bool:
         result = operate(running, "doctor", ok=None)
-        return result.returncode == 0 and result.stdout.count("\n") == 1
+        rows = [line.split()[:3] for line in result.stdout.splitlines()[2:]]
+        return result.returncode == 0 and rows == [["ok", name, "lag"] for name in SERVICES]
 
     eventually(well, "all is well")
 

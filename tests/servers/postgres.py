@@ -98,10 +98,7 @@ class PostgresServer(Process):
 
     def initialise(self) -> None:
         """Create the empty data folder. Call it once, before the first start."""
-        if image := image_of("postgres"):
-            os.chown(self._folder, *ids_of(image, USER))
-        elif self._as:
-            shutil.chown(self._folder, self._as, self._as)
+        self._own(self._folder)
         options = ["--auth=trust", "--encoding=UTF8", "--locale=C.UTF-8", "--no-sync"]
         self._run("initdb", "-D", str(self._folder / "data"), "-U", SUPERUSER, *options)
 
@@ -116,12 +113,40 @@ class PostgresServer(Process):
     def back_up(self, folder: Path) -> None:
         """Copy the running server's data to `folder`, for starting a second server."""
         where = ["-h", LOCALHOST, "-p", str(self.port), "-U", SUPERUSER]
-        self._run("pg_basebackup", *where, "-D", str(folder / "data"), "--checkpoint=fast")
+        self._run(
+            "pg_basebackup", *where, "-D", str(folder / "data"), "--checkpoint=fast", "--no-sync"
+        )
 
     def restart(self) -> None:
         """Shut down gracefully, and start again on the same port."""
         self.stop()
         self.start()
+
+    @contextmanager
+    def failover(self) -> Iterator[None]:
+        """Fail over at the end of the block, to a standby that lacks what was written in it.
+
+        The server crashes. The standby takes over its port, and is read-only until it is promoted.
+        """
+        with folder_for("standby", None) as standby:
+            self._own(standby)
+            self.back_up(standby)
+            (standby / "data/standby.signal").touch()
+            self._own(standby / "data/standby.signal")
+            yield
+            self.discard()
+            shutil.rmtree(self._folder / "data")
+            # Unlike `shutil.move`, this keeps the owner when it moves to another file system.
+            subprocess.run(["mv", standby / "data", self._folder], check=True)
+        self.start()
+        if self.execute("SELECT pg_promote()") != "t":
+            raise ServerFailed("the standby was not promoted")
+
+    def _own(self, path: Path) -> None:
+        if image := image_of("postgres"):
+            os.chown(path, *ids_of(image, USER))
+        elif self._as:
+            shutil.chown(path, self._as, self._as)
 
     def _is_ready(self) -> bool:
         probe = [*command("pg_isready"), "-q", "-h", LOCALHOST, "-p", str(self.port)]

@@ -46,6 +46,7 @@ STARTS_SAMTAL = {"campaign", "client", "embedded", "mail", "membership"}
 REQUIRED_ON_RABBITMQ = (
     "tests/attacks/",
     "tests/chaos/",
+    "tests/e2e/test_bad_night.py",
     "tests/e2e/test_frameworks.py",
     "tests/e2e/test_smoke.py",
     "tests/e2e/test_three_events.py",

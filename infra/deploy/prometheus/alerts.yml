@@ -64,6 +64,23 @@ groups:
           summary: "{{ $labels.subscription }} keeps {{ $value }} events that it could not handle"
           runbook: docs/operating/runbook.md#deadletters
 
+      - alert: EventsLost
+        expr: max by (subscription) (samtal_lost_events) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.subscription }} has handled {{ $value }} events that their publisher has lost"
+          runbook: docs/operating/runbook.md#eventslost
+
+      # The label is `name`, because Prometheus uses `job` for what it scrapes.
+      - alert: JobFails
+        expr: max by (service, name) (samtal_job_fault) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The job {{ $labels.name }} of {{ $labels.service }} keeps failing, keeps skipping a record or has stalled"
+          runbook: docs/operating/runbook.md#jobfails
+
       # The first 500 of a route makes its series, which begins at 1: `increase` sees none there.
       - alert: RequestsFail
         expr: >

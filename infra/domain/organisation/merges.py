@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database.queries import rows_by_id
@@ -52,9 +52,7 @@ class ChainEnd(NamedTuple):
     """The result of following a member's merges (A into B, B into C) to the end."""
 
     last_id: UUID
-    """The last member id reached by following merges, before the chain ends or loops."""
-    cycle: Sequence[UUID] = ()
-    """The member ids in the cycle, if the merges form one. A voided merge is a cycle of one id."""
+    """The id of the surviving member."""
     has_null_target: bool = False
     """Whether the last merge record has no `into_id`, which is how an erasure is stored."""
 
@@ -64,9 +62,8 @@ def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> di
 
     `model` is a table with the columns of `Merge`.
 
-    Out-of-order events can create a cycle. The caller must then choose which id survives. The
-    campaign and training services choose the target of the latest merge. The metrics service
-    chooses the smallest id.
+    Two members appear to be merged into each other if the first merge was voided, and that event
+    has not arrived yet. Until it does, the smallest id in the cycle survives.
     """
     query = select(model.member_id, model.into_id)
     into_ids: dict[UUID, UUID | None] = {}
@@ -78,10 +75,22 @@ def follow_merges(session: Session, model: Any, members: Collection[UUID]) -> di
     return {member_id: _end_of_chain(into_ids, member_id) for member_id in members}
 
 
+def with_duplicates(
+    session: Session, model: Any, ids: Collection[UUID], *only: ColumnElement[bool]
+) -> set[UUID]:
+    """Return these member ids, plus the ids of all duplicates that were merged into them."""
+    all_ids, new = set(ids), set(ids)
+    while new:
+        query = select(model.member_id).where(model.into_id.in_(new), *only)
+        new = set(session.scalars(query)) - all_ids
+        all_ids |= new
+    return all_ids
+
+
 def _end_of_chain(into_ids: Mapping[UUID, UUID | None], member_id: UUID) -> ChainEnd:
     chain = [member_id]
     while (into_id := into_ids.get(chain[-1])) is not None:
         if into_id in chain:
-            return ChainEnd(chain[-1], cycle=chain[chain.index(into_id) :])
+            return ChainEnd(min(chain[chain.index(into_id) :]))
         chain.append(into_id)
     return ChainEnd(chain[-1], has_null_target=chain[-1] in into_ids)

@@ -4,6 +4,7 @@ The membership service owns the tree. Other services copy it from `unit_register
 `unit_changed` events, so they can answer requests without calling membership.
 """
 
+import secrets
 import time
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, fields, replace
@@ -145,8 +146,9 @@ def load_tree(session: Session) -> Tree:
 
 
 def changed(session: Session) -> None:
-    """Increment the tree version. This blocks other changes to the tree until the commit."""
-    session.execute(update(TreeVersion).values(version=TreeVersion.version + 1))
+    """Give the tree a new version. This blocks other changes to the tree until the commit."""
+    # A counter would repeat itself after a failover, and caches would then keep the lost tree.
+    session.execute(update(TreeVersion).values(version=secrets.randbits(53)))
     session.info[TREE_CHANGED] = True
 
 

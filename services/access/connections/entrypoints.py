@@ -5,12 +5,12 @@ from infra.database.paging import Page
 from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.formats import json
 from infra.http import Created, Raw, route
-from infra.service import Service
 from infra.service.job import job
 from infra.validation.schema import from_attributes
 from services.access.connections import oauth, schemas, use_cases
 from services.access.connections.models import Connection
 from services.access.connections.schemas import ConnectionResponse
+from services.access.dependencies import AccessBase
 from services.access.members import owners
 from services.access.sessions.browsers import EmptyRequest
 from services.access.sessions.tokens import check_can_sign
@@ -18,7 +18,7 @@ from services.access.webhooks.models import Webhook
 from services.access.webhooks.use_cases import check_party_wide
 
 
-class ConnectionEntrypoints(Service):
+class ConnectionEntrypoints(AccessBase):
     @route("GET", "/connections", "access:settings")
     def list_connections(self, session: Session, tree: Tree) -> Page[ConnectionResponse]:
         """List the systems that may call Samtal, by name."""
@@ -28,20 +28,22 @@ class ConnectionEntrypoints(Service):
 
     @route("POST", "/connections", "access:settings")
     def create_connection(
-        self, session: Session, tree: Tree, body: schemas.ConnectionRequest
+        self, tree: Tree, body: schemas.ConnectionRequest
     ) -> Created[schemas.NewConnection]:
         """Create a connection, which lets a system get tokens. Needs recent authentication.
 
         A chair who creates a connection is its owner. It is suspended when they lose the role.
         """
         check_open_unit(tree, body.unit, KINDS)
-        connection, is_new, secret = use_cases.create_connection(session, self.caller, body)
+        self.require_current_roles()
+        with self.database.transaction() as session:
+            connection, is_new, secret = use_cases.create_connection(session, self.caller, body)
         described, shown = _describe(tree, connection), None if body.secret else secret
         return Created(from_attributes(schemas.NewConnection, described, secret=shown), is_new)
 
     @route("PATCH", "/connections/<name>", "access:settings")
     def change_connection(
-        self, session: Session, tree: Tree, name: str, body: schemas.ConnectionPatch
+        self, tree: Tree, name: str, body: schemas.ConnectionPatch
     ) -> ConnectionResponse:
         """Change a connection's scopes or unit. Needs recent authentication.
 
@@ -49,20 +51,27 @@ class ConnectionEntrypoints(Service):
         """
         if body.unit is not None:
             check_open_unit(tree, body.unit, KINDS)
-        connection = use_cases.change_connection(session, self.caller, name, body)
-        if session.get(Webhook, name) is not None:
-            check_party_wide(connection)
+        with self.database.read_only() as session:
+            use_cases.check_manager(session, self.caller)
+            is_granting = use_cases.grants_more(tree, use_cases.get_connection(session, name), body)
+        if is_granting:
+            self.require_current_roles()
+        with self.database.transaction() as session:
+            connection = use_cases.change_connection(session, self.caller, name, body)
+            if session.get(Webhook, name) is not None:
+                check_party_wide(connection)
         return _describe(tree, connection)
 
     @route("POST", "/connections/<name>/secret", "access:settings")
-    def replace_connection_secret(
-        self, session: Session, name: str, body: EmptyRequest
-    ) -> schemas.ConnectionSecret:
+    def replace_connection_secret(self, name: str, body: EmptyRequest) -> schemas.ConnectionSecret:
         """Replace a connection's client secret and revoke its tokens. Needs recent authentication.
 
         The caller becomes the connection's owner, which lifts a suspension.
         """
-        return schemas.ConnectionSecret(secret=use_cases.replace_secret(session, self.caller, name))
+        self.require_current_roles()
+        with self.database.transaction() as session:
+            secret = use_cases.replace_secret(session, self.caller, name)
+        return schemas.ConnectionSecret(secret=secret)
 
     @route("DELETE", "/connections/<name>", "access:settings")
     def revoke_connection(self, session: Session, name: str) -> EmptyRequest:

@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.roles import LEADERS
-from infra.domain.tree import ROOT
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.events import outbox
 from infra.security.caller import Caller
@@ -70,6 +70,16 @@ def create_connection(
     session.add(connection)
     take_over(session, caller, connection, request.name, "created")
     return connection, True, secret
+
+
+def grants_more(tree: Tree, connection: Connection, request: ConnectionPatch) -> bool:
+    """Return whether a change adds a secret or any right, rather than only taking rights away."""
+    return (
+        request.secret is not None
+        or not set(request.scopes or ()) <= set(connection.scopes.split())
+        or not set(request.events or ()) <= set(connection.events.split())
+        or not tree.within(request.unit or connection.unit, connection.unit)
+    )
 
 
 def change_connection(

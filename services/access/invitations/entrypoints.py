@@ -1,4 +1,3 @@
-from contextlib import suppress
 from uuid import UUID, uuid4
 
 from sqlalchemy import exists, select, update
@@ -8,7 +7,7 @@ from infra.database.paging import Page
 from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.domain.organisation.roles import FIRST_LEADER
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, NotFound, Unavailable, based_on_copy, invalid
+from infra.errors import Conflict, NotFound, based_on_copy, invalid
 from infra.http import Raw, route
 from infra.security.link_tokens import digest, new_token
 from infra.service.job import job
@@ -46,6 +45,7 @@ class InvitationEntrypoints(AccessBase):
         allowed to appoint to all the officer's roles, and needs recent authentication. The request
         is refused if another member has the same e-mail address, and so could use the invitation.
         """
+        self.require_current_roles()
         is_shared = self.shares_address(body.member_id)
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
@@ -77,6 +77,7 @@ class InvitationEntrypoints(AccessBase):
         self.caller.require("membership:appoint")
         if not self.get_identities([body.member_id]):
             raise invalid("member_id", "There is no such member. Register them first.")
+        self.require_current_roles()
         token = new_token()
         with self.database.transaction() as session:
             lock_member(session, body.member_id)
@@ -129,9 +130,7 @@ class InvitationEntrypoints(AccessBase):
                 return False
         with self.database.transaction() as session:
             invitation = use_cases.claim_next(session)
-        with suppress(Unavailable):
-            return invitation is not None and self._send_invitation(invitation)
-        return False
+        return invitation is not None and self._send_invitation(invitation)
 
     def _check_invitation(self, token: str, *, named: bool) -> tuple[Invitation, str]:
         """Return the token's invitation, and the invitee's name if `named` is true.

@@ -7,6 +7,7 @@ from sqlalchemy import ColumnElement, delete, exists, func, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_first
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_within, matches
 from infra.domain.organisation.held_roles import RoleData
@@ -169,8 +170,9 @@ def use_invitation(session: Session, tree: Tree, invitation: Invitation) -> None
 
 def claim_next(session: Session) -> Invitation | None:
     """Return the next invitation to mail, and reserve it so that other replicas skip it."""
-    query = select(Invitation).where(is_due()).order_by(Invitation.due_at).limit(1)
-    invitation = session.scalar(query.with_for_update(skip_locked=True, of=Invitation))
+    query = select(Invitation).where(is_due()).order_by(Invitation.due_at)
+    locked = query.with_for_update(skip_locked=True, of=Invitation)
+    invitation = take_first(session, locked, Invitation.id)
     if invitation is not None:
         invitation.due_at = clock.now() + LEASE
     return invitation

@@ -33,7 +33,7 @@ from services.access.sessions.use_cases import check_caller, lock_member
 class LinkEntrypoints(AccessBase):
     @route("POST", "/canvass-links", "access:invite")
     def create_canvass_link(
-        self, session: Session, tree: Tree, body: canvasses.CanvassLinkRequest
+        self, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
         """Create a link with which volunteers report conversations without an account.
 
@@ -43,10 +43,13 @@ class LinkEntrypoints(AccessBase):
         self.caller.require(VOLUNTEER)
         if self.caller.sources is not None:
             raise Forbidden("The token is for some services only, and a link would be for all.")
-        if self.caller.person is not None:
-            lock_member(session, self.caller.person.member_id)
-        check_caller(session, self.caller)
-        link, token = canvasses.create_link(session, tree, body, self.caller.subject)
+        # A canvass is ordinary work, so it goes on while membership is down.
+        self.event_wait.require_current("membership")
+        with self.database.transaction() as session:
+            if self.caller.person is not None:
+                lock_member(session, self.caller.person.member_id)
+            check_caller(session, self.caller)
+            link, token = canvasses.create_link(session, tree, body, self.caller.subject)
         return Created(
             from_attributes(canvasses.CanvassLinkResponse, link, token=token), token is not None
         )

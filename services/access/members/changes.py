@@ -12,6 +12,7 @@ from sqlalchemy import delete, select, union
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.organisation.erasures import store_erasures
 from infra.domain.tree import ROOT, Tree
 from infra.events.event import Event
 from services.access.invitations.models import Invitation
@@ -60,11 +61,14 @@ def end_sign_ins(session: Session, events: Events) -> None:
 
 def erase_members(session: Session, events: Events) -> None:
     member_ids = {event.data.member_id for event in events}
+    store_erasures(session, member_ids)
     end_sign_ins(session, events)
     revoke_links(session, member_ids)
     erase_creators(session, [str(each) for each in member_ids])
     session.flush()
     session.execute(delete(KnownRole).where(KnownRole.member_id.in_(member_ids)))
+    # An invitation is newer than the erasure if the appointment was handled late.
+    session.execute(delete(Invitation).where(Invitation.member_id.in_(member_ids)))
     erase_owners(session, member_ids)
 
 
@@ -114,10 +118,10 @@ def sync_recipients(session: Session, tree: Tree, events: Sequence[Event[Recipie
         key, day = uuid5(member_id, RECIPIENT), clock.day_of(at)
         lock_member(session, member_id)
         role = session.get(KnownRole, key)
-        if role is None and event.data.is_recipient:
+        if role is None:
             role = KnownRole(role_id=key, member_id=member_id, unit=ROOT, role=RECIPIENT)
             session.add(role)
-        elif role is None or at < role.changed_at:
+        elif at < role.changed_at:
             continue
         role.changed_at = at
         if not event.data.is_recipient:

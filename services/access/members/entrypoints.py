@@ -2,6 +2,8 @@ from typing import cast
 
 from sqlalchemy.orm import Session
 
+from infra.database import AdvisoryLock, advisory_lock
+from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.held_roles import EndedData, RoleData
 from infra.domain.privacy.schemas import PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
@@ -41,6 +43,9 @@ class MemberEntrypoints(Service):
     @subscribe("membership.member_erased.v1", MemberData)
     def sync_roles(self, session: Session, events: list[Event[RoleData | MemberData]]) -> None:
         """Update this service's copy of the members' roles, and then remove erased members."""
+        advisory_lock(session, AdvisoryLock.KNOWN_ROLES)
+        erased_ids = find_erased(session, {event.data.member_id for event in events})
+        events = [event for event in events if event.data.member_id not in erased_ids]
         held_roles = [event for event in events if isinstance(event.data, RoleData)]
         if roles := cast("list[Event[RoleData]]", held_roles):
             for member_id in sorted(sync_roles(session, roles)):

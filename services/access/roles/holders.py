@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant
-from infra.domain.organisation.held_roles import RoleData, RolePeriod
+from infra.domain.organisation.held_roles import VOIDED_EVENT, RoleData, RolePeriod
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.programme.vocabulary import BUILT_IN_ROLES
 from infra.domain.tree import Tree
@@ -86,7 +86,8 @@ def sync_roles(session: Session, events: Sequence[Event[RoleData]]) -> set[UUID]
             )
             session.add(roles[key])
         roles[key].changed_at = clock.now()
-        if roles[key].apply(event):
+        roles[key].apply(event)
+        if data.revision == roles[key].revision and event.type != VOIDED_EVENT:
             roles[key].member_id = data.member_id
     return {member_id for member_id, _ in before - _holdings(roles.values())}
 

@@ -3,9 +3,11 @@
 from collections.abc import Collection, Mapping
 from contextvars import copy_context
 from datetime import timedelta
+from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, NamedTuple
 
+import orjson
 import structlog
 from cryptography.fernet import InvalidToken
 from sqlalchemy import ColumnElement, and_, or_, select, update
@@ -16,6 +18,7 @@ from infra.events.event import type_of
 from infra.events.feed import Feed
 from infra.events.feed_table import Entry, Page
 from infra.observability import outages
+from infra.observability.correlation_ids import trace_fields
 from infra.security.encryption import Cipher
 from services.access.webhooks import signing_secrets
 from services.access.webhooks.models import NO_FAILURE, FeedPosition, Webhook
@@ -52,6 +55,7 @@ class Deliverer:
         allowed: Collection[Network],
     ) -> None:
         self._database, self.cipher, self._feeds, self.allowed = database, cipher, feeds, allowed
+        self._outage = outages.database(database.service)
         self.stopping = Event()
 
     def run(self) -> None:
@@ -94,21 +98,25 @@ class Deliverer:
         query = select(FeedPosition.webhook, FeedPosition.source).where(_is_due())
         try:
             with self._database.read_only() as session:
-                return {Key(*row) for row in session.execute(query)}
+                due = {Key(*row) for row in session.execute(query)}
         except DATABASE_ERRORS as error:
-            outages.database(self._database.service).failed(error)
+            self._outage.failed(error, self)
             return set()
+        self._outage.succeeded(self)
+        return due
 
     def _deliver_all(self, key: Key) -> None:
         try:
             while self.deliver(key):
-                pass
+                self._outage.succeeded(key)
         except Exception as error:
             if isinstance(error, DATABASE_ERRORS):
-                outages.database(self._database.service).failed(error)
+                self._outage.failed(error, key)
             elif not isinstance(error, OSError):  # A feed logs its own outage.
                 log.warning("webhook_paused", **key._asdict(), error=type(error).__name__)
             self.stopping.wait(ERROR_PAUSE_SECONDS)
+        else:
+            self._outage.succeeded(key)
 
     def _advance(self, feed: FeedPosition, entry: Entry) -> bool:
         """Advance the feed position to `entry`, sending it first if the webhook subscribes to it.
@@ -125,29 +133,41 @@ class Deliverer:
             # The webhook can change in the middle of a page.
             webhook = session.get_one(Webhook, feed.webhook)
         values: dict[str, Any] = {"position": entry.position, "epoch": entry.epoch, **NO_FAILURE}
-        failure = None
+        event_type, failure = type_of(feed.source, entry.name), None
+        about = {"webhook": feed.webhook, "source": feed.source}
+        trace = trace_fields(
+            orjson.loads(entry.body).get("correlationid"),
+            type=event_type,
+            event_id=str(entry.event_id),
+            position=entry.position,
+        )
         try:
-            if webhook.subscribes_to(type_of(feed.source, entry.name)):
-                send(webhook.url, self._secrets(webhook), entry, self.allowed)
+            if webhook.subscribes_to(event_type):
+                status = send(webhook.url, self._secrets(webhook), entry, self.allowed)
                 values["delivered_at"] = clock.now()
+                if trace:
+                    log.info("webhook_delivered", **about, status=status, **trace)
         except SendFailed as error:
-            failure, values = str(error), _schedule_retry(failures + 1, error)
+            failure, values = error, _schedule_retry(failures + 1, error)
         leased = row.filter_by(leased_until=lease)
         recording = leased.filter_by(position=feed.position).values(**values)
-        with self._database.transaction() as session:
-            is_recorded = session.scalar(recording.returning(FeedPosition.source)) is not None
-            session.execute(leased.values(leased_until=None))
-        if failure is not None:
-            log.warning(
-                "webhook_failed",
-                webhook=feed.webhook,
-                source=feed.source,
-                position=feed.position,
-                failures=values["failures"],
-                # A replay may have moved the position meanwhile, and then delivery goes on.
-                set_aside=is_recorded and values["retry_at"] is None,
-                error=failure,
-            )
+        is_recorded = False
+        try:
+            with self._database.transaction() as session:
+                is_recorded = session.scalar(recording.returning(FeedPosition.source)) is not None
+                session.execute(leased.values(leased_until=None))
+        finally:
+            if failure is not None:
+                log.warning(
+                    "webhook_failed",
+                    **about,
+                    status=failure.status,
+                    **trace,
+                    failures=values["failures"],
+                    # A replay may have moved the position meanwhile, and then delivery goes on.
+                    set_aside=is_recorded and values["retry_at"] is None,
+                    error=str(failure),
+                )
         return not values["failures"]
 
     def _secrets(self, webhook: Webhook) -> list[str]:
@@ -169,7 +189,7 @@ def _is_due() -> ColumnElement[bool]:
 
 def _schedule_retry(failures: int, error: SendFailed) -> dict[str, Any]:
     """Return the column values that record a failed delivery and when, if ever, to retry it."""
-    is_stopped = error.gone or failures > len(RETRY_DELAYS_SECONDS)
+    is_stopped = error.status == HTTPStatus.GONE or failures > len(RETRY_DELAYS_SECONDS)
     retry_at = None
     if not is_stopped:
         retry_at = clock.now() + timedelta(seconds=RETRY_DELAYS_SECONDS[failures - 1])

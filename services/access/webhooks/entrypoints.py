@@ -11,11 +11,11 @@ from infra.events.feed_table import Page
 from infra.http import route
 from infra.secrets import derive_webhook_keys
 from infra.security.encryption import Cipher
-from infra.service import Service
 from infra.service.dependencies import Provider
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import spawn_thread
 from services.access.connections.use_cases import check_manager
+from services.access.dependencies import AccessBase
 from services.access.sessions.browsers import EmptyRequest
 from services.access.webhooks import schemas, use_cases
 from services.access.webhooks.deliverer import Deliverer
@@ -49,7 +49,7 @@ class DelivererProvider(Provider):
         self._thread.wait()
 
 
-class WebhookEntrypoints(Service):
+class WebhookEntrypoints(AccessBase):
     deliverer = DelivererProvider()
 
     @route("GET", "/webhooks", "access:settings", polled=True)
@@ -89,7 +89,7 @@ class WebhookEntrypoints(Service):
 
     @route("POST", "/connections/<name>/webhook/secret", "access:settings")
     def rotate_webhook_secret(
-        self, session: Session, name: str, body: schemas.RotationRequest
+        self, name: str, body: schemas.RotationRequest
     ) -> schemas.WebhookSecret:
         """Create a new signing secret for a webhook. Needs recent authentication.
 
@@ -97,7 +97,9 @@ class WebhookEntrypoints(Service):
         requests are also signed with the earlier secrets, unless the webhook was suspended.
         """
         cipher, overlap = self.deliverer.cipher, body.overlap_seconds
-        secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
+        self.require_current_roles()
+        with self.database.transaction() as session:
+            secret = use_cases.rotate_secret(session, self.caller, cipher, name, overlap)
         return schemas.WebhookSecret(secret=secret)
 
     @route("POST", "/connections/<name>/webhook/replay", "access:settings")
@@ -124,6 +126,7 @@ class WebhookEntrypoints(Service):
             pass  # The DNS record may be added later, and deliveries are retried for days.
         except UrlRefused as error:
             raise invalid("url", f"The address is refused: {error}.") from error
+        self.require_current_roles()
         pages = {}
         for source in sorted({event.partition(".")[0] for event in request.events}):
             try:

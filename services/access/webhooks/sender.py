@@ -22,15 +22,15 @@ TOTAL_SECONDS = 25.0
 
 
 class SendFailed(Exception):
-    """The receiver did not accept the event. `gone` is true if it returned 410 Gone."""
+    """The receiver did not accept the event. `status` is its HTTP status, if it answered."""
 
-    def __init__(self, reason: str, *, gone: bool = False) -> None:
+    def __init__(self, reason: str, status: int | None = None) -> None:
         super().__init__(reason)
-        self.gone = gone
+        self.status = status
 
 
-def send(url: str, secrets: Sequence[str], event: Entry, allowed: Collection[Network]) -> None:
-    """Send the event. Raises SendFailed unless the response status is 2xx.
+def send(url: str, secrets: Sequence[str], event: Entry, allowed: Collection[Network]) -> int:
+    """Send the event, and return the response's status. Raises SendFailed unless it is 2xx.
 
     Redirects count as failures, because following them would bypass the URL policy.
     """
@@ -44,7 +44,8 @@ def send(url: str, secrets: Sequence[str], event: Entry, allowed: Collection[Net
         # Leave out the error message, because it may contain a URL with a secret.
         raise SendFailed(type(error).__name__) from error
     if not 200 <= status < 300:
-        raise SendFailed(f"answered {status}", gone=status == 410)
+        raise SendFailed(f"answered {status}", status)
+    return status
 
 
 def sign(secrets: Sequence[str], event_id: str, instant: datetime, body: bytes) -> dict[str, str]:

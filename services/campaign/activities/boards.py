@@ -66,7 +66,9 @@ def store_seats(session: Session, events: Sequence[Event[SeatData]]) -> None:
             continue
         new_seat = BoardSeat(role_id=data.role_id, revision=0)
         seat = seats.setdefault(data.role_id, new_seat)
-        if data.revision >= seat.revision:
+        # A void names the former holder, and has the revision of the start that follows it.
+        is_void = event.type == held_roles.VOIDED_EVENT
+        if seat is new_seat or (data.revision >= seat.revision and not is_void):
             seat.member_id, seat.unit = data.member_id, data.unit
             seat.role, seat.sphere = data.role, data.sphere
         seat.apply(event)

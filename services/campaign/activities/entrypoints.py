@@ -44,6 +44,7 @@ from services.campaign.activities import (
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.attendance import (
     Attendees,
+    JoinedProspect,
     Regulars,
     get_attendees,
     list_regulars,
@@ -107,6 +108,7 @@ from services.campaign.known_members import (
     signed_in_member,
     units_of_members,
 )
+from services.campaign.members.changes import follow_prospect
 from services.campaign.proposals.queries import summarise_inboxes
 
 
@@ -534,6 +536,8 @@ class ActivityEntrypoints(Service):
                 prospect_id=data.prospect_id,
                 series=data.series,
             )
+            if joined := session.get(JoinedProspect, data.prospect_id):
+                follow_prospect(session, data.prospect_id, joined.member_id)
 
     @subscribe("membership.prospect_signup_withdrawn.v1")
     def withdraw_public_signups(

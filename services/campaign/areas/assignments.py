@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import create_one
+from infra.database.job_records import take_batch
 from infra.domain.tree import Tree
 from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
@@ -204,7 +205,7 @@ def expire_assignments(session: Session, now: datetime, limit: int) -> int:
         .order_by(AreaAssignment.until)
         .limit(limit)
     )
-    assignments = session.scalars(query.with_for_update(skip_locked=True)).all()
+    assignments = take_batch(session, query.with_for_update(skip_locked=True), AreaAssignment.id)
     end_assignments(session, assignments, "expired")
     return len(assignments)
 

@@ -120,8 +120,11 @@ class Consultation(Replayable):
             )
 
     def withdraw(self, reason: str) -> bool:
-        """Withdraw the consultation. Return False if this repeats an earlier withdrawal."""
-        if self.status == "closed":
+        """Withdraw the consultation. Return False if this repeats an earlier withdrawal.
+
+        This is possible until the results are published, even if the closing time has passed.
+        """
+        if self.closed_at is not None:
             raise Conflict(
                 "consultation_not_open", "The consultation is closed. Its results are published."
             )

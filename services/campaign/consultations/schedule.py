@@ -8,6 +8,7 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_first
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict
@@ -87,7 +88,7 @@ def _close(
 
 def _lock_first(session: Session, due: Select[Any]) -> Consultation | None:
     """Lock and return the first due consultation that is not already locked."""
-    return session.scalars(due.limit(1).with_for_update(skip_locked=True)).one_or_none()
+    return take_first(session, due.with_for_update(skip_locked=True), Consultation.id)
 
 
 def _closed_event(tree: Tree, consultation: Consultation, results: Results) -> ConsultationClosed:

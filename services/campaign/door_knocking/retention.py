@@ -7,6 +7,7 @@ from uuid import UUID
 from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
+from infra.database.job_records import take_batch
 from infra.domain.retention import RETENTION
 from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.models import AreaAssignment, Door, Visit
@@ -25,7 +26,9 @@ def delete_outcomes(session: Session, now: datetime, limit: int) -> int:
         end > now - RETENTION.door_outcomes,
     )
     due = select(AreaRound).where(~AreaRound.outcomes_deleted, ~is_recent)
-    area_ids = session.scalars(due.with_only_columns(AreaRound.area_id).limit(limit)).all()
+    area_ids = take_batch(
+        session, due.with_only_columns(AreaRound.area_id).limit(limit), AreaRound.area_id
+    )
     area_summaries(session, area_ids, lock=True)
     # Query again, because an area may have been reassigned before it was locked.
     rounds = session.scalars(due.where(AreaRound.area_id.in_(area_ids)).limit(limit)).all()

@@ -30,7 +30,7 @@ from services.campaign.conversations.use_cases import (
 from services.campaign.known_members import (
     delete_known_members,
     has_left,
-    is_merge_void,
+    is_merge_outdated,
     resolve_member_ids,
     store_erased,
     store_membership_changes,
@@ -129,6 +129,10 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
     """Remove all references to these members or prospects, but keep the totals."""
     store_erased(session, member_ids)
     delete_known_members(session, member_ids)
+    _erase_records(session, member_ids)
+
+
+def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_assignees(session, member_ids)
     erase_attendance(session, member_ids)
     with_duplicates = with_merged_ids(session, member_ids)
@@ -142,15 +146,20 @@ def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def merge_members(session: Session, member_id: UUID, into_id: UUID, revision: int = 0) -> None:
-    """Move a merged member's records to the surviving member, `into_id`.
+    """Store a merge, and move the merged member's records to the surviving member, `into_id`."""
+    if not is_merge_outdated(session, member_id, revision):
+        store_merge(session, member_id, into_id, revision)
+        move_to_survivor(session, member_id)
 
-    If the surviving member has been erased, the merged member is erased too.
-    """
-    if is_merge_void(session, member_id, revision):
+
+def move_to_survivor(session: Session, member_id: UUID) -> None:
+    """Move a merged member's records to the surviving member, or erase them with that member."""
+    current_id = resolve_member_ids(session, [member_id])[member_id]
+    if current_id == member_id:
         return
-    current_id = store_merge(session, member_id, into_id, revision)
     if current_id is None:
-        erase_members(session, {member_id})
+        # The member is not marked as erased, because a later event may void the merge.
+        _erase_records(session, {member_id})
         return
     reassign_areas(session, member_id, current_id)
     reassign_attendance(session, member_id, current_id)

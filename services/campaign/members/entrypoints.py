@@ -3,7 +3,7 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from infra.domain.organisation.departures import LeftData, MemberData
+from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
@@ -17,6 +17,7 @@ from services.campaign.activities.boards import EndedSeatData, SeatData, Started
 from services.campaign.annual_plans.calendars import revoke_tokens_of
 from services.campaign.annual_plans.own_calendars import MemberCalendar
 from services.campaign.known_members import (
+    forget_erased,
     is_erased,
     store_confirmations,
     store_imposed_addresses,
@@ -35,6 +36,7 @@ from services.campaign.members.changes import (
     follow_memberships,
     follow_prospect,
     merge_members,
+    move_to_survivor,
 )
 from services.campaign.members.privacy import SECTIONS, history_of
 from services.campaign.members.signups import announce_unmerged, follow_boards
@@ -77,6 +79,7 @@ class MemberEntrypoints(TokenRevocations):
         store_confirmations(
             session, [(each.data.member_id, each.data.confirmed_at) for each in events]
         )
+        forget_erased(session, {event.data.member_id for event in events})
 
     @subscribe("membership.prospect_linked.v1")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:
@@ -88,6 +91,7 @@ class MemberEntrypoints(TokenRevocations):
         store_confirmations(
             session, [(each.data.member_id, each.data.confirmed_at) for each in events]
         )
+        forget_erased(session, {event.data.member_id for event in events})
 
     @subscribe("membership.address_changed.v1")
     def follow_addresses(self, session: Session, events: list[Event[AddressData]]) -> None:
@@ -95,14 +99,17 @@ class MemberEntrypoints(TokenRevocations):
         store_imposed_addresses(
             session, [(each.data.member_id, datetime.fromisoformat(each.time)) for each in imposed]
         )
+        forget_erased(session, {event.data.member_id for event in events})
 
     @subscribe("membership.member_left.v1")
     def store_departures(self, session: Session, events: list[Event[LeftData]]) -> None:
         follow_memberships(session, events)
+        forget_erased(session, {event.data.member_id for event in events})
 
     @subscribe("membership.member_transferred.v1")
     def store_transfers(self, session: Session, events: list[Event[TransferredData]]) -> None:
         store_units(session, events, lambda data: (data.on, data.to_unit))
+        forget_erased(session, {event.data.member_id for event in events})
 
     @subscribe("membership.unit_merged.v1")
     def hand_over_unit(self, session: Session, events: list[Event[UnitMergeData]]) -> None:
@@ -135,7 +142,9 @@ class MemberEntrypoints(TokenRevocations):
                 erase_authors(session, cipher, [event.data.member_id])
 
     @subscribe("membership.merge_voided.v1")
-    def void_merges(self, session: Session, events: list[Event[MemberData]]) -> None:
+    def void_merges(self, session: Session, events: list[Event[MergeData]]) -> None:
         for event in events:
             if void_merge(session, event.data.member_id, event.data.revision):
                 announce_unmerged(session, event.data.member_id)
+                # The two may have been merged the other way round since.
+                move_to_survivor(session, event.data.into_id)

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
+from infra.database.job_records import take_batch, take_each
 from infra.domain.tree import Tree
 from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
@@ -131,16 +132,17 @@ def hand_over_proposals(session: Session, closed_unit: str, to_unit: str) -> Non
 def pass_up_from_closed_units(session: Session, tree: Tree) -> None:
     """Give the proposals of units that closed without a merge to the nearest open unit above."""
     unhandled = select(Proposal.to_unit).where(Proposal.handled_on.is_(None)).distinct()
-    for unit in session.scalars(unhandled).all():
+    for unit in take_each(session.scalars(unhandled).all(), Proposal.to_unit):
         if (above := owing_unit(tree, unit)) != unit:
             hand_over_proposals(session, unit, above)
+            session.flush()
 
 
 def find_newly_opened(session: Session) -> Sequence[Proposal]:
     """Return the proposals whose consultation has opened, but whose outcome is not announced."""
     query = select(Proposal).join(Statement).join(Consultation)
     query = query.where(Proposal.handled_on.is_(None), Consultation.opened_at.is_not(None))
-    return session.scalars(query).all()
+    return take_batch(session, query, Proposal.id)
 
 
 def announce_opened(session: Session) -> None:

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import ID_IN_USE, create_one
+from infra.database.job_records import take_batch
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
@@ -152,6 +153,6 @@ def delete_expired(session: Session) -> bool:
     """Delete a batch of proposals past their retention period. Returns whether more may remain."""
     lock_proposals(session)
     expired = select(Proposal.id).where(Proposal.week < clock.today() - RETENTION.proposals)
-    ids = session.scalars(expired.limit(DELETE_BATCH_SIZE)).all()
+    ids = take_batch(session, expired.limit(DELETE_BATCH_SIZE), Proposal.id)
     session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
     return len(ids) == DELETE_BATCH_SIZE

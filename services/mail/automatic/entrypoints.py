@@ -1,10 +1,8 @@
-from contextlib import suppress
-
 from sqlalchemy.orm import Session
 
+from infra.database.job_records import take_each
 from infra.domain.correspondence.sign_in import Accepted, SecretMessage
 from infra.domain.tree import ROOT
-from infra.errors import Unavailable
 from infra.events.event import Event
 from infra.rpc.internal import internal
 from infra.security.encryption import Cipher
@@ -217,11 +215,10 @@ class AutomaticMailEntrypoints(MailBase):
             day = reminder_day(session)
         if day is None:
             return False
-        for source in ("campaign", "training"):
-            with suppress(Unavailable):
-                occasion_ids = self.lookups().occasions_on(source, day)
-                with self.database.transaction() as session:
-                    queue_reminders(session, source, occasion_ids, day)
+        for source in take_each(("campaign", "training"), "source"):
+            occasion_ids = self.lookups().occasions_on(source, day)
+            with self.database.transaction() as session:
+                queue_reminders(session, source, occasion_ids, day)
         return False
 
     @job(600, at_start=False)
@@ -229,10 +226,9 @@ class AutomaticMailEntrypoints(MailBase):
         with self.database.read_only() as session:
             is_time = is_monday_mail_due(session)
         if is_time:
-            with suppress(Unavailable):
-                officers = self.lookups().officers(ROOT)
-                with self.database.transaction() as session:
-                    queue_monday_mail(session, officers)
+            officers = self.lookups().officers(ROOT)
+            with self.database.transaction() as session:
+                queue_monday_mail(session, officers)
         return False
 
 

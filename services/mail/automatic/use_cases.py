@@ -5,6 +5,7 @@ from datetime import date, datetime, timedelta
 from typing import Any, TypeVar
 from uuid import UUID
 
+import structlog
 from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
@@ -12,6 +13,8 @@ from infra import clock
 from infra.database import insert_ignore
 from infra.domain.correspondence.recipients import AudienceRequest
 from infra.domain.correspondence.weeks import Officer
+from infra.domain.organisation.erasures import find_erased
+from infra.domain.organisation.merges import follow_merges
 from infra.domain.tree import ROOT
 from infra.events.event import Event
 from services.mail.automatic.schemas import (
@@ -23,7 +26,8 @@ from services.mail.automatic.schemas import (
     SessionData,
     SessionReleaseData,
 )
-from services.mail.messages.deliveries import add_deliveries
+from services.mail.choices.preferences import MergedPerson, lock_choices
+from services.mail.messages.deliveries import MAX_WAIT, add_deliveries
 from services.mail.messages.models import (
     Message,
     automatic_id,
@@ -33,6 +37,8 @@ from services.mail.messages.models import (
     restored_at,
 )
 
+log = structlog.get_logger(__name__)
+
 Data = TypeVar("Data")
 OccasionData = ActivityData | SessionData
 
@@ -41,10 +47,19 @@ WEEKS = UUID("7c0e5f1a-3b52-4d86-9a47-e1d20c6b8f35")
 """The UUID namespace for the ids of the weekly mail that officers get on Mondays."""
 
 
-def new_events(session: Session, events: Sequence[Event[Data]]) -> list[Event[Data]]:
-    """Return the events since this database was created or restored. Older ones cause no mail."""
-    end = event_cutoff(session)
-    return [event for event in events if datetime.fromisoformat(event.time) >= end]
+def new_events(
+    session: Session, events: Sequence[Event[Data]], max_age: timedelta = MAX_WAIT
+) -> list[Event[Data]]:
+    """Return the events that are recent enough to cause mail.
+
+    They are at most `max_age` old, and happened after this database was created or restored.
+    """
+    cutoff, oldest = event_cutoff(session), clock.now() - max_age
+    unsent = [event for event in events if datetime.fromisoformat(event.time) >= cutoff]
+    recent = [event for event in unsent if datetime.fromisoformat(event.time) >= oldest]
+    if count := len(unsent) - len(recent):
+        log.warning("late_mail_dropped", count=count)
+    return recent
 
 
 def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> None:
@@ -53,7 +68,7 @@ def queue_welcomes(session: Session, events: Sequence[Event[JoinedData]]) -> Non
     Events that only correct an earlier one are skipped. So are imported members, whom an earlier
     system may have welcomed.
     """
-    for event in new_events(session, events):
+    for event in new_events(session, events, WELCOME_PERIOD):
         join = event.data
         may_be_new = join.revision is None or join.previous_left_on is not None
         day = join.joined_on
@@ -73,6 +88,10 @@ def notify_participant(
     if isinstance(data, ActivityReleaseData | SessionReleaseData):
         # Derive the id, because a restored service publishes the release again with a new event id.
         message.id = automatic_id(person_id, f"released {message.about_id} {data.seat_changes}")
+    else:
+        # Only a release names a merged member on purpose, which is when the merge is voided.
+        lock_choices(session)
+        person_id = follow_merges(session, MergedPerson, [person_id])[person_id].last_id
     _queue(session, message, person_id)
 
 
@@ -192,6 +211,7 @@ def _message_for(event: Event[object], **columns: Any) -> Message:
 
 
 def _queue(session: Session, message: Message, *person_ids: UUID) -> None:
+    lock_choices(session)
     message.is_prepared = True
     if insert_ignore(session, Message, [message]):
-        add_deliveries(session, message, person_ids)
+        add_deliveries(session, message, set(person_ids) - find_erased(session, person_ids))

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import product
 from typing import Annotated
 from uuid import UUID
 
@@ -122,11 +123,13 @@ def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
     """Turn off what officers or imported files say that members decline. A later choice is kept."""
     lock_choices(session)
     ends = follow_merges(session, MergedPerson, {each.member_id for each in opt_outs})
-    query = select(Choice).where(Choice.person_id.in_({end.last_id for end in ends.values()}))
+    ids = {*ends, *(end.last_id for end in ends.values())}
+    query = select(Choice).where(Choice.person_id.in_(ids))
     rows = {(row.person_id, row.name): row for row in session.scalars(query)}
     for each in opt_outs:
-        person_id = ends[each.member_id].last_id
-        for name in {"mail": MAIL_CHOICES, "calls": ("calls",)}.get(each.channel, ()):
+        names = {"mail": MAIL_CHOICES, "calls": ("calls",)}.get(each.channel, ())
+        # A merged member keeps the opt-out too, because the merge can be voided.
+        for person_id, name in product((each.member_id, ends[each.member_id].last_id), names):
             row = rows.get((person_id, name))
             if row is None or row.changed_at <= each.recorded_at:
                 row = row or Choice(person_id=person_id, name=name, wanted=True, version=0)

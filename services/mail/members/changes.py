@@ -9,7 +9,8 @@ from sqlalchemy import Text, cast, delete, select, update
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
-from infra.domain.organisation.merges import MergeData, follow_merges, store_merges
+from infra.domain.organisation.erasures import find_erased
+from infra.domain.organisation.merges import MergeData, follow_merges, store_merges, with_duplicates
 from infra.events.event import Event
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
@@ -35,12 +36,13 @@ class LinkedData(ProspectData):
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
     """Move merged members' opt-outs and unsent mail. Undoing a merge does not restore opt-outs."""
     lock_choices(session)
-    member_ids = {event.data.member_id for event in events}
+    member_ids = {each for event in events for each in (event.data.member_id, event.data.into_id)}
     before = follow_merges(session, MergedPerson, member_ids)
     store_merges(session, MergedPerson, events)
     after = follow_merges(session, MergedPerson, member_ids)
     # One merge can have several events. A late one must not undo what the survivor chose since.
     _transfer(session, {each for each in member_ids if after[each] != before[each]})
+    forget_erased(session, member_ids)
 
 
 def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) -> None:
@@ -49,6 +51,7 @@ def merge_joined_prospects(session: Session, member_ids: Mapping[UUID, UUID]) ->
         lock_choices(session)
         rows = [{"member_id": old, "into_id": new} for old, new in member_ids.items()]
         _transfer(session, insert_ignore(session, MergedPerson, rows, "member_id"))
+        forget_erased(session, set(member_ids.values()))
 
 
 def _transfer(session: Session, old_ids: set[UUID]) -> None:
@@ -75,10 +78,17 @@ def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> No
             add_deliveries(session, message, [new_ids[delivery.person_id]])
 
 
+def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
+    """Erase what is stored about those of the members who are erased, even by a late event."""
+    lock_choices(session)
+    if erased := find_erased(session, member_ids):
+        erase_people(session, erased)
+
+
 def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     """Erase members' mail data, also under ids from before a merge. Deliveries are anonymised."""
     lock_choices(session)
-    ids = _with_earlier_ids(session, member_ids)
+    ids = with_duplicates(session, MergedPerson, member_ids)
     _remove_from_audiences(session, {str(each) for each in ids})
     session.execute(update(Message).where(Message.creator.in_(ids)).values(creator=None))
     session.execute(delete(Choice).where(Choice.person_id.in_(ids)))
@@ -92,21 +102,12 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
 
 
 def revoke_unsubscribe_tokens(session: Session, member_id: UUID, sent_before: datetime) -> None:
-    ids = _with_earlier_ids(session, [member_id])
+    ids = with_duplicates(session, MergedPerson, [member_id])
     session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
     theirs = Delivery.person_id.in_(ids)
     is_earlier = Delivery.sent_at.is_(None) | (Delivery.sent_at < sent_before)
     with_token = update(Delivery).where(theirs, is_earlier, Delivery.token_digest.is_not(None))
     session.execute(with_token.values(token_digest=None))
-
-
-def _with_earlier_ids(session: Session, member_ids: Collection[UUID]) -> set[UUID]:
-    ids, unread = set(member_ids), set(member_ids)
-    while unread:
-        query = select(MergedPerson.member_id).where(MergedPerson.into_id.in_(unread))
-        unread = set(session.scalars(query)) - ids
-        ids |= unread
-    return ids
 
 
 def _remove_from_audiences(session: Session, ids: set[str]) -> None:

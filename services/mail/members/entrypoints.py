@@ -4,6 +4,7 @@ from typing import cast
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.occasions import OwnActivitiesRequest
+from infra.domain.organisation.erasures import store_erasures
 from infra.domain.organisation.merges import MergeData
 from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
@@ -26,6 +27,7 @@ from services.mail.members.changes import (
     ProspectData,
     apply_merges,
     erase_people,
+    forget_erased,
     merge_joined_prospects,
     revoke_unsubscribe_tokens,
 )
@@ -72,7 +74,8 @@ class MemberEntrypoints(TokenRevocations, MailBase):
         if opt_outs := [each.data for each in events if isinstance(each.data, OptOutData)]:
             apply_opt_outs(session, opt_outs)
         if erased := {each.data.member_id for each in events if isinstance(each.data, ErasedData)}:
-            erase_people(session, erased)
+            store_erasures(session, erased)
+        forget_erased(session, {event.data.member_id for event in events})
 
     @subscribe("membership.prospect_linked.v1")
     def follow_prospects(self, session: Session, events: list[Event[LinkedData]]) -> None:

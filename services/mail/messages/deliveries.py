@@ -23,6 +23,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant, insert_ignore
+from infra.database.job_records import take_batch
 from infra.events import outbox
 from services.mail.events import MailFact
 from services.mail.messages.kinds import CODE, INVITATION, KINDS
@@ -119,6 +120,7 @@ SENDING_TIMEOUT = timedelta(seconds=20)
 BEGUN = (SENDING, "unknown")
 """The states in which a message may have been sent, but the mail server's reply is not recorded."""
 
+MAX_WAIT = timedelta(days=7)
 EXPIRY_BATCH_SIZE = 500
 FIRST_RETRY = timedelta(seconds=10)
 MAX_RETRY = timedelta(minutes=30)
@@ -245,7 +247,7 @@ def expired_ids(session: Session) -> list[UUID]:
     """Return the ids of the waiting deliveries whose sign-in code or invitation has expired."""
     is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, INVITATION))
     query = select(Delivery.id).where(is_waiting, Delivery.expires_at <= clock.now())
-    return list(session.scalars(query.limit(EXPIRY_BATCH_SIZE)))
+    return take_batch(session, query.limit(EXPIRY_BATCH_SIZE), Delivery.id)
 
 
 def record_offer(session: Session, delivery: Delivery, session_id: UUID) -> None:

@@ -4,6 +4,7 @@ from sqlalchemy import delete, exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_batch
 from infra.domain.retention import RETENTION
 from services.mail.messages.deliveries import SENDING, Delivery
 from services.mail.messages.models import Message
@@ -22,7 +23,7 @@ def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
     has_told_authors = (Message.kind == "proposal_outcome") & ~is_unsent
     is_old |= (is_code | has_told_authors) & (Message.created_at < clock.now() - RETENTION.forms)
     oldest = select(Message.id).where(is_old).order_by(Message.created_at).limit(limit)
-    message_ids = session.scalars(oldest).all()
+    message_ids = take_batch(session, oldest, Message.id)
     deliveries = select(Delivery.id).where(Delivery.message_id.in_(message_ids)).limit(limit)
     if delivery_ids := session.scalars(deliveries).all():
         session.execute(delete(Delivery).where(Delivery.id.in_(delivery_ids)))

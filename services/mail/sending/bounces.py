@@ -4,6 +4,7 @@ Only the SMTP relay and the recipient see a delivery's random id, so nobody else
 """
 
 import re
+import time
 from collections import Counter
 from collections.abc import Mapping
 from email.headerregistry import Address
@@ -12,8 +13,8 @@ from uuid import UUID
 import structlog
 from sqlalchemy.orm import Session
 
-from infra.chunks import in_chunks
 from infra.database import Database
+from infra.database.job_records import take_each
 from infra.domain.organisation.merges import follow_merges
 from services.mail.choices.preferences import Choice, MergedPerson, lock_choices, save_choices
 from services.mail.messages.deliveries import SENDING, Delivery
@@ -48,7 +49,9 @@ def record_notifications(
 ) -> list[int]:
     """Record bounces and complaints. Returns the IMAP UIDs of the messages that name a delivery."""
     handled, kinds = [], Counter[str]()
-    for [(uid, raw)] in in_chunks(messages.items(), 1):
+    for uid in take_each(messages, "uid"):
+        time.sleep(0)  # Lets requests run between two messages.
+        raw = messages[uid]
         notice = read_bounce_notice(raw)
         delivery_id = find_delivery_id(raw, notice, bounce_address)
         if delivery_id is None:

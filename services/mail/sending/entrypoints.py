@@ -4,6 +4,7 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
+from infra.database.job_records import has_skipped, take_each
 from infra.domain.correspondence.sign_in import MailStatus, MailStatusRequest
 from infra.domain.tree import ROOT
 from infra.errors import NotFound
@@ -124,7 +125,7 @@ class SendingEntrypoints(MailBase):
     def end_interrupted_deliveries(self) -> bool:
         with self.database.read_only() as session:
             ids = deliveries.interrupted_ids(session)
-        for delivery_id in ids:
+        for delivery_id in take_each(ids, Delivery.id):
             with self.database.transaction() as session:
                 delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
                 if delivery.state == SENDING:
@@ -153,6 +154,9 @@ class SendingEntrypoints(MailBase):
             outages.bounce_mailbox().failed(error, "job")
             return False
         outages.bounce_mailbox().succeeded("job")
+        if has_skipped() and not has_more:
+            # Read the folder from its start next time, so that the skipped messages are retried.
+            _mailbox_of.cache_clear()
         return has_more
 
     def read_gauges(self) -> None:

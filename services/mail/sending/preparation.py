@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.database.job_records import is_not_skipped, take_each
 from infra.domain.correspondence.recipients import AudiencePage, AudienceRequest
 from infra.errors import NotFound, Unavailable
 from infra.validation.schema import load
@@ -26,7 +27,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
     with database.read_only() as session:
         messages = find_due_messages(session)
     has_progressed = False
-    for message in messages:
+    for message in take_each(messages, Message.id, lambda message: message.id):
         with suppress(Unavailable):
             if message.kind in QUESTIONS and _postpone(database, lookups, message):
                 continue
@@ -37,6 +38,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
 
 def find_due_messages(session: Session) -> Sequence[Message]:
     query = select(Message).where(~Message.is_prepared, Message.due_at <= clock.now())
+    query = query.where(is_not_skipped(Message.id))
     return session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MESSAGES)).all()
 
 

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 import structlog
@@ -18,7 +18,7 @@ from infra.domain.tree import ROOT
 from infra.errors import NotFound
 from infra.security.encryption import Cipher
 from services.mail.lookups import Lookups
-from services.mail.messages.deliveries import StoredSecret
+from services.mail.messages.deliveries import MAX_WAIT, StoredSecret
 from services.mail.messages.kinds import (
     CANCELLATIONS,
     KINDS,
@@ -34,7 +34,6 @@ from services.mail.texts.phrases import PHRASES
 
 log = structlog.get_logger(__name__)
 
-MAX_WAIT = timedelta(days=7)
 EXPIRED = Outcome("failed", "expired")
 
 

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra.config import Config
 from infra.database import Database
+from infra.database.job_records import take
 from infra.domain.correspondence.languages import LANGUAGES, Language
 from infra.domain.correspondence.recipients import Recipient
 from infra.errors import Unavailable
@@ -148,6 +149,7 @@ class Sender:
         try:
             while claimed and time.monotonic() < deadline and not self._batch.is_paused:
                 message_id = next(iter(claimed))
+                take(Message.id, message_id)
                 # On failure these stay leased, so that other messages are sent first.
                 with suppress(Unavailable):
                     self._send_message(transport, message_id, claimed.pop(message_id))

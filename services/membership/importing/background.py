@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import DATABASE_ERRORS, Database
+from infra.database.job_records import take_first
 from infra.domain.organisation.units import VersionCache
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, Unavailable
@@ -76,7 +77,7 @@ class ImportRunner:
     def _find_oldest(self, condition: ColumnElement[bool]) -> Import | None:
         with self.database.read_only() as session:
             query = select(Import).where(condition).order_by(Import.created_at)
-            return session.scalar(query.limit(1))
+            return take_first(session, query, Import.id)
 
     def _read(self, upload: Import) -> Iterator[bool]:
         vault, done, size = self._open_vault(upload), 0, MIN_PREVIEW_ROWS

@@ -8,9 +8,10 @@ from typing import Annotated, Any
 
 from marshmallow import fields, validate
 from sqlalchemy import ScalarSelect, String, delete, extract, func, or_, select, tuple_
-from sqlalchemy.orm import Mapped, Session, mapped_column
+from sqlalchemy.orm import Bundle, Mapped, Session, mapped_column
 
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_ignore, upsert_all
+from infra.database.job_records import take_batch
 from infra.domain.date_checks import check_not_future
 from infra.domain.organisation.commitments import (
     CATALOGUE,
@@ -321,8 +322,10 @@ def publish_commitments(session: Session) -> bool:
     changed = (FactChange.unit, FactChange.year)
     # Units that another transaction is changing stay queued for the next run, because waiting for
     # them could deadlock. The reads below see all writes that queued the other units.
-    queued = select(*changed).order_by(*changed).with_for_update(skip_locked=True)
-    oldest = session.execute(queued.limit(MAX_CHANGES)).all()
+    queued = (
+        select(Bundle[Any]("change", *changed)).order_by(*changed).with_for_update(skip_locked=True)
+    )
+    oldest = take_batch(session, queued.limit(MAX_CHANGES), FactChange.unit)
     if not oldest:
         return False
     session.execute(delete(FactChange).where(tuple_(*changed).in_([tuple(row) for row in oldest])))

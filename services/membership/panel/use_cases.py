@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, matches_request
+from infra.database.job_records import take_first
 from infra.database.paging import Page, page
 from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import (
@@ -101,7 +102,7 @@ def close_finished_wave(session: Session, today: date) -> bool:
     Several processes can run this at once without blocking each other.
     """
     finished = select(Wave).where(Wave.closed_on.is_(None), Wave.closes_on < today)
-    wave = session.scalars(finished.limit(1).with_for_update(skip_locked=True)).one_or_none()
+    wave = take_first(session, finished.with_for_update(skip_locked=True), Wave.id)
     if wave is not None:
         _close(session, wave)
     return wave is not None

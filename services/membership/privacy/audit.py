@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
+from infra.database.job_records import take_batch
 from infra.database.paging import Page, page
 from infra.database.queries import is_within
 from infra.domain.tree import Tree
@@ -101,7 +102,7 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
 def check_readings(session: Session, tree: Tree) -> bool:
     """Report anybody who read too many people's details in a day. Returns whether work remains."""
     query = select(UncheckedReading).order_by(UncheckedReading.id).limit(BATCH_SIZE)
-    unchecked = session.scalars(query.with_for_update(skip_locked=True)).all()
+    unchecked = take_batch(session, query.with_for_update(skip_locked=True), UncheckedReading.who)
     for day, who in sorted({(each.day, each.who) for each in unchecked}):
         entry_id = uuid5(NAMESPACE_OID, f"reading/{day}/{who}")
         readings = select(Access).where(Access.counted_on == day, Access.who == who)

@@ -2,13 +2,13 @@
 
 from datetime import date, datetime, timedelta
 from functools import partial
-from uuid import UUID
 
 from sqlalchemy import ColumnElement, Select, String, delete, exists, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant, upsert_all
+from infra.database.job_records import take_batch
 from infra.database.queries import is_within
 from infra.domain.organisation.units import load_tree
 from infra.domain.retention import RETENTION
@@ -44,7 +44,7 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
     lock_identities(session)
     tree = load_tree(session)
     batch = _expired_members(session, tree).limit(MEMBERS_PER_BATCH)
-    members = session.scalars(batch.with_for_update(skip_locked=True)).all()
+    members = take_batch(session, batch.with_for_update(skip_locked=True), Member.id)
     for member in members:
         keep_officer_name(session, vault, member)
         reaches = partial(_is_own_address_in, session, tree, member)
@@ -120,7 +120,7 @@ def _delete_entries(
     *conditions: ColumnElement[bool],
 ) -> int:
     expired = select(log.id).where(log.at < before, *conditions).limit(ENTRIES_PER_BATCH)
-    ids: list[int | UUID] = list(session.scalars(expired))
+    ids = take_batch(session, expired, log.id)
     if ids:
         expiry = {"log": log.__tablename__, "expired_before": before}
         upsert_all(session, LogExpiry, [expiry], "expired_before")

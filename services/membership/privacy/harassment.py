@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database, insert_ignore, upsert_all
 from infra.database.idempotent_create import create_one
+from infra.database.job_records import take_batch, take_each
 from infra.database.paging import Page, page
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree, check_open_unit
@@ -207,7 +208,9 @@ def _next_notice_time() -> datetime:
 
 def alert_recipients(session: Session, now: datetime) -> None:
     query = select(HarassmentReport).where(HarassmentReport.notice_due_at <= now)
-    reports = session.scalars(query.order_by(HarassmentReport.id).with_for_update()).all()
+    reports = take_batch(
+        session, query.order_by(HarassmentReport.id).with_for_update(), HarassmentReport.id
+    )
     for report in reports:
         report.notice_due_at = None
     for member_id in sorted({each for report in reports for each in report.members}):
@@ -250,7 +253,7 @@ def erase_expired_reports(database: Database, vaults: Vaults) -> None:
         stored = select(HarassmentReport.id, HarassmentReport.content)
         reports = session.execute(stored.where(HarassmentReport.content != b"")).all()
     before = clock.today() - RETENTION.harassment_reports
-    for report_id, content in reports:
+    for report_id, content in take_each(reports, HarassmentReport.id, lambda row: row.id):
         give_way()
         reported_on = vaults.open(database).decrypt_as(StoredReport, content)["reported_on"]
         if date.fromisoformat(reported_on) < before:

@@ -6,6 +6,7 @@ from sqlalchemy import case, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_batch
 from infra.domain.privacy.sections import Section
 from infra.domain.retention import RETENTION
 from services.membership.importing.models import Import
@@ -100,9 +101,9 @@ def anonymise_expired_calls(session: Session) -> bool:
         expired = select(model.id).where(
             model.recorded_at < clock.now() - RETENTION.calls, model.sender.is_distinct_from(b"")
         )
-        ids = session.scalars(
-            expired.limit(CALLS_PER_BATCH).with_for_update(skip_locked=True)
-        ).all()
+        ids = take_batch(
+            session, expired.limit(CALLS_PER_BATCH).with_for_update(skip_locked=True), model.id
+        )
         session.execute(update(model).where(model.id.in_(ids)).values({**nobody, **values}))
         counts.append(len(ids))
     return CALLS_PER_BATCH in counts

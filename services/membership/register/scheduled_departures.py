@@ -12,6 +12,7 @@ from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_batch
 from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, invalid
@@ -87,7 +88,7 @@ def end_due_memberships(session: Session) -> int:
     Each departure is dated to its scheduled day, however late the job runs.
     """
     query = select(Member).where(_is_due(), ~HOLDS_OFFICE).order_by(Member.id).limit(BATCH_SIZE)
-    locked = session.scalars(query.with_for_update(skip_locked=True, of=Member)).all()
+    locked = take_batch(session, query.with_for_update(skip_locked=True, of=Member), Member.id)
     # Ask again, because an appointment may have been committed just before the lock was taken.
     members = session.scalars(query.where(Member.id.in_([each.id for each in locked]))).all()
     for member in members:

@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_batch
 from infra.events import outbox
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record_roles
@@ -22,7 +23,7 @@ BATCH_SIZE = 200
 def expire_terms(session: Session) -> int:
     """Publish the expiry of up to BATCH_SIZE terms whose last day has passed. Returns how many."""
     query = select(HeldRole).where(_is_expiry_due()).order_by(HeldRole.id).limit(BATCH_SIZE)
-    held_roles = session.scalars(query.with_for_update(skip_locked=True)).all()
+    held_roles = take_batch(session, query.with_for_update(skip_locked=True), HeldRole.id)
     for held_role in held_roles:
         _publish_expiry(session, held_role)
     return len(held_roles)

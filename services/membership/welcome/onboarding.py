@@ -277,16 +277,17 @@ def apply_obligations(session: Session, events: Iterable[Event[ObligationData]])
 
 
 def apply_completions(
-    session: Session, events: Iterable[Event[CompletedData]], change: int = 1
+    session: Session, events: Sequence[Event[CompletedData]], change: int = 1
 ) -> None:
     """Count course completions by day, and store each member's first completion.
 
-    Pass `change=-1` to undo completions. Events may arrive in any order.
+    Pass `change=-1` to undo completions. Events about a merged member count for the survivor.
     """
+    completions = [event.data for event in events if event.data.kind in STEPS]
+    current_ids = _current_ids(session, {each.member_id for each in completions})
     counts = Counter(
-        (event.data.member_id, event.data.kind, event.data.completed_on)
-        for event in events
-        if event.data.kind in STEPS
+        (current_ids.get(each.member_id, each.member_id), each.kind, each.completed_on)
+        for each in completions
     )
     _count_completions(session, counts, change)
 

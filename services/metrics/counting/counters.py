@@ -5,13 +5,13 @@ An increment counts for its unit, and for the ancestors that the unit had on tha
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import NamedTuple
 
 from sqlalchemy import BigInteger, String, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
-from infra.database import Base, increment_all, insert_ignore
+from infra.database import Base, Instant, increment_all, insert_ignore
 from infra.domain.organisation.unit_history import Place, resolve_places
 from infra.domain.organisation.units import UnitData
 from infra.domain.programme.counters import COUNTERS, Kind
@@ -59,6 +59,16 @@ class YearCounter(Base):
     measure: Mapped[str] = mapped_column(String(80), primary_key=True)
     year: Mapped[int] = mapped_column(primary_key=True)
     value: Mapped[int] = mapped_column(BigInteger)
+
+
+class Verification(Base):
+    """A single row with the result of the latest complete run of `samtal verify`."""
+
+    __tablename__ = "verification"
+
+    id: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    verified_at: Mapped[datetime] = mapped_column(Instant)
+    differences: Mapped[int]
 
 
 class Increment(NamedTuple):

@@ -27,12 +27,9 @@ class MergedMember(Merge, Base):
 
 
 def resolve_merged_ids(session: Session, members: Collection[UUID]) -> dict[UUID, UUID]:
-    """Map each member id to its current id after merges.
-
-    A cycle of merges resolves to the smallest id in the cycle.
-    """
+    """Map each member id to its current id after merges."""
     ends = follow_merges(session, MergedMember, members)
-    return {member_id: min(end.cycle, default=end.last_id) for member_id, end in ends.items()}
+    return {member_id: end.last_id for member_id, end in ends.items()}
 
 
 DUE = obligations.DUE.of(LEADER_EDUCATION)

@@ -5,6 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
+from infra.database.job_records import has_skipped, take_each
 from infra.database.paging import Page
 from infra.domain.correspondence.weeks import (
     WEEKLY_COUNTERS,
@@ -315,9 +316,11 @@ class GoalEntrypoints(WithLag):
         if self.lag_watch.lag.current and inputs != self.last_check.inputs:
             with self.database.read_only() as session:
                 units = statuses.watched_units(self.units.tree(session))
-            for batch in in_chunks(units, UNITS_PER_STATUS_BATCH):
+            size = 1 if has_skipped() else UNITS_PER_STATUS_BATCH
+            for batch in take_each(in_chunks(units, size), "units", tuple):
                 self._publish_statuses(batch)
-            self.last_check.inputs = inputs
+            if not has_skipped():
+                self.last_check.inputs = inputs
         return False
 
     def invalidate_caches(self) -> None:

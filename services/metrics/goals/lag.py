@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 
+from infra.events import losses
 from infra.events.feed import Feed
 from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
@@ -29,6 +30,7 @@ class LagWatch:
 
     def __init__(self, subscription: Subscription, feeds: Mapping[str, Feed]) -> None:
         self.lag = LagSummary()
+        self._database = subscription.database
         self._sources = subscription.sources
         self._reader = FeedReader(subscription, feeds)
         self._report = LagReport(subscription, feeds)
@@ -41,11 +43,13 @@ class LagWatch:
     def look(self) -> LagSummary:
         """Measure the lag. For an unreachable source, the previous measurement is reused."""
         has_unread_feeds = bool(self._reader.behind())
+        with self._database.read_only() as session:
+            needs_rebuild = bool(losses.unacknowledged(session))
         for source in self._sources:
             with suppress(OSError, KeyError, ValueError):
                 self._seconds[source] = self._report.seconds_behind(source)
         if len(self._seconds) == len(self._sources):
             seconds = max(self._seconds.values(), default=0.0)
-            current = not has_unread_feeds and seconds <= STALE_AFTER_SECONDS
+            current = not (has_unread_feeds or needs_rebuild) and seconds <= STALE_AFTER_SECONDS
             self.lag = LagSummary(current, int(seconds))
         return self.lag

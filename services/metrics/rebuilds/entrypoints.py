@@ -1,5 +1,6 @@
 from infra.http import Created, route
 from infra.service import Service
+from infra.service.job import job
 from services.metrics.dependencies import RebuildProvider
 from services.metrics.rebuilds.models import Rebuild, RebuildRequest, RebuildResponse
 
@@ -17,3 +18,9 @@ class RebuildEntrypoints(Service):
         """The progress or result of the last rebuild."""
         latest: Rebuild = self.rebuilds.status()
         return latest
+
+    @job(2)
+    def rebuild_after_loss(self) -> bool:
+        """Rebuild the counters if they include events that a failover or a restore has lost."""
+        self.rebuilds.begin_after_loss()
+        return False

@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 from infra.database import Base
 from infra.domain.organisation import units
 from infra.domain.organisation.units import Unit
-from infra.events import inbox
+from infra.events import inbox, losses
 from infra.events.dead_letters import DeadLetter
 from infra.events.feed import END_OF_FEED, Feed
 from infra.events.feed_table import Page
@@ -80,7 +80,7 @@ class Source:
         return {"source": self.name, "position": self.position, "head": self.head}
 
     def check(self, page: Page) -> None:
-        """Note the feed's last position. Raises RebuildFailed if it was restored from backup."""
+        """Note the feed's last position. Raises RebuildFailed if it has begun a new epoch."""
         if page.epoch != self.epoch:
             raise _new_epoch(self.name)
         self.head = page.head
@@ -108,11 +108,14 @@ class RebuildJob:
         self._check = check
         self._live = plan.live.database
         self._sources: list[Source] = []
+        self._losses: list[losses.Loss] = []
+        """The lost events that were known at the start, and that the rebuild therefore removes."""
 
     def do(self) -> None:
         """Rebuild the tables, or raise and change nothing."""
         with self._live.read_only() as session:
             known_feeds = set(inbox.last_positions(session, self._plan.live.name))
+            self._losses = losses.unacknowledged(session)
         for name, feed in self._plan.feeds.items():
             page = self._read(name, feed, END_OF_FEED)
             self._sources.append(Source(name, feed, page.epoch, page.head))
@@ -200,6 +203,7 @@ class RebuildJob:
                 for batch in markers.partitions():
                     inbox.merge_markers(session, name, batch)
             units.changed(session)
+            losses.acknowledge(session, self._losses)
             rebuild.sources = [source.status() for source in self._sources]
             models.finish(rebuild, "done")
 

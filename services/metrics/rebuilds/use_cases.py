@@ -1,6 +1,8 @@
 """Starts, stops and reports on rebuilds, which recompute the counters by replaying all events."""
 
 from collections.abc import Callable
+from contextlib import suppress
+from datetime import timedelta
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -8,8 +10,11 @@ from uuid import UUID
 import structlog
 from sqlalchemy import select
 
+from infra import clock
 from infra.database import DATABASE_ERRORS, Database
 from infra.errors import Conflict
+from infra.events import losses
+from infra.ids import new_id
 from infra.observability.error_text import summary
 from services.metrics.rebuilds import lock, models
 from services.metrics.rebuilds.lock import Release
@@ -17,6 +22,9 @@ from services.metrics.rebuilds.models import Rebuild
 from services.metrics.rebuilds.replay import Plan, RebuildFailed, RebuildJob
 
 log = structlog.get_logger(__name__)
+
+RETRY_DELAY = timedelta(minutes=1)
+"""The shortest time between the end of a failed rebuild and the start of an automatic one."""
 
 
 class Rebuilds:
@@ -57,6 +65,18 @@ class Rebuilds:
         finally:
             if release is not None and not is_started:
                 release()
+
+    def begin_after_loss(self) -> None:
+        """Start a rebuild if the counters include events that their publisher has lost."""
+        with self._database.read_only() as session:
+            if not losses.unacknowledged(session):
+                return
+            latest = models.latest(session)
+        failed_at = latest.finished_at if latest and latest.state == "failed" else None
+        if failed_at is None or clock.now() >= failed_at + RETRY_DELAY:
+            # If a rebuild is running, a later call sees whether that was enough.
+            with suppress(Conflict):
+                self.begin(new_id())
 
     def status(self) -> Rebuild:
         rebuild = self._latest()

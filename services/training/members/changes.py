@@ -1,6 +1,6 @@
 """Updates training data when members leave, move or are merged, in any order of events."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
@@ -18,19 +18,23 @@ from services.training.known_members import (
     MembershipEnd,
     MergedMember,
     Transfer,
+    erased_members,
     lock_members,
+    mark_erased,
     resolve_merged_ids,
     store_revisions,
 )
 from services.training.members.restorations import (
     RECORDS,
     delete_released_places,
+    erase_restorations,
     release_and_store_places,
     restore_places,
     return_records,
 )
-from services.training.members.seats import reassign_enrolments
+from services.training.members.seats import erase_participants, reassign_enrolments
 from services.training.obligations.elected_offices import ElectedOffice
+from services.training.obligations.offers import erase_offer_details
 from services.training.obligations.records import Offer, store_records
 from services.training.obligations.use_cases import recompute_leader_education, recompute_members
 
@@ -116,12 +120,15 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
     duplicate's training obligations are cancelled, even those already met.
     """
     causes = {merge.data.member_id: merge for merge in merges}
-    targets = {merge.data.member_id: merge.data.into_id for merge in merges}
-    locked = {*targets, *targets.values()}
-    lock_members(session, locked)
+    lock_members(session, {*causes, *(merge.data.into_id for merge in merges)})
     store_merges(session, MergedMember, merges)
-    current_ids = resolve_merged_ids(session, targets)
-    lock_members(session, set(current_ids.values()) - locked)
+    _move_to_survivors(session, causes)
+
+
+def _move_to_survivors(session: Session, causes: Mapping[UUID, Event[MergeData]]) -> None:
+    """Move the records of those members who are merged, and recompute all their obligations."""
+    current_ids = resolve_merged_ids(session, causes)
+    lock_members(session, set(current_ids.values()))
     store_records(session, current_ids, *RECORDS)
     reassign_enrolments(session, current_ids)
     for merged, current in current_ids.items():
@@ -130,6 +137,8 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> None:
         session.execute(
             update(ElectedOffice).where(ElectedOffice.member_id == merged).values(values)
         )
+    if erased := erased_members(session, causes):
+        erase_members(session, erased)
     recompute_members(session, causes)
     recompute_leader_education(session, {current_ids[merged]: causes[merged] for merged in causes})
 
@@ -139,11 +148,23 @@ def void_merges(session: Session, voids: Sequence[Event[MergeData]]) -> None:
     causes = {each: void for void in voids for each in (void.data.member_id, void.data.into_id)}
     lock_members(session, causes)
     store_revisions(session, voids)
-    store_merges(session, MergedMember, voids)
     for void in voids:
         member_id, into_id = void.data.member_id, void.data.into_id
-        return_records(session, member_id, into_id)
-        own_offices = (ElectedOffice.holder_id == member_id) & (ElectedOffice.member_id == into_id)
-        session.execute(update(ElectedOffice).where(own_offices).values(member_id=member_id))
-    recompute_members(session, causes)
-    recompute_leader_education(session, causes)
+        # If this event is late, later merges may have moved the records on from `into_id`.
+        holder_id = resolve_merged_ids(session, [into_id])[into_id]
+        lock_members(session, [holder_id])
+        causes[holder_id] = void
+        store_merges(session, MergedMember, [void])
+        if resolve_merged_ids(session, [member_id])[member_id] != holder_id:
+            return_records(session, member_id, holder_id)
+    _move_to_survivors(session, causes)
+
+
+def erase_members(session: Session, members: Collection[UUID]) -> None:
+    """Erase the members' personal data, keeping only ids, dates and kinds of training."""
+    mark_erased(session, members)
+    # A late merge may have moved their records to a member who was already erased.
+    members = {*members, *erased_members(session, resolve_merged_ids(session, members).values())}
+    erase_participants(session, members)
+    erase_offer_details(session, members)
+    erase_restorations(session, members)

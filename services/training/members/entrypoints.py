@@ -9,7 +9,6 @@ from infra.events.event import Event
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.token_revocations import TokenRevocations
-from services.training.known_members import mark_erased
 from services.training.members import changes
 from services.training.members.changes import (
     apply_departures,
@@ -19,10 +18,7 @@ from services.training.members.changes import (
     void_merges,
 )
 from services.training.members.privacy import SECTIONS, find_seats, history_of
-from services.training.members.restorations import erase_restorations
-from services.training.members.seats import erase_participants
 from services.training.obligations.elected_offices import store_offices
-from services.training.obligations.offers import erase_offer_details
 from services.training.obligations.schemas import JoinedSourceData
 from services.training.obligations.use_cases import open_obligations, recompute_leader_education
 
@@ -78,9 +74,4 @@ class MemberEntrypoints(TokenRevocations):
 
     @subscribe("membership.member_erased.v1")
     def erase_members(self, session: Session, events: list[Event[changes.ErasedData]]) -> None:
-        """Erase the members' personal data, keeping only ids, dates and kinds of training."""
-        members = {event.data.member_id for event in events}
-        mark_erased(session, members)
-        erase_participants(session, members)
-        erase_offer_details(session, members)
-        erase_restorations(session, members)
+        changes.erase_members(session, {event.data.member_id for event in events})

@@ -7,10 +7,13 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, insert_ignore
+from infra.domain.organisation.merges import with_duplicates
 from services.training.courses.models import CourseSession
 from services.training.enrolments.models import Enrolment
 from services.training.enrolments.use_cases import fill_free_places, publish_release
+from services.training.known_members import MergedMember
 from services.training.members.seats import release_places
+from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.records import Completion, MovedRecord, Offer
 
 RECORDS = (Offer, Completion, Enrolment)
@@ -80,13 +83,15 @@ def return_records(session: Session, member_id: UUID, into_id: UUID) -> None:
 
     `into_id` is the surviving member, who received the records in the merge.
     """
-    of_member = MovedRecord.member_id == member_id
-    records = select(MovedRecord.record_id).where(of_member)
+    own_ids = with_duplicates(session, MergedMember, [member_id])
+    records = select(MovedRecord.record_id).where(MovedRecord.member_id.in_(own_ids))
     _publish_lost_seats(session, member_id, into_id)
     for model in RECORDS:
         moved = update(model).where(model.id.in_(records), model.member_id == into_id)
         session.execute(moved.values(member_id=member_id))
-    session.execute(delete(MovedRecord).where(of_member))
+    offices = update(ElectedOffice).where(ElectedOffice.holder_id.in_(own_ids))
+    session.execute(offices.values(member_id=member_id))
+    session.execute(delete(MovedRecord).where(MovedRecord.member_id == member_id))
 
 
 def _publish_lost_seats(session: Session, member_id: UUID, into_id: UUID) -> None:

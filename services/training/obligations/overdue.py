@@ -3,9 +3,11 @@
 from datetime import date
 from typing import cast
 
-from sqlalchemy import Table, bindparam, case, exists, select, update
+from sqlalchemy import Table, case, exists, select, update
 from sqlalchemy.orm import Session
 
+from infra.database.job_records import take_batch
+from infra.database.queries import is_among
 from infra.events import outbox
 from services.training.known_members import KnownMember
 from services.training.obligations.models import EVENT_OF_STATUS, Obligation
@@ -24,23 +26,22 @@ def mark_overdue(session: Session, today: date, limit: int) -> int:
     is not cancelled at the erasure, because one branch's figures would then change on that day and
     reveal which branch the member was in.
     """
-    selected = (
+    due = (
         select(TABLE.c.id)
         .where(TABLE.c.status == "open", TABLE.c.due_order < today)
         .order_by(TABLE.c.due_order, TABLE.c.id)
-        .limit(bindparam("limit", limit))
+        .limit(limit)
         .with_for_update(skip_locked=True)
-        .cte("selected")
     )
+    ids = take_batch(session, due, Obligation.id)
     is_erased = exists().where(KnownMember.member_id == TABLE.c.member_id, KnownMember.is_erased)
     status = case((is_erased, "cancelled"), else_="overdue")
     change = (
         update(TABLE)
-        .where(TABLE.c.id.in_(select(selected.c.id)))
+        .where(is_among(session, TABLE.c.id, ids))
         .values(status=status, version=TABLE.c.version + 1)
         .returning(TABLE.c.id.label("obligation_id"), *(TABLE.c[name] for name in EVENT_FIELDS))
     )
-    session.flush()
     rows = session.connection().execute(change).mappings().all()
     outbox.append(session, *(EVENT_OF_STATUS[row["status"]](**row) for row in rows))
     # Objects that the session has loaded still have the old values.

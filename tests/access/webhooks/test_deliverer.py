@@ -465,3 +465,24 @@ def test_nothing_is_sent_while_webhook_is_being_removed(site: Site, database: Da
         session.delete(session.get_one(FeedPosition, FEED))
     assert not deliverer_of(database, event(1)).deliver(FEED)
     assert site.events == []
+
+
+def test_each_attempt_is_traced_unless_the_event_is_anonymous(
+    site: Site, database: Database
+) -> None:
+    body = json.dumps(json.loads(event(1).body) | {"correlationid": "request"}).encode()
+    traced = Entry(1, UUID(int=1), routing_key(LOGGED), body, "one")
+    with capture_logs() as lines:
+        for entry in (traced, event(2)):
+            for status in (500, 204):
+                site.status = status
+                deliverer_of(database, entry).deliver(FEED)
+                with database.transaction() as session:
+                    session.get_one(FeedPosition, FEED).retry_at = clock.now()
+    fields = ("event", "status", "correlation_ids", "position")
+    assert [[line.get(name) for name in fields] for line in lines] == [
+        ["webhook_failed", 500, ["request"], 1],
+        ["webhook_delivered", 204, ["request"], 1],
+        ["webhook_failed", 500, None, None],
+    ]
+    assert len(site.events) == 2

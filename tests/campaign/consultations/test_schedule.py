@@ -3,14 +3,17 @@
 from datetime import timedelta
 
 import pytest
+from cryptography.fernet import Fernet
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.organisation import units
 from infra.errors import Conflict
+from infra.security.encryption import Cipher
 from services.campaign.consultations.results import list_consultations
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.schemas import ConsultationsQuery
+from services.campaign.consultations.use_cases import withdraw_consultation
 from tests.campaign.factories.consultations import (
     CIPHER,
     HOUR,
@@ -20,6 +23,7 @@ from tests.campaign.factories.consultations import (
     make_consultation,
 )
 from tests.campaign.factories.outbox import published_data, published_events
+from tests.support.job_runs import run_job
 
 pytestmark = [
     pytest.mark.frozen(now=NOW),
@@ -140,3 +144,21 @@ def test_local_flag_separates_consultations_of_units_below(session: Session) -> 
 
     assert (askers(True), askers(False)) == ({"0001"}, {"SE", "norr"})
     assert askers(None) == {"SE", "norr", "0001"}
+
+
+def test_undecryptable_consultation_stops_no_other_and_can_be_withdrawn(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def close() -> bool:
+        with session.begin_nested():
+            return open_or_close_one(session, units.load_tree(session), other_cipher)
+
+    other_cipher = Cipher([Fernet.generate_key().decode()])
+    broken, later = make_consultation(session), make_consultation(session, closes_at=NOW + 2 * HOUR)
+    make_answers(session, broken.id, "0001", [1])
+    monkeypatch.setattr(clock, "now", lambda: NOW + 3 * HOUR)
+
+    assert len(run_job(close)) == 1
+    assert later.closed_at is not None
+    withdraw_consultation(session, broken, "Går inte att räkna.")
+    assert run_job(close) == []

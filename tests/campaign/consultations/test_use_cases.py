@@ -245,8 +245,8 @@ def test_closed_consultation_cannot_be_withdrawn(
     withdraw_consultation(session, planned, "Felstavad.")
     freeze_clock(monkeypatch, NOW + HOUR)
 
+    assert open_or_close_one(session, units.load_tree(session), CIPHER)
     with pytest.raises(Conflict, match="closed"):
         withdraw_consultation(session, closed, "Felstavad.")
-    assert open_or_close_one(session, units.load_tree(session), CIPHER)
     assert not open_or_close_one(session, units.load_tree(session), CIPHER)
     assert (planned.status, closed.status) == ("withdrawn", "closed")

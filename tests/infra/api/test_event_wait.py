@@ -76,6 +76,12 @@ def test_required_events_refuse_a_request_only_while_their_source_is_up() -> Non
         require(is_current=False, is_up=True)
 
 
+def test_request_that_needs_certainty_is_refused_while_the_source_is_down() -> None:
+    progress = Mock(wait=Mock(return_value=False), has_read_feed=Mock(return_value=False))
+    with pytest.raises(Unavailable):
+        EventWait(lambda _: progress, None, Mock()).require_current("membership", even_if_down=True)
+
+
 def test_unknown_id_is_refused_only_if_the_service_is_not_behind() -> None:
     with pytest.raises(Invalid) as refusal:
         Service(is_current=True).store_one(WRONG)

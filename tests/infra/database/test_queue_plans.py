@@ -113,7 +113,10 @@ def test_retries_read_few_dead_letters(filled: Filled) -> None:
         {SERIES}"""
     database = filled("training", [], [rows])
     assert rows_read(database, partial(dead_letters.due, subscription="training")) < MAX_ROWS_READ
-    assert rows_read(database, partial(dead_letters.lock_due, letter_id=ID)) < MAX_ROWS_READ
+    assert (
+        rows_read(database, partial(dead_letters.lock, letter_id=ID, only_if_due=True))
+        < MAX_ROWS_READ
+    )
 
 
 @pytest.mark.parametrize("analysed_after", range(4))

@@ -43,11 +43,11 @@ def positions_and_numbers(database: Database) -> list[tuple[int, int]]:
     return pairs
 
 
-def in_threads(*works: Callable[[], None]) -> list[BaseException]:
+def in_threads(*works: Callable[[], object]) -> list[BaseException]:
     """Run the functions in parallel threads, and return the exceptions they raised."""
     failures: list[BaseException] = []
 
-    def kept(work: Callable[[], None]) -> None:
+    def kept(work: Callable[[], object]) -> None:
         try:
             work()
         except BaseException as error:

@@ -4,10 +4,12 @@ import threading
 from typing import Any
 from uuid import uuid4
 
+import orjson
 import pytest
 from sqlalchemy import event
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.orm import Session
+from structlog.testing import capture_logs
 
 from infra.database import Database
 from infra.errors import DecodeError, NotFound
@@ -52,7 +54,7 @@ def due(database: Database, selection: Selection, subscription: str = "sub") -> 
 
 def discarded(database: Database, selection: Selection, subscription: str = "sub") -> int:
     with database.transaction() as session:
-        return dead_letters.discard(session, subscription, selection)
+        return dead_letters.discard(session, subscription, selection)[0]
 
 
 def listed(database: Database, limit: int = 100, **selected: Any) -> list[DeadLetter]:
@@ -299,3 +301,22 @@ def _another_error(_session: object, _events: object) -> None:
 def _handler(takes: Takes, handle: Any) -> Handler:
     given = takes.subscription.handlers[TYPE]
     return Handler(given.type, given.data_class, handle)
+
+
+@pytest.mark.parametrize("correlation_id", ["request", None])
+def test_dead_letter_is_traced_unless_anonymous(
+    database: Database, takes: Takes, correlation_id: str | None
+) -> None:
+    sent = orjson.loads(bodies(database, 1)[0]) | {"correlationid": correlation_id}
+    takes.poison = {1}
+    with capture_logs() as lines:
+        process(takes.subscription, [orjson.dumps(sent)])
+        [letter] = letters(database)
+        for _ in range(2):
+            make_due(database)
+            takes.subscription.retry()
+            takes.poison = set()
+    expected = [["request"], sent["id"], str(letter.id)] if correlation_id else [None] * 3
+    for name in ("event_dead_lettered", "event_retry_failed", "event_recovered"):
+        [line] = [line for line in lines if line["event"] == name]
+        assert [line.get(key) for key in ("correlation_ids", "event_id", "dead_letter")] == expected

@@ -23,22 +23,22 @@ def test_stream_leaves_out_events_published_after_its_start(
 ) -> None:
     monkeypatch.setattr(feed, "STREAM_BATCH_SIZE", 2)
     published(database, 1, 2, 3)
-    first, rest = feed.lines(database, 0, feed.END_OF_FEED)
+    first, rest = feed.lines(database, feed.Unread(0))
     assert rest is not None
     published(database, 4, 5, 6)
-    second, rest = feed.lines(database, *rest)
+    second, rest = feed.lines(database, rest)
     assert (first.count(b"\n"), second.count(b"\n"), rest) == (2, 1, None)
-    assert feed.lines(database, 9, feed.END_OF_FEED) == (b"", None)
+    assert feed.lines(database, feed.Unread(9)) == (b"", None)
 
 
 def test_filtered_stream_ends_at_its_first_head(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(feed_table, "SCAN_POSITIONS", 2)
-    published(database, 1, 2, 3)
-    assert feed.lines(database, 0, feed.END_OF_FEED, ["other"]) == (b"", (2, 3))
+    unread = feed.Unread(2, published(database, 1, 2, 3)[0].epoch, 3)
+    assert feed.lines(database, feed.Unread(0), ["other"]) == (b"", unread)
     published(database, 4)
     with database.read_only() as session:
         name = feed_table.read(session, 0, 1).entries[0].name
-    last, rest = feed.lines(database, 2, 3, [name])
+    last, rest = feed.lines(database, unread, [name])
     assert (last.count(b"\n"), rest) == (1, None)

@@ -1,9 +1,10 @@
 """Tests feed epochs, which keep event positions unambiguous after a database restore."""
 
 from infra.database import Database
-from infra.events import feed_table, inbox
+from infra.events import feed_table, inbox, losses
+from infra.events.cursor import Cursor
 from infra.events.feed import LocalFeed, parse, render
-from infra.events.feed_reader import Cursor, FeedReader
+from infra.events.feed_reader import FeedReader
 from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler, Subscription
 from samtal.feeds.begin_epoch import begin_epoch as begin_in_session
@@ -21,7 +22,7 @@ def test_new_epoch_applies_only_to_later_events(database: Database) -> None:
     second = begin_epoch(database)
     assert [event.epoch for event in published(database, 3)] == [first, first, second]
     third = begin_epoch(database)
-    assert begin_epoch(database) != third, "one in which nothing happened is forgotten"
+    assert begin_epoch(database) != third
     with database.read_only() as session:
         page = feed_table.read(session, 0, 10)
     assert [entry.epoch for entry in page.entries] == [first, first, second]
@@ -93,3 +94,37 @@ def test_subscriber_catches_up_from_feeds_after_database_restore(database: Datab
         cursor = session.get(Cursor, ("sub", "sample"))
     assert cursor is not None
     assert cursor.position == 1
+
+
+def test_reader_resumes_from_an_epoch_whose_events_were_all_lost(database: Database) -> None:
+    published(database, 1, 2)
+    empty = begin_epoch(database)
+    begin_epoch(database)
+    published(database, 3)
+    assert [each.position for each in LocalFeed(database).read(9, 10, epoch=empty).entries] == [3]
+
+
+def test_lost_events_are_reported_until_acknowledged_even_if_they_arrive_late(
+    takes: Takes, database: Database
+) -> None:
+    feeds = {"sample": LocalFeed(database)}
+    finder = losses.LossFinder(takes.subscription, feeds)
+    [kept] = published(database, 1)
+    begin_epoch(database)
+    published(database, 2)
+    FeedReader(takes.subscription, feeds).run("sample", lambda: True)
+
+    def deliver(*positions: int) -> list[losses.Loss]:
+        lost = [kept.body.replace(b'"position":1', b'"position":%d' % at) for at in positions]
+        process(takes.subscription, lost)
+        finder.find()
+        return LagReport(takes.subscription, feeds).report().lost
+
+    assert deliver() == []
+    [loss] = deliver(3, 2000)
+    assert (loss.epoch, loss.after, loss.count) == (kept.epoch, 1, 2)
+    assert deliver() == [loss]
+    with database.transaction() as session:
+        losses.acknowledge(session, [loss])
+    assert deliver() == []
+    assert [each.count for each in deliver(2)] == [3]

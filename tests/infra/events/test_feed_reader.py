@@ -1,7 +1,7 @@
 """Tests how a subscriber catches up by reading a publisher's event feed."""
 
 from dataclasses import dataclass
-from unittest.mock import Mock, patch
+from unittest.mock import patch
 
 import pytest
 
@@ -9,7 +9,7 @@ from infra.database import Database
 from infra.events import feed_table, lag_report, outbox
 from infra.events.feed import LocalFeed, parse, render
 from infra.events.feed_reader import FeedReader
-from infra.events.lag_report import GAP_WINDOW, LagReport
+from infra.events.lag_report import LagReport
 from infra.events.subscription import Handler
 from tests.infra.events.feeds import append, sequence
 from tests.infra.samples import SampleFact, published
@@ -54,21 +54,9 @@ def test_reader_yields_to_other_threads_between_batches(database: Database) -> N
     takes, steps = Takes(database), list[str]()
     takes.subscription.add(Handler(TYPE, ThingData, lambda *_: steps.append("batch")))
     published(database, 1, 2, 3)
-    with patch("infra.events.feed_reader.time", sleep=lambda _: steps.append("requests")):
+    with patch("infra.events.cursor.time", sleep=lambda _: steps.append("requests")):
         catch_up(FeedReader(takes.subscription, {"sample": LocalFeed(database)}, batch_size=2))
     assert steps == ["batch", "requests", "batch"]
-
-
-def test_source_that_is_down_does_not_hold_up_the_others(database: Database) -> None:
-    takes = Takes(database)
-    takes.subscription.add(Handler("absent.thing_happened.v1", ThingData, takes.handle))
-    published(database, 1)
-    feeds = {"absent": Mock(read=Mock(side_effect=OSError)), "sample": LocalFeed(database)}
-    reader = FeedReader(takes.subscription, feeds)
-    assert reader.behind() == ["absent", "sample"]
-
-    assert not reader.run_all(lambda: True)
-    assert reader.behind() == ["absent"]
 
 
 def test_reader_respects_subscription_batch_size(database: Database) -> None:
@@ -121,7 +109,7 @@ def test_lag_includes_old_events_of_newly_subscribed_type(
 ) -> None:
     takes = Takes(database)
     others(database, 1)
-    append(database, *range(GAP_WINDOW + 10))
+    append(database, *range(2100))
     sequence(database, limit=5000)
     catch_up(pump_of(takes, database))
     feeds = {"sample": LocalFeed(database)}
@@ -162,7 +150,7 @@ def test_large_lag_is_estimated_from_all_remaining_events(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(lag_report, "BATCH_SIZE", 2)
-    monkeypatch.setattr(lag_report, "MAX_MISSING", 2)
+    monkeypatch.setattr(lag_report, "MAX_PAGES", 1)
     takes = Takes(database)
     catch_up(pump_of(takes, database))
     published(database, *range(5))

@@ -17,6 +17,7 @@ def test_continuous_publishing_does_not_block_retries() -> None:
         consumer._wake(source)
 
     consumer._reader = Mock(run=publish_again)
+    consumer._losses = Mock()
     consumer._read_feeds()
     subscription.retry.assert_called_once()
     consumer._read_feeds()

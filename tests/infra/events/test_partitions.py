@@ -131,9 +131,8 @@ def test_creating_partition_does_not_block_readers_or_writers(
 
 @on_postgresql
 def test_only_needed_partitions_are_scanned_when_reading_feed(
-    database: Database, takes: Takes, monkeypatch: pytest.MonkeyPatch
+    database: Database, takes: Takes
 ) -> None:
-    monkeypatch.setattr("infra.events.lag_report.GAP_WINDOW", 10)
     append(database, *range(1, 16 * SIZE - SIZE // 2))
     sequence(database)
     assert len(tables(database)) == 16
@@ -146,6 +145,8 @@ def test_only_needed_partitions_are_scanned_when_reading_feed(
     with plans(database) as nothing_new:
         feed.read(2**53 - 1, 1)
     FeedReader(subscription, {"sample": feed}).run("sample", lambda: True)
+    append(database, 1)
+    sequence(database)
     with plans(database) as freshness:
         LagReport(subscription, {"sample": feed}).report()
     append(database, 1)

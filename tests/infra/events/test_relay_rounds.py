@@ -190,3 +190,9 @@ def test_relay_pauses_longer_after_slow_round(
     running = Relay(quiet, deliver)
     running.run()
     clock.sleep.assert_called_once_with(pytest.approx(pause))
+
+
+def test_database_failure_does_not_end_a_broker_outage(quiet: Database) -> None:
+    with capture_logs() as logs:
+        waits_after(quiet, ConnectionError(), OperationalError(None, None, OSError()), None)
+    assert [line["event"] for line in logs] == ["outage_started"] * 2 + ["outage_ended"] * 2

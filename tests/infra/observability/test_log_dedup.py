@@ -104,3 +104,10 @@ def test_warning_about_something_else_is_no_repeat(written: Lines) -> None:
         log.warning("chore_failed", job=name)
         log.warning("status_changed", problems=[name])
     assert len(written) == 4
+
+
+def test_repeat_about_an_event_loses_only_its_traceback(written: Lines) -> None:
+    for name in "ab":
+        structlog.get_logger().warning("failed", correlation_ids=[name], exc_info=KeyError())
+    assert [line["correlation_ids"] for line in written] == [["a"], ["b"]]
+    assert ["exc_info" in line for line in written] == [True, False]

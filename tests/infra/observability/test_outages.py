@@ -5,7 +5,7 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
-from psycopg2.errors import DeadlockDetected
+from psycopg2.errors import DeadlockDetected, LockNotAvailable, ReadOnlySqlTransaction
 from sqlalchemy.exc import IntegrityError, OperationalError
 from structlog.testing import capture_logs
 
@@ -13,6 +13,7 @@ from infra.observability import outages
 from infra.observability.outages import Dependency
 
 REFUSED = ConnectionError("Connection refused")
+LOCKED = OperationalError("INSERT", {}, LockNotAvailable("lock timeout"))
 Lines = list[Any]
 
 
@@ -126,14 +127,51 @@ def test_remedy_in_compose_has_the_command(monkeypatch: pytest.MonkeyPatch, line
     assert "`docker compose up --detach postgres`" in lines[0]["remedy"]
 
 
-@pytest.mark.parametrize(
-    ("error", "remedy"), [(REFUSED, "Start campaign"), (TimeoutError(), "Run")]
-)
-def test_only_a_stopped_service_is_to_be_started(
+@pytest.mark.parametrize(("error", "remedy"), [(REFUSED, "Start"), (TimeoutError(), "Run")])
+def test_only_a_stopped_server_is_to_be_started(
     error: Exception, remedy: str, lines: Lines
 ) -> None:
-    outages.feed("metrics", "campaign").failed(error)
-    assert lines[0]["remedy"].startswith(remedy)
+    outages.feed("mail", "campaign").failed(error)
+    outages.calls("mail", "campaign").failed(error)
+    outages.mail_server().failed(error)
+    outages.broker("mail").failed(error)
+    outages.database("mail").failed(error)
+    assert [line["remedy"].split()[0] for line in lines] == [remedy] * 5
+
+
+def test_each_new_cause_is_named_once(lines: Lines) -> None:
+    read_only = OperationalError("INSERT", {}, ReadOnlySqlTransaction())
+    for error in [LOCKED, TimeoutError(), read_only] * 2:
+        outages.database("mail").failed(error)
+    first, second = lines
+    assert "holds a lock" in first["remedy"]
+    assert "read-only" in second["remedy"]
+
+
+def test_lock_lasts_until_the_blocked_work_succeeds(clock: Mock, lines: Lines) -> None:
+    database = outages.database("mail")
+    for _ in range(10):
+        database.failed(LOCKED, "route")
+        clock.return_value += 12
+        database.succeeded("relay")
+    database.succeeded_if_awaited("route")
+    assert summary(lines) == [("started", None), ("ended", 120)]
+
+
+@pytest.mark.parametrize(
+    ("error", "seconds", "end"),
+    [(LOCKED, outages.EXPIRY_SECONDS, "expired"), (REFUSED, outages.SETTLE_SECONDS, "ended")],
+)
+def test_request_that_is_not_repeated_leaves_no_outage_open(
+    error: Exception, seconds: float, end: str, clock: Mock, lines: Lines
+) -> None:
+    database = outages.database("mail")
+    database.failed(error, "route")
+    clock.return_value += seconds
+    database.succeeded_if_awaited("route without a query")
+    assert database.is_down
+    database.succeeded("relay")
+    assert summary(lines) == [("started", None), (end, seconds)]
 
 
 def test_reminders_name_only_the_cause(clock: Mock, lines: Lines) -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from infra.database import Database
-from infra.events.feed_reader import FeedReader
+from infra.events.feed_repair import FeedRepair
 from infra.events.subscription import Subscription
 from infra.rabbitmq import consumer as module
 from infra.rabbitmq.consumer import Consumer
@@ -55,7 +55,7 @@ def test_consumer_keeps_retrying_through_a_long_broker_outage(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     subscription = Subscription("sub", database)
-    consumer = Consumer("amqp://127.0.0.1:1/", subscription, FeedReader(subscription, {}))
+    consumer = Consumer("amqp://127.0.0.1:1/", subscription, FeedRepair(subscription, {}))
     waited: list[float] = []
 
     def refuse() -> None:

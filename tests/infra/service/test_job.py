@@ -57,10 +57,11 @@ def test_job_keeps_its_interval_when_clock_goes_back(monkeypatch: pytest.MonkeyP
 
 
 @pytest.mark.parametrize(
-    ("error", "event"), [(OUTAGE, "outage_started"), (KeyError(), "job_failed")]
+    ("error", "events"),
+    [(OUTAGE, ["outage_started", "outage_ended"]), (KeyError(), ["job_failed"])],
 )
-def test_failed_job_is_logged_and_runs_again(error: Exception, event: str) -> None:
-    assert run_job([error, False], interval_seconds=0.01) == [event]
+def test_failed_job_is_logged_and_runs_again(error: Exception, events: list[str]) -> None:
+    assert run_job([error, False], interval_seconds=0.01) == events
 
 
 def test_job_runs_concurrent_calls() -> None:

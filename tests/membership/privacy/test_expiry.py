@@ -16,7 +16,8 @@ from infra.domain.retention import RETENTION
 from services.membership.joining.prospects.asks import RecruitmentContact
 from services.membership.member_details.access_log import Access, log_access
 from services.membership.member_details.audit_log import AuditEntry, record
-from services.membership.member_details.vault import Vault
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault, WrongDataKey
 from services.membership.privacy import expiry
 from services.membership.privacy.harassment import erase_expired_reports
 from services.membership.privacy.references import ERASED_CALLER, anonymise_expired_calls
@@ -39,6 +40,7 @@ from tests.membership.factories.uploads import Upload, line
 from tests.membership.organisation import test_contact_addresses as contacts
 from tests.membership.privacy.test_harassment import name, readable, report, report_request
 from tests.membership.roles.test_nominees import nominate, stored
+from tests.support.job_runs import run_job
 
 pytestmark = pytest.mark.slow
 
@@ -264,3 +266,20 @@ def test_harassment_report_is_erased_after_its_period(do: Changes, set_day: SetD
         set_day(today + RETENTION.harassment_reports + days * DAY)
         erase_expired_reports(do.database, Mock(open=lambda _: do.vault))
         assert readable(do.database, one) == expected
+
+
+def test_undecryptable_member_does_not_stop_other_erasures(
+    do: Changes, set_day: SetDay, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail_for_first(_session: object, _vault: object, member: Member) -> None:
+        if member.id == ids[0]:
+            raise WrongDataKey
+
+    def erase() -> bool:
+        with do.database.transaction() as session:
+            return expiry.erase_expired_members(session, do.vault)
+
+    ids = [former_member(do, set_day) for _ in range(3)]
+    monkeypatch.setattr(expiry, "keep_officer_name", fail_for_first)
+    assert run_job(erase) == [WrongDataKey]
+    assert [stored_member(do.database, each).status for each in ids] == ["left", "erased", "erased"]

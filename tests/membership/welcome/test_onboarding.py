@@ -260,3 +260,13 @@ def test_merge_combines_two_journeys(database: Database) -> None:
     }
     assert nearest(database, target) is None
     assert rows(database) == 2
+
+
+def test_late_completion_counts_for_the_surviving_member(database: Database, vault: Vault) -> None:
+    merged, kept = create_members(database, vault, paid_request(3), paid_request(3))
+    with database.transaction() as session:
+        merge_members(session, vault, merged, kept, lambda _: None)
+
+    handle_completions(database, course_completed(merged, DONE))
+
+    assert steps(database, kept)["introduction"]["completed_on"] == DONE

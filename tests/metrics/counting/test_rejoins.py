@@ -3,16 +3,10 @@
 A member who rejoins counts as a new recruit, unless they left earlier in the same year.
 """
 
-import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-
 from infra.database import Database
 from services.metrics.counting.queries import values_in_year
 from tests.metrics.factories import SampleEvent, unit_data
 from tests.metrics.feeds import Metrics
-from tests.support.databases import new_database
-from tests.support.example_counts import tried
 
 UNITS = ("SE", "north", "1001", "1002")
 PARENTS = (None, "SE", "north", "north")
@@ -72,16 +66,11 @@ def test_member_is_counted_as_departed_again_after_second_departure(database: Da
     assert year["SE"] == year["1002"] == {"left.own_request": 1}
 
 
-@tried(24)
-@given(st.permutations([JOINED, LEFT, LATE_BACK, LEFT_AGAIN]))
-def test_rejoin_counts_do_not_depend_on_event_order(
-    tmp_path_factory: pytest.TempPathFactory, facts: list[SampleEvent]
-) -> None:
-    database = new_database(f"sqlite:///{tmp_path_factory.mktemp('any')}/metrics.db", "metrics")
+def test_each_membership_counts_in_its_own_years(database: Database) -> None:
+    facts = [JOINED, LEFT, LATE_BACK, LEFT_AGAIN]
 
     of_2023, of_2024, of_2025 = yearly_counters(database, facts, 2023, 2024, 2025)
 
-    database.close()
     assert of_2023["SE"] == {"members": 1, "recruited.digital": 1, **TO_CALL}
     assert of_2024["SE"] == {"left.unpaid": 1}
     assert of_2025["SE"] == {"recruited.recruiter": 1, "left.own_request": 1, **TO_CALL}

@@ -12,9 +12,10 @@ import pytest
 from sqlalchemy import inspect, text
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.database import Database
 from infra.errors import Conflict
-from infra.events import inbox
+from infra.events import inbox, losses
 from infra.events.feed import END_OF_FEED
 from services.metrics.rebuilds import models
 from services.metrics.rebuilds.models import Rebuild
@@ -506,3 +507,26 @@ def test_events_from_old_epoch_are_still_deduplicated_after_rebuild(
     assert rows(briefly_counted.database) == expected
     with briefly_counted.database.read_only() as session:
         assert ("campaign", "lost") in inbox.last_positions(session, "metrics")
+
+
+@FEEDS_ALONE
+def test_counters_are_rebuilt_once_after_counted_events_were_lost(empty_metrics: Metrics) -> None:
+    metrics, campaign = empty_metrics, empty_metrics.feeds["campaign"]
+    runner = rebuilds(metrics)
+    publish_units(metrics)
+    metrics.deliver()
+    before = rows(metrics.database)["year_counter"]
+    report = {"unit": "1001", "arena": "door", "online": False, "held_on": "2026-03-03", "count": 5}
+    campaign.publish("conversation_logged", {"conversation_id": uuid4(), **report})
+    metrics.deliver()
+    assert rows(metrics.database)["year_counter"] != before
+    with metrics.database.transaction() as session:
+        place = {"source": "campaign", "epoch": campaign.epoch, "after": 0}
+        session.add(losses.EventLoss(**place, count=1, acknowledged=0, found_at=clock.now()))
+    campaign.entries, campaign.epoch = [], "second"
+
+    runner.begin_after_loss()
+    runner.begin_after_loss()
+
+    assert rows(metrics.database)["year_counter"] == before
+    assert (runner.status().number, runner.status().state) == (1, "done")

@@ -1,12 +1,15 @@
 """Tests that `samtal doctor` detects database, clock and disk problems."""
 
 import re
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
 from typing import NamedTuple
 
 import click
+import psycopg2
 import pytest
 
 from infra import clock
@@ -16,7 +19,7 @@ from tests.fixed_clock.sitecustomize import offset_seconds
 from tests.samtal import in_process
 from tests.servers import PostgresServer
 from tests.support.databases import copied_for_all
-from tests.support.process import Running
+from tests.support.process import Running, eventually
 
 NOBODY = "amqp://nobody:nothing@127.0.0.1:1/"
 
@@ -92,6 +95,31 @@ def test_read_only_database_user_is_reported(site: Site) -> None:
     assert "may not write to outbox. Make it the owner" in site.says(
         "training database access", url
     )
+
+
+@pytest.mark.slow
+def test_read_only_database_is_named(site: Site) -> None:
+    url = site.server.url("aches_{service}") + "?options=-cdefault_transaction_read_only%3Don"
+    assert re.match("not ok .*it is read-only", site.says("metrics database", url))
+
+
+@pytest.mark.slow
+def test_blocking_session_is_named(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("samtal.doctor.database.MAX_LOCK_SECONDS", 0)
+    # An ordinary user sees less of other users' sessions than a superuser does.
+    url = f"postgresql://onlooker@127.0.0.1:{site.server.port}/aches_{{service}}"
+    with (
+        ThreadPoolExecutor() as pool,
+        closing(psycopg2.connect(site.server.url("aches_metrics"))) as holder,
+    ):
+        named = f"a lock of session {holder.get_backend_pid()} (user samtal, program unknown)."
+        holder.cursor().execute("LOCK TABLE processed_events")
+        assert named in site.says("metrics database", url)
+        holder.rollback()
+        lock_row = "SELECT 1 FROM feed_head FOR UPDATE"
+        holder.cursor().execute(lock_row)
+        pool.submit(site.server.execute, lock_row, database="aches_metrics")
+        eventually(lambda: named in site.says("metrics database", url), "the row's lock is named")
 
 
 @pytest.mark.slow

@@ -111,9 +111,9 @@ def test_stopped_backups_reach_operator_page_monitor_and_doctor(
         well |= dict.fromkeys(("broker", "certificate"), "unused")
         run_until(watcher, lambda: states() == well, "the first backup is taken")
         assert requests.get(monitor, timeout=60).json() == {"status": "well"}
-        assert samtal.samtal("doctor") == (
+        assert samtal.samtal("doctor").startswith(
             "All is well: database, services, disk, mail, backup. "
-            "Not in use: broker, certificate.\n"
+            "Not in use: broker, certificate.\n\n"
         )
 
         shutil.rmtree(folder)
@@ -122,7 +122,7 @@ def test_stopped_backups_reach_operator_page_monitor_and_doctor(
         response = requests.get(monitor, timeout=60)
         assert response.status_code == 503
         assert "backup" not in response.text
-        [line] = samtal.samtal("doctor", ok=False).splitlines()
+        [line] = samtal.samtal("doctor", ok=False).partition("\n\n")[0].splitlines()
         assert line.startswith(f"not ok  nightly backup  The backup folder {folder}")
 
         folder.mkdir()

@@ -162,8 +162,8 @@ def test_circular_merges_do_not_cause_infinite_loop(session: Session) -> None:
         session.add(MergedMember(member_id=merged_id, into_id=into_id))
     session.flush()
 
-    assert resolve_merged_ids(session, [MEMBER, OTHER]) == {MEMBER: OTHER, OTHER: MEMBER}
-    assert resolve_merged_ids(session, [third]) == {third: OTHER}
+    assert resolve_merged_ids(session, [MEMBER, OTHER]) == {MEMBER: MEMBER, OTHER: MEMBER}
+    assert resolve_merged_ids(session, [third]) == {third: MEMBER}
 
 
 @tried(100)

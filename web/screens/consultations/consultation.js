@@ -131,12 +131,12 @@ function resultActions(consultation) {
 /** @type {(consultation: Consultation, isMailed: boolean | undefined) => Content} */
 function actionsOf(consultation, isMailed) {
   const { id, status, isOwn, results } = consultation;
-  if (status === "closed") return results.is_final ? resultActions(consultation) : nothing;
+  if (status === "closed" && results.is_final) return resultActions(consultation);
   if (!isOwn) return nothing;
   const send = button(t("consultations.mail"), () => mail(consultation), { variant: "primary", icon: "mail" });
   return [
     isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : nothing,
-    isMailed === false ? send : nothing,
+    isMailed === false && status !== "closed" ? send : nothing,
     moreMenu([
       status === "open" && button(t("consultations.close"), () => closeEarly(consultation)),
       button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true }),

@@ -8,6 +8,7 @@ from sqlalchemy import delete, or_, select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_batch
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
 from infra.domain.mailed_codes import LIFETIME
@@ -84,7 +85,9 @@ def delete_expired_signatures(session: Session) -> bool:
     # Check the signature's own age too, because a unit's closing can be backdated.
     is_old = Signature.petition_id.in_(over) & (Signature.signed_on < cutoff)
     expired = select(Signature.id).where(or_(is_stale, is_old))
-    ids = session.scalars(expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True)).all()
+    ids = take_batch(
+        session, expired.limit(DELETE_BATCH_SIZE).with_for_update(skip_locked=True), Signature.id
+    )
     session.execute(delete(Signature).where(Signature.id.in_(ids)))
     return len(ids) == DELETE_BATCH_SIZE
 

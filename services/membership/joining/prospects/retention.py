@@ -9,6 +9,7 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.job_records import take_batch
 from infra.events import outbox
 from services.membership.joining.prospects.asks import ASK_ORDER, RecruitmentContact
 from services.membership.joining.prospects.events import ProspectErased
@@ -51,7 +52,7 @@ def delete_old_prospects(session: Session, before: date, limit: int = 500) -> in
         .limit(limit)
         .with_for_update(skip_locked=True)
     )
-    prospects = session.scalars(query).all()
+    prospects = take_batch(session, query, Prospect.id)
     _erase(session, prospects, status=DELETED)
     return len(prospects)
 

@@ -11,12 +11,13 @@ from datetime import date, datetime, timedelta
 from typing import Annotated, Literal
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, String, Uuid, delete, insert, literal, select
+from sqlalchemy import ColumnElement, String, Uuid, delete, exists, insert, literal, select
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable, create_one, matches_request
+from infra.database.job_records import has_skipped, is_not_skipped, take_batch, take_first
 from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import KINDS, Tree, check_open_unit
@@ -206,9 +207,18 @@ def undo_ending(session: Session, ending: LapseEnding) -> None:
 
 
 def find_running(session: Session) -> LapseEnding | None:
-    """Return the oldest ending for which the job still has work to do."""
+    """Return the oldest ending for which the job still has work to do.
+
+    An ending whose remaining members are all skipped stays unfinished, and lets later endings pass.
+    """
     query = select(LapseEnding).where(_IS_RUNNING).order_by(LapseEnding.started_at)
-    return session.scalar(query.limit(1))
+    if has_skipped():
+        remaining = exists().where(
+            EndedLapse.ending_id == LapseEnding.id,
+            (LapseEnding.status == "undoing") | EndedLapse.left_on.is_(None),
+        )
+        query = query.where(~remaining | remaining.where(is_not_skipped(EndedLapse.member_id)))
+    return take_first(session, query, LapseEnding.id)
 
 
 def advance_endings(session: Session, tree: Tree) -> bool:
@@ -218,7 +228,9 @@ def advance_endings(session: Session, tree: Tree) -> bool:
         return False
     is_ending = ending.status == "ending"
     query = select(EndedLapse).filter_by(ending_id=ending.id).limit(BATCH_MEMBERS)
-    rows = session.scalars(query.filter_by(left_on=None) if is_ending else query).all()
+    rows = take_batch(
+        session, query.filter_by(left_on=None) if is_ending else query, EndedLapse.member_id
+    )
     if not rows:
         ending.status = "ended" if is_ending else "undone"
         return False

@@ -64,14 +64,18 @@ class SegmentEntrypoints(EntrypointsBase):
         """Count the young members and union members, unless that has been done today."""
         with self.database.transaction() as session:
             run = begin_run(session, clock.today(), clock.now())
-        if run is not None:
+        if run is None:
+            return False
+        try:
             with self.database.read_only() as session:
                 holders = holders_of_offices(session)
             for _ in self._run_count(run, Tally(clock.today(), self.settings.young_age, holders)):
                 if self.stopping():
-                    with self.database.transaction() as session:
-                        abandon_run(session, run)
                     break
+        finally:
+            # No member is skipped, because the count would be wrong. A failed count starts again.
+            with self.database.transaction() as session:
+                abandon_run(session, run)
         return False
 
     @job(20, at_start=False)

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import create_one
+from infra.database.job_records import take_batch
 from infra.database.queries import get_row
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from infra.domain.programme.current import PROGRAMME
@@ -68,7 +69,7 @@ def advance_trials(session: Session) -> None:
     lock_identities(session)
     note_payments(session)
     due = select(Trial).where(Trial.status == "waiting", Trial.ends_on <= clock.today())
-    for trial in session.scalars(due).all():
+    for trial in take_batch(session, due, Trial.id):
         groups = count_groups(session, trial, with_outcomes=True)
         if any(group.counted < MIN_PEOPLE for group in groups):
             groups = [replace(group, with_outcome=None) for group in groups]

@@ -20,9 +20,11 @@ from services.membership.register.correspondence.weeks import count_people
 from services.membership.register.lapses import endings
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import EndedLapse, EndingRequest, LapseEnding
+from services.membership.register.memberships import end_membership
 from services.membership.roles.report_recipients import ReportRecipient
 from tests.membership.factories.changes import LATER, Changes
 from tests.membership.factories.members import clear_outbox, leave, published_events
+from tests.support.job_runs import run_job
 
 pytestmark = pytest.mark.slow
 
@@ -268,3 +270,23 @@ def test_published_changes_add_up_to_the_register(any_database: Database, vault:
     do.edit(late, paid_until=date(2028, 12, 31))
     publish()
     assert sums == Counter({("2024-12-01", "unrenewed"): 1, ("2024-12-01", "lapsed"): 1})
+
+
+def test_bad_member_keeps_ending_open_but_stops_nobody_else(
+    any_database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def end_unless_bad(session: Any, member: Member, request: Any) -> None:
+        end_membership(session, member, request)
+        if member.id == bad:
+            raise KeyError
+
+    do = Register(any_database, vault)
+    bad, *others = (do.add(LAST_PAID) for _ in range(4))
+    do.start(EndingRequest(unit="SE", count=4))
+    monkeypatch.setattr(endings, "end_membership", end_unless_bad)
+
+    assert run_job(do.advance) == [KeyError]
+    assert (set(do.departures()), do.progress()) == (set(others), ("ending", 3, 0))
+    monkeypatch.setattr(endings, "end_membership", end_membership)
+    assert run_job(do.advance) == []
+    assert do.progress() == ("ended", 4, 0)

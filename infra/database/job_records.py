@@ -1,0 +1,120 @@
+"""Keeps one bad record from stopping a background job for all the other records.
+
+A job gets its records from `take_batch` or `take_each`, which note what it has in hand. If the job
+then raises, its transaction is rolled back as usual, and it is called again with half as many
+records. A record that fails alone is skipped for a while. Outside a job, nothing is skipped.
+"""
+
+import time
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from contextvars import ContextVar
+from typing import Any, TypeVar
+
+from sqlalchemy import ColumnElement, Select, true
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from infra.database import DATABASE_ERRORS
+
+RETRY_SECONDS = 30.0
+"""How long a record is skipped. A job's lease on a record must not be longer than this."""
+
+MAX_SKIPPED = 1000
+"""When this many records have failed, the fault is taken to be the job's."""
+
+Record = TypeVar("Record")
+Column = InstrumentedAttribute[Any]
+Key = tuple[str, Hashable]
+"""The name of a column, or of another kind of id, and the value that identifies a record."""
+
+
+class JobRecords:
+    """The records that one job has in hand, and those that it skips."""
+
+    def __init__(self) -> None:
+        self.in_hand: set[Key] = set()
+        self.skipped: dict[Key, float] = {}
+        """When each skipped record is to be retried, according to `time.monotonic()`."""
+        self.batch_size: int | None = None
+        self.is_shortened = False
+
+    def run(self, call: Callable[[], bool]) -> Iterator[Exception | None]:
+        """Call a job until it has no more work, and yield after each call.
+
+        Yields the error if a record was skipped. Raises an error that no record can be blamed for.
+        """
+        self.skipped = {key: at for key, at in self.skipped.items() if at > time.monotonic()}
+        self.batch_size, has_more = None, True
+        while has_more:
+            self.in_hand, self.is_shortened = set(), False
+            try:
+                has_more = call() or self.is_shortened
+            except DATABASE_ERRORS:
+                raise
+            except Exception as error:
+                if self.in_hand <= self.skipped.keys() or len(self.skipped) >= MAX_SKIPPED:
+                    raise
+                self.batch_size = max(len(self.in_hand) // 2, 1)
+                if len(self.in_hand) > 1:
+                    yield None
+                else:
+                    self.skipped[self.in_hand.pop()] = time.monotonic() + RETRY_SECONDS
+                    yield error
+            else:
+                self.batch_size = 2 * (self.batch_size or 1) if self.is_shortened else None
+                yield None
+
+
+CURRENT: ContextVar[JobRecords | None] = ContextVar("job_records", default=None)
+
+
+def take_batch(session: Session, query: Select[Record], key: Column) -> list[Record]:
+    """Return the query's records, without the skipped ones. The column `key` identifies a record.
+
+    After a failure, only the first few are returned, and the job is called again for the rest. A
+    record must therefore no longer match the query once the job has handled it.
+    """
+    records = _current()
+    found = session.execute(query.add_columns(key).where(is_not_skipped(key))).all()
+    rows = found[: records.batch_size]
+    records.is_shortened |= len(rows) < len(found)
+    if rows:
+        records.in_hand = {(str(key), value) for _, value in rows}
+    return [record for record, _ in rows]
+
+
+def take_first(session: Session, query: Select[Record], key: Column) -> Record | None:
+    """Return the query's first record that is not skipped, if there is one."""
+    return next(iter(take_batch(session, query.limit(1), key)), None)
+
+
+def take_each(
+    items: Iterable[Record],
+    kind: Column | str,
+    id_of: Callable[[Record], Hashable] = lambda item: item,
+) -> Iterator[Record]:
+    """Yield the items that are not skipped. Commit or flush each item's work before the next."""
+    records = _current()
+    for item in items:
+        if (str(kind), id_of(item)) not in records.skipped:
+            take(kind, id_of(item))
+            yield item
+    records.in_hand = set()
+
+
+def take(kind: Column | str, record_id: Hashable) -> None:
+    """Note the record in hand, for a job that sets failed records aside itself, with a lease."""
+    _current().in_hand = {(str(kind), record_id)}
+
+
+def is_not_skipped(key: Column) -> ColumnElement[bool]:
+    values = [value for kind, value in _current().skipped if kind == str(key)]
+    return key.not_in(values) if values else true()
+
+
+def has_skipped() -> bool:
+    """Return whether the job skips any record, so that it must not consider its work done."""
+    return bool(_current().skipped)
+
+
+def _current() -> JobRecords:
+    return CURRENT.get() or JobRecords()

@@ -1,0 +1,115 @@
+"""Checks that each service does its work: its lag, dead letters, jobs and restarts."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import datetime, timedelta
+
+import click
+
+from infra import clock
+from infra.config import Config
+from infra.database.restarts import count_crashes
+from infra.observability.remedies import start_command
+from samtal.client import Client, Json
+from samtal.doctor.finding import Finding
+from samtal.installation.migrate import open_database
+
+RECENT = timedelta(hours=1)
+MAX_LETTERS = 500
+MAX_LAG_SECONDS = 10.0
+
+JOB_PROBLEMS = {
+    "failing": (
+        "keeps failing, and is retried: {error}. Look for job_failed or outage_started in the log "
+        "of {service}"
+    ),
+    "skipping": (
+        "keeps skipping one or more records, and handles the rest: {error}. Look for "
+        "job_record_skipped or outage_started in the log of {service}"
+    ),
+    "stalled": "has stopped running, because a run does not end. Restart {service}",
+}
+
+
+def findings(client: Client, service: str) -> Iterator[Finding]:
+    """Check a service that is running."""
+    for name, function in (("events", _event_findings), ("jobs", _job_findings)):
+        try:
+            yield from function(client, service)
+        except click.ClickException as error:
+            yield Finding(False, f"{service} {name}", error.message, summary=f"{name} unknown")
+
+
+def restart_findings(settings: Config, service: str) -> list[Finding]:
+    """Return a failure if the service keeps restarting, whether or not it is running now."""
+    if settings.embedded and not (settings.home / f"{service}.db").exists():
+        return []
+    crashes = 0
+    # The checks of the database say why it cannot be read.
+    with (
+        suppress(click.ClickException),
+        open_database(settings, service) as database,
+        database.read_only() as session,
+    ):
+        crashes = count_crashes(session)
+    text = (
+        f"it keeps restarting, and has crashed {crashes} times in a row. Read its log. If that "
+        "shows no error, it was probably killed for lack of memory, so give it more. Then run: "
+        f"{start_command() if settings.embedded else start_command(service)}"
+    )
+    finding = Finding(False, f"{service} restarts", text, summary="keeps restarting")
+    return [finding] if crashes else []
+
+
+def _job_findings(client: Client, service: str) -> Iterator[Finding]:
+    jobs = client.get_once(service, "/jobs")["jobs"]
+    unwell = [job for job in jobs if job["state"] != "well"]
+    text = f"{len(jobs) - len(unwell)} of {len(jobs)} well"
+    yield Finding(True, f"{service} jobs", text, summary=f"jobs {text}")
+    for job in unwell:
+        name, state = job["name"], job["state"]
+        text = JOB_PROBLEMS[state].format(error=job["error"], service=service)
+        yield Finding(False, f"{service} job {name}", text, summary=f"{name} is {state}")
+
+
+def _lag_finding(service: str, sources: list[Json]) -> Finding:
+    name = f"{service} lag"
+    if unknown := [each["source"] for each in sources if each["behind_seconds"] is None]:
+        text = (
+            f"unknown, because {service} cannot read the feed of {', '.join(unknown)}. Its log "
+            "says why, under outage_started"
+        )
+        return Finding(False, name, text, summary="lag unknown")
+    seconds = max((each["behind_seconds"] for each in sources), default=0)
+    text = lag = f"{sum(each['behind_events'] for each in sources)} events ({seconds:.1f} s)"
+    if late := [each["source"] for each in sources if each["behind_seconds"] > MAX_LAG_SECONDS]:
+        text += (
+            f" behind {', '.join(late)}. A service fetches missed events by itself within a "
+            f"minute. If the lag does not shrink, read the log of {service}"
+        )
+    return Finding(not late, name, text, summary=f"lag {lag}")
+
+
+def _event_findings(client: Client, service: str) -> Iterator[Finding]:
+    report = client.get_once(service, "/freshness")
+    recent = _count_recent_letters(client, service) if report["kept"] else 0
+    yield _lag_finding(service, report["sources"])
+    stopped = report["set_aside"]
+    text = "none"
+    if report["kept"]:
+        text = f"{report['kept']}, of which {stopped} are not retried automatically"
+    if recent:
+        text += f". {recent}{' or more' if recent == MAX_LETTERS else ''} are from the last hour"
+    if stopped or recent:
+        text += f". List them with: samtal dead-letters list --subscription {service}"
+    summary = f"dead letters {report['kept']}"
+    yield Finding(not (stopped or recent), f"{service} dead letters", text, summary=summary)
+    for event in report["returned"]:
+        text = f"{event['count']} {event['name']}, the last at {event['returned_at'][:19]}Z"
+        yield Finding(True, f"{service} unroutable", f"{text}. No queue is bound to them")
+
+
+def _count_recent_letters(client: Client, service: str) -> int:
+    since = clock.now() - RECENT
+    letters = client.get_once(service, f"/dead-letters?limit={MAX_LETTERS}")["items"]
+    return sum(datetime.fromisoformat(each["first_failed_at"]) > since for each in letters)

@@ -1,0 +1,174 @@
+"""`samtal verify`: compares the three core counters with the records that they count.
+
+It reads a snapshot of each database, and takes the snapshot of metrics first. The records are then
+ahead of the counters by exactly the events that are on their way, which are subtracted. The
+comparison is therefore exact while people are working, and blocks nobody.
+"""
+
+import heapq
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from datetime import timedelta
+from operator import attrgetter
+from typing import Any
+
+import click
+import structlog
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock, config
+from infra.config import Config
+from infra.database import migrate, upsert_all
+from infra.events import feed_table, inbox
+from infra.events.cursor import Cursor
+from infra.events.event import Event, decode, routing_key
+from infra.events.outbox import OutboxRow
+from samtal.backup.nightly import last_night
+from samtal.backup.snapshots import begin_snapshot
+from samtal.doctor.counters import REMEDY, read_verification
+from samtal.installation.migrate import open_database
+from services.campaign.conversations.recount import select_conversations
+from services.membership.member_details.unit_versions import UnitVersion
+from services.membership.register.recount import select_recruits
+from services.metrics.counting import verification
+from services.metrics.counting.counters import (
+    Increment,
+    UnitHistory,
+    Verification,
+    reversed_increments,
+)
+from services.metrics.counting.measures import Measure
+from services.metrics.counting.verification import STREAMED, Difference
+from services.training.enrolments.recount import select_completions
+
+log = structlog.get_logger(__name__)
+
+RECORDS = {
+    "membership": ("recruited.", select_recruits),
+    "campaign": ("conversations.", select_conversations),
+    "training": ("courses.", select_completions),
+}
+"""For each service, the prefix of its counter's measures, and the query that counts its records."""
+
+UNIT_EVENTS = ("membership.unit_registered.v1", "membership.unit_changed.v1")
+ROUTING_KEYS = [routing_key(each) for each in (*verification.CORE_EVENTS, *UNIT_EVENTS)]
+MAX_EVENTS = 30_000
+WAIT_SECONDS = 120
+POLL_SECONDS = 1.0
+
+RECHECK_AFTER = timedelta(hours=1)
+"""How soon the watcher repeats a comparison that found differences."""
+
+
+@click.command("verify")
+@click.option(
+    "--wait",
+    type=click.IntRange(0),
+    default=WAIT_SECONDS,
+    help="Seconds to wait for metrics to count the events that were sent before the command.",
+)
+def command(wait: int) -> None:
+    """Compare the counters of recruits, conversations and completed courses with the records.
+
+    The services keep running. The exit status is 1 if a number differs or could not be compared.
+    """
+    count = 0
+    for unit, measure, period, counted, recorded in verify(config.load(), wait):
+        count += 1
+        click.echo(f"{measure} in {unit}, {period}: counted {counted}, recorded {recorded}")
+    if count:
+        raise click.ClickException(f"Differences from the records: {count}. {REMEDY}")
+    click.echo("The counters of recruits, conversations and courses agree with the records.")
+
+
+def verify_if_due(settings: Config) -> None:
+    """Verify the counters, unless that has been done since last night."""
+    if latest := read_verification(settings):
+        since = clock.now() - RECHECK_AFTER if latest.differences else last_night()
+        if since <= latest.verified_at <= clock.now():
+            return
+    log.info("counters_compared", differences=sum(1 for _ in verify(settings, WAIT_SECONDS)))
+
+
+def verify(settings: Config, wait_seconds: int) -> Iterator[Difference]:
+    """Yield each difference, and then store their number for the doctor."""
+    result = Verification(id=1, verified_at=clock.now(), differences=0)
+    with _caught_up(settings, wait_seconds) as (sessions, uncounted):
+        for difference in compare(sessions, uncounted):
+            result.differences += 1
+            yield difference
+    with open_database(settings, "metrics") as database, database.transaction() as session:
+        upsert_all(session, Verification, [result], "verified_at", "differences")
+
+
+def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Iterator[Difference]:
+    """Yield the differences that the events on their way, `uncounted`, do not explain."""
+    coming = {(e.data["code"], e.data["version"]) for e in uncounted if e.type in UNIT_EVENTS}
+    versions = sessions["membership"].execute(
+        select(UnitVersion.unit, UnitVersion.version, UnitVersion.parent, UnitVersion.valid_from)
+    )
+    history = UnitHistory(row for row in versions if (row.unit, row.version) not in coming)
+    by_day = attrgetter("day")
+    ahead = sorted((each for e in uncounted for each in verification.increments_of(e)), key=by_day)
+    for service, (prefix, select_records) in RECORDS.items():
+        rows = sessions[service].execute(select_records(), execution_options=STREAMED)
+        records = (Increment(unit, Measure(prefix + part), day, n) for day, unit, part, n in rows)
+        subtracted = reversed_increments(each for each in ahead if each.measure.startswith(prefix))
+        expected = heapq.merge(records, subtracted, key=by_day)
+        yield from verification.find_differences(sessions["metrics"], history, prefix, expected)
+
+
+@contextmanager
+def _caught_up(
+    settings: Config, wait_seconds: int
+) -> Iterator[tuple[dict[str, Session], list[Event[Any]]]]:
+    """Yield snapshots and their uncounted events, once all of those are newer than this call."""
+    deadline, earlier_ids = time.monotonic() + wait_seconds, None
+    while True:
+        with open_snapshots(settings) as sessions:
+            if (uncounted := list_uncounted(sessions)) is not None:
+                ids = {event.id for event in uncounted}
+                earlier_ids = ids if earlier_ids is None else earlier_ids & ids
+                if not earlier_ids:
+                    yield sessions, uncounted
+                    return
+        if time.monotonic() >= deadline:
+            raise click.ClickException(
+                f"The counters were not compared, because metrics has not caught up in "
+                f"{wait_seconds} s. Find the cause with samtal doctor, and then run: samtal verify"
+            )
+        time.sleep(POLL_SECONDS)
+
+
+@contextmanager
+def open_snapshots(settings: Config) -> Iterator[dict[str, Session]]:
+    with ExitStack() as stack:
+        sessions = {}
+        for service in ("metrics", *RECORDS):
+            database = stack.enter_context(open_database(settings, service))
+            connection = stack.enter_context(database.engine.connect())
+            begin_snapshot(connection)
+            if not migrate.is_ready(connection, service):
+                raise click.ClickException(
+                    f"The schema of {service} is not current. Run: samtal migrate"
+                )
+            sessions[service] = stack.enter_context(Session(connection))
+        yield sessions
+
+
+def list_uncounted(sessions: Mapping[str, Session]) -> list[Event[Any]] | None:
+    """Return the events that are on their way to the counters, or None if they are too many."""
+    bodies = []
+    for source in RECORDS:
+        session, cursor = sessions[source], sessions["metrics"].get(Cursor, ("metrics", source))
+        after = feed_table.in_new_epoch(session, cursor.position, cursor.epoch) if cursor else 0
+        page = feed_table.read(session, after, MAX_EVENTS, ROUTING_KEYS)
+        if page.next < page.head or page.pending > MAX_EVENTS:
+            return None
+        unmarked = inbox.unmarked(sessions["metrics"], "metrics", source, page.entries)
+        bodies += [entry.body for entry in unmarked]
+        unsent = session.scalars(select(OutboxRow.body).where(OutboxRow.name.in_(ROUTING_KEYS)))
+        bodies += [feed_table.with_position(body, page.head + 1, page.epoch) for body in unsent]
+    return [decode(body) for body in bodies]

@@ -1,0 +1,91 @@
+"""Compares the stored counters with a count of the records, for `samtal verify`."""
+
+import heapq
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from itertools import groupby
+from operator import attrgetter
+from typing import Any, NamedTuple
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.events.event import Event
+from infra.events.fast_validation import loader_of
+from services.metrics.counting import figure_rules, goal_rules, schemas
+from services.metrics.counting.counters import DayCounter, Increment, UnitHistory, YearCounter
+
+STREAMED = {"yield_per": 5000}
+
+Sums = Counter[tuple[str, str, str]]
+"""Numbers by unit, measure and period."""
+
+CORE_EVENTS: dict[str, type] = {
+    "membership.member_joined.v1": schemas.JoinedData,
+    "membership.member_merged.v1": schemas.MergedData,
+    "membership.membership_voided.v1": schemas.VoidedMembershipData,
+    "campaign.conversation_logged.v1": schemas.ConversationData,
+    "campaign.conversation_voided.v1": schemas.ConversationData,
+    "training.course_completed.v1": schemas.CourseData,
+    "training.course_completion_voided.v1": schemas.CourseData,
+}
+"""The events that change the three core counters, with the classes of their data."""
+
+
+class Difference(NamedTuple):
+    unit: str
+    measure: str
+    period: str
+    counted: int
+    recorded: int
+
+
+def increments_of(event: Event[Any]) -> Iterable[Increment]:
+    """Return what an event with unvalidated data will add to the core counters, among others."""
+    if event.type not in CORE_EVENTS:
+        return []
+    data = loader_of(CORE_EVENTS[event.type])(event.data)
+    if isinstance(data, schemas.MergedData):
+        return goal_rules.member_merged(data)
+    if isinstance(data, schemas.CourseData):
+        return figure_rules.increments_of([event._replace(data=data)])
+    return goal_rules.RULES[event.type](data)
+
+
+def find_differences(
+    session: Session, history: UnitHistory, prefix: str, records: Iterable[Increment]
+) -> Iterator[Difference]:
+    """Yield every stored number of the measures with this prefix that differs from the records.
+
+    `records` must be sorted by day, because only one day at a time is held in memory.
+    """
+    days = select(DayCounter.__table__).where(DayCounter.measure.startswith(prefix))
+    stored: Iterable[Any] = session.execute(
+        days.order_by(DayCounter.day), execution_options=STREAMED
+    )
+    recorded_years: Sums = Counter()
+    by_day = attrgetter("day")
+    for day, rows in groupby(heapq.merge(stored, records, key=by_day), by_day):
+        counted: Sums = Counter()
+        recorded: Sums = Counter()
+        year, whole, own = str(day.year), str(day), f"{day}, without the units below"
+        for row in rows:
+            if isinstance(row, Increment):
+                recorded[row.unit, row.measure, own] += row.amount
+                for unit in history.path(row.unit, day):
+                    recorded[unit, row.measure, whole] += row.amount
+                    recorded_years[unit, row.measure, year] += row.amount
+            else:
+                counted[row.unit, row.measure, own] = row.own
+                counted[row.unit, row.measure, whole] = row.value
+        yield from _compare(counted, recorded)
+    years = session.execute(
+        select(YearCounter.__table__).where(YearCounter.measure.startswith(prefix))
+    )
+    counted = Counter({(row.unit, row.measure, str(row.year)): row.value for row in years})
+    yield from _compare(counted, recorded_years)
+
+
+def _compare(counted: Sums, recorded: Sums) -> list[Difference]:
+    keys = [key for key in counted.keys() | recorded.keys() if counted[key] != recorded[key]]
+    return [Difference(*key, counted[key], recorded[key]) for key in sorted(keys)]

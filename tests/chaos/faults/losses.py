@@ -1,0 +1,69 @@
+"""Faults that destroy data: a purged queue, and a failover to a standby that lags."""
+
+import signal
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from random import Random
+
+from infra.config import SERVICES
+from tests.chaos.faults.fault import ALONE, Fault, last
+from tests.chaos.stage import Stage
+from tests.chaos.traffic import Appointer, traffic
+from tests.chaos.truth import Truth
+from tests.support.process import eventually
+
+
+def purge(stage: Stage, chance: Random, pace: float) -> None:
+    """Purge a service's queue. The service is stopped meanwhile, so that events collect there."""
+    _await_letters(stage)
+    name = chance.choice(SERVICES)
+    stage.stop(stage.running[name])
+    last(chance, pace, 1.0, 4.0)
+    stage.broker.ctl("purge_queue", f"{name}.subscription")
+    stage.start(name)
+
+
+def fail_over(stage: Stage, chance: Random, pace: float) -> None:
+    """Fail over to a standby that lacks the last seconds.
+
+    The usual clients pause during those seconds, and others write instead. The run therefore
+    knows exactly which accepted writes were lost, and still expects all the others.
+
+    One service handles older events during the lag, so the failover undoes its work. Another
+    receives the lost events only after the failover. So does mail, because it would repeat any
+    message that it sent during the lag.
+    """
+    _await_letters(stage)
+    undone, misled = chance.sample(("access", "metrics", "training"), 2)
+    with ExitStack() as until_promotion, ExitStack() as until_lag:
+        until_lag.enter_context(_frozen(stage, undone))
+        last(chance, pace, 0.5, 2.0)
+        for reporter in stage.reporters:
+            until_promotion.enter_context(reporter.turn)
+        for name in (misled, "mail"):
+            until_promotion.enter_context(_frozen(stage, name))
+        with stage.database.failover():
+            until_lag.close()
+            lost, seed = Truth(), chance.getrandbits(64)
+            appointer = Appointer(stage.urls, stage.token, lost, seed, "treasurer")
+            with traffic(stage.urls, stage.token, lost, seed, appointer):
+                last(chance, pace, 1.0, 4.0)
+            stage.lost_member_ids |= lost.member_ids
+    stage.has_failed_over = True
+
+
+def _await_letters(stage: Stage) -> None:
+    """Wait until an earlier fault's malformed messages are stored, since no feed has them."""
+    eventually(lambda: stage.expected_letters <= stage.letters().keys(), "dead letters are stored")
+
+
+@contextmanager
+def _frozen(stage: Stage, name: str) -> Iterator[None]:
+    stage.running[name].process.send_signal(signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        stage.running[name].process.send_signal(signal.SIGCONT)
+
+
+FAULTS = [Fault("purge-queue", ALONE, purge), Fault("fail-over", ALONE, fail_over)]

@@ -1,0 +1,94 @@
+"""Tests when a job's fault is reported, and that it is cleared only by a successful run."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from nameko.containers import ServiceContainer
+from sqlalchemy.exc import OperationalError
+
+from infra import clock
+from infra.database import Database, job_records
+from infra.observability import outages
+from infra.service import job as jobs
+from infra.service.job_monitor import JobMonitor
+
+
+class Replica:
+    """A process with one daily job, whose timers the test drives."""
+
+    def __init__(self, database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
+        self.work: Callable[[], object] = lambda: None
+        self._monkeypatch, replica = monkeypatch, self
+
+        class Sweeper:
+            name = "campaign"
+            monitor = JobMonitor()
+
+            @jobs.job(24 * 3600, at_start=False)
+            def sweep(self) -> bool:
+                replica.work()
+                return False
+
+        self._container = container = ServiceContainer(Sweeper, {})
+        container.extensions.all.setup()
+        [self.job], [self.monitor] = container.entrypoints, container.dependencies
+        self.job.resources.database = database
+
+    def state(self) -> str:
+        """Let half a minute pass, and return the job's state."""
+        self.monitor.sync()
+        later = clock.now() + timedelta(seconds=30)
+        self._monkeypatch.setattr(clock, "now", lambda: later)
+        return str(self.monitor.report().jobs[0].state)
+
+    def run(self) -> str:
+        self.job.handle_timer_tick()
+        return self.state()
+
+
+@pytest.fixture(autouse=True)
+def _isolated(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    monkeypatch.setattr(job_records, "RETRY_SECONDS", 0)
+    monkeypatch.setattr(outages, "database", outages.database.__wrapped__)
+    monkeypatch.setattr(outages, "_down", set())
+
+
+def time_out() -> None:
+    raise OperationalError("SELECT 1", {}, OSError("statement timeout"))
+
+
+def fail_on_record() -> None:
+    for name in job_records.take_each(["Åsa"], "name"):
+        raise KeyError(name)
+
+
+@pytest.mark.parametrize(("work", "state"), [(time_out, "failing"), (fail_on_record, "skipping")])
+def test_repeated_fault_outlives_a_restart_until_the_job_succeeds(
+    database: Database, monkeypatch: pytest.MonkeyPatch, work: Callable[[], None], state: str
+) -> None:
+    first, written_at = Replica(database, monkeypatch), database.written_at
+    first.work = work
+    assert [first.run(), first.state(), first.run()] == ["well", "well", state]
+    assert "Åsa" not in str(first.monitor.report())
+
+    second = Replica(database, monkeypatch)
+    assert second.state() == state
+    assert second.job.due_at == 0
+    first.monitor.sync()
+    assert second.run() == state, "the first replica still has the fault"
+    assert second.run() == "well"
+    assert database.written_at == written_at
+
+
+def test_hanging_job_is_reported_by_every_replica(
+    database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(jobs, "MAX_CALL_SECONDS", 0)
+    first, second = Replica(database, monkeypatch), Replica(database, monkeypatch)
+    states: list[str] = []
+    first.work = lambda: states.extend([first.state(), first.state(), second.state()])
+    assert first.run() == "well"
+    assert states == ["stalled"] * 3

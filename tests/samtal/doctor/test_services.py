@@ -1,0 +1,53 @@
+"""Tests the doctor's findings and rows for the services' lag, jobs and restarts."""
+
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from infra import config
+from infra.database.restarts import record_start
+from samtal.doctor import services
+from samtal.doctor.finding import Finding, list_causes, list_rows
+from tests.support.databases import new_database
+
+
+def examine(seconds: float | None, state: str = "well") -> list[Finding]:
+    source = {"source": "membership", "behind_events": 1, "behind_seconds": seconds}
+    answers = {
+        "/freshness": {"kept": 0, "set_aside": 0, "returned": [], "sources": [source]},
+        "/jobs": {"jobs": [{"name": "delete_expired", "state": state, "error": "KeyError"}]},
+    }
+    client: Any = SimpleNamespace(get_once=lambda _service, path: answers[path])
+    return list(services.findings(client, "access"))
+
+
+@pytest.mark.parametrize(
+    ("seconds", "ok", "lag"),
+    [(1, True, "1 events (1.0 s)"), (11, False, "1 events (11.0 s)"), (None, False, "unknown")],
+)
+def test_long_or_unknown_lag_fails_any_service(seconds: float | None, ok: bool, lag: str) -> None:
+    text = f"lag {lag}, dead letters 0, jobs 1 of 1 well"
+    assert list_rows(examine(seconds)) == [Finding(ok, "access", text)]
+
+
+@pytest.mark.parametrize("state", ["failing", "skipping", "stalled"])
+def test_job_with_a_fault_is_named(state: str) -> None:
+    [cause], [row] = list_causes(examine(0, state)), list_rows(examine(0, state))
+    assert cause.name == "access job delete_expired"
+    assert row.text.endswith(f"jobs 0 of 1 well, delete_expired is {state}")
+
+
+def test_restarting_service_is_named_while_it_is_down(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setenv("SAMTAL_HOME", str(tmp_path))
+    settings = config.load()
+    database = new_database(settings.database("training"), "training")
+    for _ in range(4):
+        assert services.restart_findings(settings, "training") == []
+        record_start(database, settings)
+    database.close()
+    [finding] = services.restart_findings(settings, "training")
+    assert (finding.ok, finding.name) == (False, "training restarts")

@@ -1,0 +1,171 @@
+"""`samtal verify` finds every wrong counter, and nothing else."""
+
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+import time_machine
+
+from infra import clock, config
+from infra.config import SERVICES, Config
+from samtal.doctor.counters import read_verification
+from samtal.monitoring import verify
+from tests.access.client import ok
+from tests.conftest import System
+from tests.samtal.in_process import operate
+from tests.support import fork_server
+from tests.support.databases import copy_empty_file
+from tests.support.people import somebody
+from tests.support.process import SHARED, Running
+
+REPORT = {"unit": "1280", "arena": "door", "held_on": "2025-03-03", "count": 3}
+
+
+def post(party: Running, service: str, path: str, **body: object) -> Any:
+    return ok(party.call("POST", service, path, body)).get("id")
+
+
+def settle(party: Running) -> None:
+    System(dict.fromkeys(SERVICES, party), "embedded").settle()
+
+
+def execute(party: Running, service: str, statement: str) -> None:
+    file = Path(party.env["SAMTAL_HOME"]) / f"{service}.db"
+    with closing(sqlite3.connect(file, timeout=60)) as connection, connection:
+        assert connection.execute(statement).rowcount
+
+
+def change_members(party: Running, unit: str) -> str:
+    """Give members every kind of history that affects the count. Returns a current member."""
+
+    def join(*steps: tuple[str, dict[str, Any]], **details: object) -> str:
+        body = {"unit": unit, "joined_on": "2023-02-02", "source": "digital"} | details
+        member_id: str = post(party, "membership", "/members", **somebody(), **body)
+        for action, request in steps:
+            post(party, "membership", f"/members/{member_id}/{action}", **request)
+        return member_id
+
+    def leave(day: str) -> tuple[str, dict[str, Any]]:
+        return "leave", {"left_on": day, "reason": "own_request"}
+
+    def rejoin(day: str) -> tuple[str, dict[str, Any]]:
+        return "rejoin", {"unit": "1281", "joined_on": day, "source": "recruiter"}
+
+    join(leave("2023-03-03"), rejoin("2023-04-04"), leave("2023-05-05"), rejoin("2024-01-01"))
+    join(leave("2023-03-03"), rejoin("2024-04-04"), ("leave/void", {"left_on": "2023-03-03"}))
+    join(leave("2024-03-03"), ("erase", {}))
+    join(("transfer", {"unit": "0180", "on": "2024-01-01"}), ("pseudonymise", {}))
+    join(("correct", {"unit": "0180", "joined_on": "2022", "source": "recruiter"}))
+    join(leave("2023-03-03"), rejoin("2024-04-04"), ("merge", {"into": join()}))
+    join(("merge", {"into": join()}), ("merge/void", {}))
+    join(joined_on=None, source="import")
+    join(source="import", left_on="2023-06-06", reason="unpaid")
+    join(rejoin("2024-04-04"), source="import", left_on="2023-06-06", reason="unpaid")
+    return join(joined_on="2023-05", source="import")
+
+
+def work(party: Running, unit: str) -> None:
+    """Change all three counters in every way, and then move the unit and merge it."""
+    member_id, today = change_members(party, unit), str(clock.today())
+    for day in ("2025-03-03", today, today):
+        report_id = post(
+            party, "campaign", "/conversations", **REPORT | {"unit": unit, "held_on": day}
+        )
+    post(party, "campaign", f"/conversations/{report_id}/void", reason="mistake")
+    course_id = post(party, "training", "/courses", kind="study_circle", title="Kurs", unit=unit)
+    plan = {"course_id": course_id, "unit": unit, "starts_on": today, "mode": "physical"}
+    path = f"/sessions/{post(party, 'training', '/sessions', **plan)}/completions"
+    settle(party)
+    completion_id = post(party, "training", path, member_id=member_id, completed_on=today)
+    post(party, "training", f"/completions/{completion_id}/void")
+    post(party, "training", path, member_id=member_id, completed_on=today)
+    ok(party.call("PATCH", "membership", f"/units/{unit}", {"parent": "halland", "on": today}))
+    post(party, "membership", f"/units/{unit}/merge", into="1380")
+    settle(party)
+
+
+@pytest.fixture(scope="module")
+def party(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
+    with closing(fork_server.start(SERVICES, tmp_path_factory.mktemp("verify"), SHARED)) as running:
+        operate(running, "verify")
+        post(running, "campaign", "/conversations", **REPORT)
+        work(running, "1282")
+        yield running
+
+
+@pytest.fixture
+def settings(party: Running, monkeypatch: pytest.MonkeyPatch) -> Config:
+    for name, value in party.env.items():
+        monkeypatch.setenv(name, value)
+    return config.load()
+
+
+def test_corrections_merges_and_erasures_are_no_difference(party: Running) -> None:
+    assert "agree with the records" in operate(party, "verify").stdout
+
+
+def test_events_on_their_way_are_no_difference(party: Running, settings: Config) -> None:
+    with verify.open_snapshots(settings) as before:
+        work(party, "1283")
+        with verify.open_snapshots(settings) as after:
+            sessions = after | {"metrics": before["metrics"]}
+            assert list(verify.compare(sessions, []))
+            assert not list(verify.compare(sessions, verify.list_uncounted(sessions) or []))
+
+
+@pytest.mark.parametrize(
+    ("table", "column", "unit", "measure"),
+    [
+        ("day_counter", "own", "1282", "recruited.digital"),
+        ("day_counter", "value", "SE", "courses.study_circle"),
+        ("year_counter", "value", "skane", "conversations.door"),
+    ],
+)
+def test_one_changed_number_is_named(
+    party: Running, table: str, column: str, unit: str, measure: str
+) -> None:
+    row = f"SELECT min(rowid) FROM {table} WHERE unit = '{unit}' AND measure = '{measure}'"
+    execute(party, "metrics", f"UPDATE {table} SET {column} = {column} + 1 WHERE rowid = ({row})")
+    [line] = operate(party, "verify", ok=False).stdout.splitlines()
+    execute(party, "metrics", f"UPDATE {table} SET {column} = {column} - 1 WHERE rowid = ({row})")
+    assert line.startswith(f"{measure} in {unit}, ")
+
+
+def test_doctor_reports_differences_until_remedy_is_applied(party: Running) -> None:
+    execute(
+        party, "metrics", "UPDATE year_counter SET year = 1999 WHERE unit = '1280' AND year = 2025"
+    )
+    result = operate(party, "verify", ok=False)
+    assert result.stdout.splitlines() == [
+        "conversations.door in 1280, 1999: counted 3, recorded 0",
+        "conversations.door in 1280, 2025: counted 0, recorded 3",
+    ]
+    assert "samtal rebuild" in result.stderr
+    assert "not ok  counters" in operate(party, "doctor", ok=False).stdout
+    operate(party, "rebuild")
+    operate(party, "verify")
+    assert "not ok  counters" not in operate(party, "doctor", ok=None).stdout
+
+
+def test_watcher_verifies_once_a_night(party: Running, settings: Config) -> None:
+    def is_verified_after(days: int) -> bool:
+        with time_machine.travel(clock.now() + timedelta(days=days), tick=False):
+            verify.verify_if_due(settings)
+            latest = read_verification(settings)
+            return latest is not None and clock.now() - latest.verified_at < timedelta(
+                milliseconds=1
+            )
+
+    operate(party, "verify")
+    assert [is_verified_after(days) for days in (0, 1, 1)] == [False, True, False]
+
+
+def test_stalled_counting_is_not_a_success(tmp_path: Path) -> None:
+    for service in SERVICES:
+        copy_empty_file(service, tmp_path / f"{service}.db")
+    with closing(fork_server.start(["membership"], tmp_path, SHARED)) as running:
+        assert "were not compared" in operate(running, "verify", "--wait", 0, ok=False).stderr

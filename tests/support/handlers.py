@@ -1,0 +1,15 @@
+"""Connects a service's real event handlers to a database, without a container or a broker."""
+
+from typing import Any
+
+from infra.database import Database
+from infra.events.subscription import Handler, Subscription
+from samtal.feeds.subscriptions import of_class
+
+
+def subscription_of(service: Any, database: Database) -> Subscription:
+    """Return the subscription of an instance of a service's class."""
+    subscription = Subscription(service.name, database)
+    for each in of_class(type(service)):
+        subscription.add(Handler(each.event_type, each.data_class, getattr(service, each.method)))
+    return subscription

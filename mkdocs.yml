@@ -91,6 +91,7 @@ nav:
           - operating/back-up.md
           - operating/failover.md
           - operating/upgrade.md
+          - operating/one-service.md
           - operating/runbook.md
       - Reference:
           - operating/configure.md
@@ -112,6 +113,7 @@ nav:
       - How-to guides:
           - contributing/tests.md
           - contributing/add-an-event.md
+          - contributing/add-an-internal-call.md
           - contributing/add-a-counter-and-a-goal.md
           - contributing/add-a-screen.md
           - contributing/add-a-message.md

@@ -10,6 +10,7 @@ from logging.handlers import BufferingHandler
 import click
 
 from infra.errors import ConfigError
+from samtal.installation.extras import require_extras
 
 # eventlet is in maintenance mode. docs/decisions/0001 explains why we keep it.
 warnings.filterwarnings("ignore", message="(?s).*Eventlet is deprecated")
@@ -82,6 +83,9 @@ MODULES = {
 }
 """The module in `samtal` that defines each command."""
 
+SERVICE_COMMANDS = ("run", "migrate", "token", "secrets", "broker-definitions")
+"""The commands that work with only one service installed. The others need the extra `operator`."""
+
 
 class Commands(click.Group):
     """Imports command modules lazily, because most commands do not need the service code."""
@@ -92,6 +96,8 @@ class Commands(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in COMMANDS:
             return None
+        if cmd_name not in SERVICE_COMMANDS:
+            require_extras(["operator"])
         module = import_module(f"samtal.{MODULES[cmd_name]}")
         command: click.Command = module.command
         return command

@@ -18,6 +18,9 @@ from tests.support import fork_server
 from tests.support.example_counts import EXAMPLES
 from tests.support.process import SHARED, Running, eventually
 
+# Let a failed assertion show its values in support modules too.
+pytest.register_assert_rewrite("tests")
+
 # Neither a slow machine nor chance may fail a test, so only `make chaos` draws new examples.
 settings.register_profile(
     "repeatable",

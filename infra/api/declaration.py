@@ -67,6 +67,8 @@ class Route:
 
     OAuth 2 routes need this. The values are the query of a GET, or the URL-encoded form of a POST.
     """
+    ignores_unknown: bool = False
+    """Whether unknown fields in the body are ignored, as they are in calls between services."""
     max_body: int = SMALL_BODY
     """The maximum size of the request body in bytes."""
     writes: bool = False
@@ -96,7 +98,7 @@ class Route:
         if self.headers is not None:
             loaded["headers"] = _load_headers(self.headers, headers)
         if self.body is not None:
-            loaded["body"] = load(self.body, body)
+            loaded["body"] = load(self.body, body, ignore_unknown=self.ignores_unknown)
         return loaded
 
     def describe_refusal(self, problem: Problem) -> dict[str, Any]:

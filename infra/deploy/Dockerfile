@@ -1,5 +1,8 @@
-# One image for every service and command; the command says which.
+# By default, one image for every service and command; the command says which.
 # Built from the project's root: docker build -f infra/deploy/Dockerfile .
+#
+#   --build-arg SERVICE=metrics   builds an image with only that service's files and packages
+#   --build-arg EXTRA=traces      adds what SAMTAL_TRACES needs to such an image; the combined image always has it
 
 FROM python:3.14-slim-trixie AS build
 WORKDIR /source
@@ -7,22 +10,36 @@ WORKDIR /source
 COPY scripts/uv.lock requirements.lock ./
 ENV PIP_NO_CACHE_DIR=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_DEPS=1 PIP_ONLY_BINARY=:all: PIP_REQUIRE_HASHES=1
 RUN python -m venv /tools && /tools/bin/pip install --requirement uv.lock
-RUN python -m venv --without-pip /venv \
-    && /tools/bin/pip --python /venv install --requirement requirements.lock \
-    && find /venv -type d -name tests -prune -exec rm -r {} +
+# pip checks every package against its hash in the lock, and uv then chooses among these packages alone.
+RUN /tools/bin/pip download --dest /wheels --requirement requirements.lock
 COPY pyproject.toml ./
+ARG SERVICE
+ARG EXTRA
+# Like pip, this tolerates a library's file that does not compile, such as a template.
+RUN extras=${SERVICE:+--extra $SERVICE ${EXTRA:+--extra $EXTRA}} \
+    && python -m venv --without-pip /venv \
+    && /tools/bin/uv pip install --python /venv --no-cache --no-index --find-links /wheels \
+        --requirements pyproject.toml ${extras:---all-extras} \
+    && find /venv -type d -name tests -prune -exec rm -r {} + \
+    && (/venv/bin/python -m compileall -q -j 0 /venv/lib || true)
 COPY infra ./infra
 COPY programmes ./programmes
 COPY services ./services
 COPY samtal ./samtal
 COPY web ./web
+# The web application belongs to the access service.
 RUN /tools/bin/uv pip install --quiet --python /venv --offline --no-deps --no-build-isolation --target /app . \
+    && test -d "/app/services/$SERVICE" \
+    && find /app/services -mindepth 1 -maxdepth 1 -type d ! -name "${SERVICE:-*}" -exec rm -r {} + \
+    && if [ "${SERVICE:-access}" != access ]; then rm -r /app/web; fi \
     && /venv/bin/python -m compileall -q -j 0 /app
 
 # `samtal backup` and `samtal restore` need client programs in the server's version, so they come from the image that
 # docker-compose.yml runs. They bring their own libraries and loader, and so depend on nothing in the final image.
 FROM postgres:18-bookworm AS client
+ARG SERVICE
 RUN set -e; mkdir -p /client/bin /client/lib; \
+    if [ -n "$SERVICE" ]; then exit; fi; \
     for name in pg_dump pg_restore; do \
         program=$(echo /usr/lib/postgresql/*/bin/$name); \
         cp -L "$program" $(ldd "$program" | grep -o '/[^ ]*') /client/lib; \

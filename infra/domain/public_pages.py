@@ -7,6 +7,7 @@ from uuid import UUID
 
 from infra.domain.pictures import PublicPicture
 from infra.domain.tree import ROOT
+from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
 
 LongText = Annotated[str, Text(high=20_000)]
@@ -101,3 +102,9 @@ class PublicDetails:
     notice_version: int | None = None
     petitions: list[PublicPetition] = field(default_factory=list)
     leaders: dict[str, LongText] = field(default_factory=dict)
+
+
+LIST_PUBLIC_ACTIVITIES = Call(
+    "campaign", "list_public_activities", PublicActivitiesRequest, PublicActivities
+)
+GET_PUBLIC_DETAILS = Call("membership", "get_public_details", PublicDetailsRequest, PublicDetails)

@@ -6,10 +6,10 @@ from dataclasses import is_dataclass
 from datetime import date, datetime
 from functools import lru_cache
 from sys import intern
-from typing import Any, ClassVar, Generic, NamedTuple, TypeVar, get_args, get_type_hints
+from typing import Annotated, Any, ClassVar, Generic, NamedTuple, TypeVar, get_args, get_type_hints
 from uuid import UUID
 
-import orjson
+import msgspec
 
 from infra import clock
 from infra.errors import DecodeError
@@ -132,6 +132,32 @@ def data_class_of(handler: Callable[..., None], declared: type[Any] | None = Non
 Load = Callable[[str, Mapping[str, Any]], object]
 """A function that validates and converts an event's raw data, given the event type."""
 
+Text = Annotated[str, msgspec.Meta(min_length=1)]
+Name = Annotated[str, msgspec.Meta(min_length=1, max_length=MAX_NAME_LENGTH)]
+
+
+class Envelope(msgspec.Struct):
+    """The CloudEvents attributes that a consumer reads. marshmallow validates `data` afterwards."""
+
+    id: UUID
+    source: Name
+    type: Text
+    time: Text
+    data: dict[str, Any]
+    position: Annotated[int, msgspec.Meta(gt=0, lt=2**53)]
+    epoch: Name
+    # These three only serve tracing, so an odd value must not keep an event from being handled.
+    correlationid: Any = None
+    causationid: Any = None
+    traceparent: Any = None
+
+    def __post_init__(self) -> None:
+        if not (self.source.isprintable() and self.epoch.isprintable()):
+            raise ValueError("source and epoch must be printable")
+
+
+ENVELOPE_DECODER = msgspec.json.Decoder(Envelope)
+
 
 def decode(body: bytes, load: Load = lambda _, data: data) -> Event[Any]:
     """Decode a message into an Event. Raises DecodeError if the message is invalid.
@@ -139,55 +165,22 @@ def decode(body: bytes, load: Load = lambda _, data: data) -> Event[Any]:
     `load` is called with the event type and the raw data, and returns the event's data.
     """
     try:
-        envelope = orjson.loads(body)
-    except orjson.JSONDecodeError as error:
+        envelope = ENVELOPE_DECODER.decode(body)
+    except msgspec.ValidationError as error:
+        raise DecodeError(f"the envelope is wrong: {error}") from error
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
         raise DecodeError("the body is not JSON") from error
-    if not isinstance(envelope, dict):
-        raise DecodeError("the body is not a JSON object")
-    try:
-        event_id = UUID(envelope["id"])
-        source = _name(envelope, "source").lstrip("/")
-        event_type = _text(envelope, "type")
-        time = _text(envelope, "time")
-        data = envelope["data"]
-        if not isinstance(data, dict):
-            raise ValueError("data must be an object")
-        position = _position(envelope)
-        epoch = _name(envelope, "epoch")
-    except (KeyError, ValueError, AttributeError, TypeError) as error:
-        raise DecodeError(f"the envelope is wrong: {type(error).__name__}: {error}") from error
     return Event(
-        event_id,
+        envelope.id,
         # Intern these strings to save memory, since thousands of events share them.
-        intern(source),
-        intern(event_type),
-        time,
-        load(event_type, data),
-        position,
-        intern(epoch),
-        envelope.get("correlationid"),
-        envelope.get("causationid"),
-        envelope.get("traceparent"),
+        intern(envelope.source.lstrip("/")),
+        intern(envelope.type),
+        envelope.time,
+        load(envelope.type, envelope.data),
+        envelope.position,
+        intern(envelope.epoch),
+        envelope.correlationid,
+        envelope.causationid,
+        envelope.traceparent,
         body,
     )
-
-
-def _text(envelope: Mapping[str, Any], key: str) -> str:
-    value = envelope[key]
-    if not isinstance(value, str) or not value:
-        raise ValueError(f"{key} must be a text")
-    return value
-
-
-def _name(envelope: Mapping[str, Any], key: str) -> str:
-    value = _text(envelope, key)
-    if len(value) > MAX_NAME_LENGTH or not value.isprintable():
-        raise ValueError(f"{key} must be a name of at most {MAX_NAME_LENGTH} characters")
-    return value
-
-
-def _position(envelope: Mapping[str, Any]) -> int:
-    value = envelope["position"]
-    if not isinstance(value, int) or isinstance(value, bool) or not 0 < value < 2**53:
-        raise ValueError("position must be a whole number above 0")
-    return value

@@ -158,8 +158,7 @@ def asset(name: str) -> tuple[bytes, str]:
     """Return a Swagger UI file and its content type. Raises NotFound for other names."""
     if name not in ("swagger-ui.css", "swagger-ui-bundle.js"):
         raise NotFound("The page has no file of this name.")
-    vendor = resources.files("swagger_ui_bundle") / "vendor"
-    folder = next(entry for entry in vendor.iterdir() if entry.name.startswith("swagger-ui"))
+    folder = resources.files("infra.http") / "lib" / "swagger-ui"
     return (folder / name).read_bytes(), mimetypes.guess_type(name)[0] or "text/plain"
 
 

@@ -33,7 +33,10 @@ def configure(services: Sequence[str], url: str) -> None:
         exporter = import_module("opentelemetry.exporter.otlp.proto.http.trace_exporter")
         export = import_module("opentelemetry.sdk.trace.export")
     except ImportError as error:
-        raise ConfigError("SAMTAL_TRACES needs an extra: pip install '.[traces]'") from error
+        raise ConfigError(
+            "SAMTAL_TRACES needs an extra: pip install '.[traces]', or build the service's image "
+            "with --build-arg EXTRA=traces"
+        ) from error
     begin(services, export.BatchSpanProcessor(exporter.OTLPSpanExporter(endpoint=url)))
 
 

@@ -1,14 +1,15 @@
 """Connects to the nodes of a RabbitMQ cluster, with time limits."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from typing import Any
+from typing import TypeVar
 
 import amqp
 import eventlet
 from kombu.connection import Connection
 from kombu.exceptions import OperationalError
-from kombu.transport import pyamqp
+
+from infra.errors import DeclarationConflict
 
 AMQP_ERRORS = (OSError, amqp.AMQPError, OperationalError)
 SILENCE_TIMEOUT_SECONDS = 3.0
@@ -19,6 +20,8 @@ FIRST_CONNECT_TIMEOUT_SECONDS = 1.0
 
 MAX_IDLE = 8
 """The maximum number of idle connections that a pool keeps open."""
+
+Opened = TypeVar("Opened")
 
 
 def time_limit(seconds: float = SILENCE_TIMEOUT_SECONDS) -> eventlet.Timeout:
@@ -37,7 +40,11 @@ class Nodes:
         """The URI of the most recently connected node."""
 
     def connect(self) -> amqp.Connection:
-        """Connect to the first node that responds. If all fail, raise the last error.
+        """Open a connection for kombu to the first node that responds."""
+        return self.connect_with(lambda uri, seconds: connect(uri, seconds=seconds))
+
+    def connect_with(self, open_connection: Callable[[str, float], Opened]) -> Opened:
+        """Call `open_connection(uri, seconds)` until a node responds, or raise the last error.
 
         The previously used node and any nodes known to be unreachable are tried last. With several
         nodes, a first pass uses a short timeout and a second pass uses the full timeout.
@@ -50,7 +57,7 @@ class Nodes:
         for seconds in timeouts:
             for uri in sorted(self._uris, key=self._unreachable.__contains__):
                 try:
-                    connection = connect(uri, seconds=seconds)
+                    connection = open_connection(uri, seconds)
                 except AMQP_ERRORS as error:
                     last_error = error
                     self._unreachable.add(uri)
@@ -132,24 +139,24 @@ def _open_channel(connection: amqp.Connection) -> amqp.Channel:
 
 
 def connect(
-    uri: str,
-    heartbeat: int = 0,
-    transport: type[pyamqp.Transport] = pyamqp.Transport,
-    seconds: float = SILENCE_TIMEOUT_SECONDS,
-    **options: Any,
+    uri: str, heartbeat: int = 0, seconds: float = SILENCE_TIMEOUT_SECONDS
 ) -> amqp.Connection:
-    """Connect to one node. `seconds` is the timeout, and `options` are passed to py-amqp.
+    """Connect to one node through kombu, within `seconds`.
 
     If heartbeats are enabled, the caller must call `heartbeat_tick` more than once per heartbeat
     interval.
     """
-    client = Connection(
-        uri,
-        connect_timeout=seconds,
-        heartbeat=heartbeat,
-        transport=transport,
-        transport_options=options,
-    )
+    # With this option, kombu checks the certificate and the host name, as pika does.
+    tls = {"server_hostname": None} if uri.startswith("amqps:") else False
+    client = Connection(uri, connect_timeout=seconds, heartbeat=heartbeat, ssl=tls)
     with time_limit(seconds):
         # kombu's `connection` property would sleep for two seconds after an error and retry.
         return client.transport.establish_connection()
+
+
+def declare_exchange(channel: amqp.Channel, name: str) -> None:
+    """Declare a topic exchange as nameko does. Raises DeclarationConflict if it differs."""
+    try:
+        channel.exchange_declare(name, "topic", durable=True, auto_delete=False)
+    except amqp.PreconditionFailed as error:
+        raise DeclarationConflict("exchange", name, error.reply_text) from error

@@ -3,14 +3,14 @@
 import time
 from collections.abc import Callable
 
-import amqp
 import eventlet
 
 from infra.database import DATABASE_ERRORS
 from infra.events.feed_repair import FeedRepair
 from infra.events.subscription import Message, Subscription
 from infra.observability import outages, telemetry
-from infra.rabbitmq.connections import AMQP_ERRORS, Nodes, time_limit
+from infra.rabbitmq.connections import SILENCE_TIMEOUT_SECONDS, Nodes, time_limit
+from infra.rabbitmq.consumer_connection import ConsumerConnection
 from infra.rabbitmq.declarations import (
     bind_queue,
     declare_subscription,
@@ -18,7 +18,7 @@ from infra.rabbitmq.declarations import (
     queue_exists,
 )
 from infra.rabbitmq.deliveries import Deliveries
-from infra.rabbitmq.topology import event_type_of, exchange_of, queue_of
+from infra.rabbitmq.topology import exchange_of, queue_of
 
 SUSPECT_DELIVERIES = 5
 """The number of redeliveries after which a message is suspected of crashing the process."""
@@ -62,36 +62,37 @@ class Consumer:
         while not self._stopping:
             try:
                 self._consume()
-            except (*AMQP_ERRORS, *DATABASE_ERRORS) as error:
+            except (OSError, *DATABASE_ERRORS) as error:
                 self._note_failure(error)
                 eventlet.sleep(BACKOFF_SECONDS[min(self._failures, len(BACKOFF_SECONDS)) - 1])
 
     def _consume(self) -> None:
-        connection = self._nodes.connect()
-        try:
-            self._declare_queue(connection)
-            self._handle_suspects(connection)
-        finally:
-            connection.collect()
-        if self._stopping:
-            return
+        connection = self._nodes.connect_with(ConsumerConnection)
         deliveries = Deliveries(
-            self._nodes.at, self._queue, self._subscription.read, self._count_redelivered
+            connection, self._queue, self._subscription.read, self._count_redelivered
         )
         try:
+            self._declare_queue(connection)
+            self._handle_suspects(deliveries, connection.check)
+            if self._stopping:
+                return
+            with time_limit():
+                deliveries.start()
             self._nodes.answered()
             self._note_success()
             while not self._stopping:
                 if messages := deliveries.take(self._subscription.batch_size, IDLE_SECONDS):
-                    self._handle(messages, deliveries.check)
+                    self._handle(messages, connection.check)
                     deliveries.acknowledge()
                 self._retry_dead_letters()
         finally:
-            deliveries.close()
+            # Before the process ends, let the last acknowledgement reach the broker.
+            connection.close(SILENCE_TIMEOUT_SECONDS if self._stopping else 0)
 
-    def _declare_queue(self, connection: amqp.Connection) -> None:
+    def _declare_queue(self, connection: ConsumerConnection) -> None:
         """Declare and bind the queue. If it is new, schedule a fetch of the events it missed."""
         with time_limit(self._nodes.answer_timeout):
+            connection.open_channel()
             is_new = not queue_exists(connection, self._queue)
         # Skip the bindings if possible, because a busy cluster takes seconds to repeat them. If
         # another replica has recreated the queue, it has first scheduled a catch-up.
@@ -107,47 +108,34 @@ class Consumer:
             # bindings.
             for source in self._subscription.sources:
                 expect_exchange(connection, exchange_of(source))
-            channel = connection.channel()
-            declare_subscription(channel, self._subscription.name)
+            declare_subscription(connection, self._subscription.name)
             for source in self._subscription.sources:
                 routing_keys = sorted(self._subscription.routing_keys(source))
-                bind_queue(channel, self._queue, exchange_of(source), routing_keys)
+                bind_queue(connection, self._queue, exchange_of(source), routing_keys)
         # A catch-up that ended before the queue was bound has missed the events in between.
         if is_new:
             self._reader.fall_behind()
         self._has_bound = True
         self._repair.wake()
 
-    def _handle_suspects(self, connection: amqp.Connection) -> None:
+    def _handle_suspects(self, deliveries: Deliveries, check: Callable[[], None]) -> None:
         """Handle messages one at a time for as long as they are suspected of causing crashes.
 
         A message is suspect if it has been redelivered many times. In a batch, each crash would
         count as a failed delivery for every message. The broker would eventually dead-letter the
         healthy messages too.
         """
-        with time_limit():
-            channel = connection.channel()
-        channel.auto_decode = False
-        is_suspect = True
-        while is_suspect and not self._stopping:
+        while not self._stopping:
             # The queue may have no leader yet: see `answer_timeout`.
             with time_limit(self._nodes.answer_timeout):
-                message = channel.basic_get(self._queue)
-            if message is None:
-                break
-            sent = message.delivery_info
-            sent_as = event_type_of(sent["exchange"], sent["routing_key"])
-            self._handle([self._subscription.read(bytes(message.body), sent_as)])
-            channel.basic_ack(message.delivery_tag)
-            deliveries = (message.headers or {}).get("x-delivery-count", 0)
-            if deliveries:
-                self._count_redelivered()
-            is_suspect = deliveries >= SUSPECT_DELIVERIES
-        with time_limit():
-            # Closing waits until the broker has received the acknowledgements.
-            channel.close()
+                messages, earlier_deliveries = deliveries.fetch_one()
+            if messages:
+                self._handle(messages, check)
+                deliveries.acknowledge()
+            if earlier_deliveries < SUSPECT_DELIVERIES:
+                return
 
-    def _handle(self, messages: list[Message], check: Callable[[], None] = lambda: None) -> None:
+    def _handle(self, messages: list[Message], check: Callable[[], None]) -> None:
         """Handle the messages, retrying while the database is down.
 
         The messages are not requeued, because each requeue counts towards the broker's delivery

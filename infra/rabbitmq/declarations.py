@@ -1,73 +1,73 @@
-"""Declares exchanges and queues. Mismatched properties raise DeclarationConflict."""
+"""Declares a subscription's queues and bindings. Other properties raise DeclarationConflict."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
-import amqp
+from pika.channel import Channel
+from pika.spec import ACCESS_REFUSED, NOT_FOUND, PRECONDITION_FAILED
 
 from infra.errors import DeclarationConflict
 from infra.rabbitmq import topology
-from infra.rabbitmq.topology import Queue
+from infra.rabbitmq.consumer_connection import ConsumerConnection, Refused
 
 
-def declare_exchange(channel: amqp.Channel, name: str, kind: str = "topic") -> None:
-    """Declare the exchange with the same properties as a plain nameko subscriber uses."""
-    with _conflicts("exchange", name):
-        channel.exchange_declare(name, kind, durable=True, auto_delete=False)
+def expect_exchange(connection: ConsumerConnection, name: str) -> None:
+    """Declare another service's exchange, or check that it exists if that is not permitted.
 
-
-def declare_queue(channel: amqp.Channel, queue: Queue) -> None:
-    with _conflicts("queue", queue.name):
-        channel.queue_declare(
-            queue.name, durable=True, auto_delete=False, arguments=queue.declared()
-        )
-
-
-def expect_exchange(connection: amqp.Connection, name: str) -> None:
-    """Declare an exchange that this service does not own, such as another service's.
-
-    If the broker denies permission, only check that the exchange exists. Raises amqp.NotFound if
-    the exchange is missing.
+    Raises Refused if the exchange is missing.
     """
-    channel = connection.channel()
     try:
-        declare_exchange(channel, name)
-    except amqp.AccessRefused:
-        channel = connection.channel()
-        channel.exchange_declare(name, "topic", passive=True)
-    channel.close()
+        with _conflicts("exchange", name):
+            connection.ask(Channel.exchange_declare, name, "topic", durable=True)
+    except Refused as refusal:
+        if refusal.errno != ACCESS_REFUSED:
+            raise
+        connection.open_channel()
+        connection.ask(Channel.exchange_declare, name, "topic", passive=True)
 
 
-def declare_subscription(channel: amqp.Channel, subscription: str) -> None:
+def declare_subscription(connection: ConsumerConnection, subscription: str) -> None:
+    """Declare the subscription's queue, and the exchange and queue for its dead letters."""
     dead, live = topology.queues(subscription)
-    declare_exchange(channel, dead.name, "fanout")
-    declare_queue(channel, dead)
-    channel.queue_bind(dead.name, dead.name)
-    declare_queue(channel, live)
+    with _conflicts("exchange", dead.name):
+        connection.ask(Channel.exchange_declare, dead.name, "fanout", durable=True)
+    _declare_queue(connection, dead)
+    connection.ask(Channel.queue_bind, dead.name, dead.name, "")
+    _declare_queue(connection, live)
 
 
 def bind_queue(
-    channel: amqp.Channel, queue: str, exchange: str, routing_keys: Sequence[str]
+    connection: ConsumerConnection, queue: str, exchange: str, routing_keys: Sequence[str]
 ) -> None:
-    """Add the bindings in one round trip. Raises the broker's error if it refuses any of them."""
-    for number, routing_key in enumerate(routing_keys, 1):
-        # A channel works in order and closes on an error, so the last reply confirms them all.
-        channel.queue_bind(queue, exchange, routing_key, nowait=number < len(routing_keys))
+    """Add the bindings in one round trip. Raises Refused if the broker refuses any of them."""
+    *others, last = routing_keys
+    for routing_key in others:
+        connection.send(Channel.queue_bind, queue, exchange, routing_key)
+    # A channel works in order and closes on an error, so the last reply confirms them all.
+    connection.ask(Channel.queue_bind, queue, exchange, last)
 
 
-def queue_exists(connection: amqp.Connection, name: str) -> bool:
-    channel = connection.channel()
+def queue_exists(connection: ConsumerConnection, name: str) -> bool:
     try:
-        channel.queue_declare(name, passive=True)
-    except amqp.NotFound:
+        connection.ask(Channel.queue_declare, name, passive=True)
+    except Refused as refusal:
+        if refusal.errno != NOT_FOUND:
+            raise
+        connection.open_channel()
         return False
-    channel.close()
     return True
+
+
+def _declare_queue(connection: ConsumerConnection, queue: topology.Queue) -> None:
+    with _conflicts("queue", queue.name):
+        connection.ask(Channel.queue_declare, queue.name, durable=True, arguments=queue.declared())
 
 
 @contextmanager
 def _conflicts(kind: str, name: str) -> Iterator[None]:
     try:
         yield
-    except amqp.PreconditionFailed as error:
-        raise DeclarationConflict(kind, name, error.reply_text) from error
+    except Refused as refusal:
+        if refusal.errno != PRECONDITION_FAILED:
+            raise
+        raise DeclarationConflict(kind, name, str(refusal.strerror)) from refusal

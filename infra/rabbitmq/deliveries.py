@@ -1,14 +1,14 @@
 """Receives messages from a queue while the previous batch is being handled."""
 
+import time
 from collections.abc import Callable
-from functools import partial
 from threading import Event as Signal
 
-import eventlet
+from pika.channel import Channel
+from pika.spec import Basic
 
 from infra.events.subscription import Message
-from infra.rabbitmq.body_reader import Address, BodyTransport, body_handler, read_frames
-from infra.rabbitmq.connections import connect, time_limit
+from infra.rabbitmq.consumer_connection import ConsumerConnection
 from infra.rabbitmq.topology import event_type_of
 
 PREFETCH = 24_000
@@ -20,35 +20,39 @@ MESSAGES_PER_YIELD = 100
 BATCH_INTERVAL_SECONDS = 0.002
 """How long to wait for more messages to join a batch."""
 
-HEARTBEAT_SECONDS = 3
-
 
 class Deliveries:
+    """The messages of one queue. `read` decodes a body, given the type that its address implies."""
+
     def __init__(
         self,
-        uri: str,
+        connection: ConsumerConnection,
         queue: str,
         read: Callable[[bytes, str | None], Message],
         on_redelivered: Callable[[], None],
     ) -> None:
-        self._read_message = read
+        self._connection = connection
+        self._queue = queue
+        self._read = read
         self._on_redelivered = on_redelivered
         self._messages: list[Message] = []
         self._arrived = Signal()
-        self._last_tag = 0
-        self._error: Exception | None = None
-        self._connection = connect(
-            uri, HEARTBEAT_SECONDS, BodyTransport, frame_handler=partial(body_handler, self._add)
-        )
-        try:
-            with time_limit():
-                self._channel = self._connection.channel()
-                self._channel.basic_qos(0, PREFETCH, False)
-                self._channel.basic_consume(queue)
-        except BaseException:
-            self._connection.collect()
-            raise
-        self._threads = [eventlet.spawn(self._run, work) for work in (self._read, self._beat)]
+        self._received_tag = self._taken_tag = 0
+
+    def fetch_one(self) -> tuple[list[Message], int]:
+        """Return the next message, if any, and its earlier deliveries. Use it before `start`."""
+        reply = self._connection.ask(Channel.basic_get, self._queue)
+        if not reply:
+            return [], 0
+        channel, delivery, properties, body = reply
+        self._receive(channel, delivery, properties, body)
+        count = (properties.headers or {}).get("x-delivery-count")
+        return self.take(1, 0), count if isinstance(count, int) else 0
+
+    def start(self) -> None:
+        """Let the broker send messages as they come."""
+        self._connection.ask(Channel.basic_qos, prefetch_count=PREFETCH)
+        self._connection.ask(Channel.basic_consume, self._queue, self._receive)
 
     def take(self, limit: int, timeout: float) -> list[Message]:
         """Return up to `limit` messages, or an empty list after `timeout` seconds.
@@ -56,55 +60,34 @@ class Deliveries:
         If the connection has failed, raises its error.
         """
         if self._arrived.wait(timeout):
-            eventlet.sleep(BATCH_INTERVAL_SECONDS)
-        self.check()
+            time.sleep(BATCH_INTERVAL_SECONDS)
+        self._connection.check()
+        # Green threads switch only when they wait, so no message can arrive during these lines.
         batch, self._messages = self._messages[:limit], self._messages[limit:]
         # Delivery tags are sequential per channel, and this channel has only one consumer.
-        self._last_tag += len(batch)
+        self._taken_tag = self._received_tag - len(self._messages)
         if not self._messages:
             self._arrived.clear()
         return batch
 
     def acknowledge(self) -> None:
-        self._channel.basic_ack(self._last_tag, multiple=True)
+        """Acknowledge every message that has been taken."""
+        self._connection.send(Channel.basic_ack, self._taken_tag, multiple=True)
 
-    def check(self) -> None:
-        """Raise the connection's error if it has failed."""
-        if self._error is not None:
-            raise self._error
-
-    def close(self) -> None:
-        """Close the connection. The broker redelivers any unacknowledged messages."""
-        for thread in self._threads:
-            thread.kill()
+    def _receive(
+        self, _channel: Channel, delivery: Basic.Deliver, _properties: object, body: bytes
+    ) -> None:
         try:
-            if self._error is None:
-                with time_limit():
-                    self._connection.close()
-        finally:
-            self._connection.collect()
-
-    def _run(self, work: Callable[[], None]) -> None:
-        try:
-            work()
+            # pika gives bytes for a routing key that is not UTF-8.
+            sent_as = event_type_of(delivery.exchange, str(delivery.routing_key))
+            self._messages.append(self._read(body, sent_as))
         except Exception as error:
-            # `take` re-raises the error in the thread that handles the messages.
-            self._error = error
-            self._arrived.set()
-
-    def _read(self) -> None:
-        read_frames(self._connection)
-
-    def _beat(self) -> None:
-        while True:
-            eventlet.sleep(HEARTBEAT_SECONDS / 3)
-            self._connection.heartbeat_tick()
-
-    def _add(self, body: bytes, address: Address, is_redelivered: bool) -> None:
-        self._messages.append(self._read_message(body, event_type_of(*address)))
+            # This is a fault in our own code, which pika would report as a lost connection.
+            self._connection.fail(error)
+        self._received_tag = delivery.delivery_tag
         if len(self._messages) == 1:
             self._arrived.set()
-        if is_redelivered:
+        if delivery.redelivered:
             self._on_redelivered()
         if len(self._messages) % MESSAGES_PER_YIELD == 0:
-            eventlet.sleep(0)
+            time.sleep(0)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import cast
 
 import amqp
+import kombu
 import structlog
 from sqlalchemy import BigInteger, Table, select, update
 from sqlalchemy.orm import Mapped, mapped_column
@@ -16,8 +17,7 @@ from infra.events import feed_table, unroutable
 from infra.events.event import type_of
 from infra.events.feed_table import Entry
 from infra.observability import telemetry, tracing
-from infra.rabbitmq.connections import Nodes, time_limit
-from infra.rabbitmq.declarations import declare_exchange
+from infra.rabbitmq.connections import Nodes, declare_exchange, time_limit
 from infra.rabbitmq.topology import exchange_of
 
 log = structlog.get_logger(__name__)
@@ -127,7 +127,9 @@ class ConfirmChannel:
             raise
         self._channel.events["basic_ack"].add(self._on_ack)
         self._channel.events["basic_nack"].add(self._on_nack)
-        self._channel.events["basic_return"].add(self._on_return)
+        self._producer = kombu.Producer(
+            self._channel, auto_declare=False, on_return=self._on_return
+        )
         connection.on_blocked, connection.on_unblocked = self._on_blocked, self._on_unblocked
         self._is_blocked = False
         self._published = self._confirmed = 0
@@ -165,16 +167,18 @@ class ConfirmChannel:
         self._connection.collect()
 
     def _publish(self, entry: Entry) -> None:
-        message = amqp.Message(
-            entry.body,
-            content_type="application/json",
-            content_encoding="utf-8",
-            delivery_mode=2,
-            message_id=str(entry.event_id),
-        )
         self._published += 1
         self._unconfirmed.add(self._published)
-        self._channel.basic_publish(message, self._exchange, entry.name, mandatory=True)
+        self._producer.publish(
+            entry.body,
+            exchange=self._exchange,
+            routing_key=entry.name,
+            mandatory=True,
+            content_type="application/json",
+            content_encoding="utf-8",
+            delivery_mode="persistent",
+            message_id=str(entry.event_id),
+        )
 
     def _on_ack(self, tag: int, multiple: bool) -> None:
         if multiple:

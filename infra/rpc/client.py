@@ -1,96 +1,150 @@
 """The dependency provider for calling another service."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from typing import Any, TypeVar
 from uuid import uuid4
 from weakref import WeakKeyDictionary
 
 import amqp
 import eventlet
-from nameko.exceptions import deserialize
+import structlog
+from marshmallow import ValidationError
+from nameko.exceptions import BadRequest, RemoteError, deserialize
 from nameko.extensions import DependencyProvider
 
-from infra.errors import PROBLEMS, Conflict, Problem, Unauthorized, Unavailable
+from infra.config import SERVICES
+from infra.errors import PROBLEMS, Conflict, Problem, Unavailable
 from infra.formats import json
 from infra.observability import outages
 from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool
-from infra.rabbitmq.topology import RPC_EXCHANGE
-from infra.rpc.server import embedded_servers, json_message
+from infra.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE
+from infra.rpc.call import Call, CallFailed, Request, Response
+from infra.rpc.server import embedded_servers, publish_json
+from infra.validation.schema import dump, schema_of
 from infra.workers import Resources
+
+log = structlog.get_logger(__name__)
+
+Name = TypeVar("Name", bound=str)
+
+
+@dataclass(frozen=True)
+class Rpc:
+    """Calls other services on behalf of one worker. Never use it inside a transaction."""
+
+    send: Callable[..., Any]
+    """`send(service, method, token, **arguments)` calls an API operation, and returns its JSON."""
+    sign_token: Callable[[], str]
+
+    def ask(self, call: Call[Request, Response], request: Request) -> Response:
+        """Make an internal call with this service's own token, and return the response.
+
+        Raises Unavailable if the other service cannot answer now; the call may still have run. An
+        error that is not in `call.raises` is logged, and raised as CallFailed.
+        """
+        method, body = INTERNAL_PREFIX + call.name, dump(call.request, request)
+        try:
+            reply = self.send(call.service, method, self.sign_token(), body=body)
+            response: Response = schema_of(call.response, ignore_unknown=True).load(reply)
+        except (Problem, BadRequest, RemoteError, ValidationError) as error:
+            if isinstance(error, (Unavailable, *call.raises)):
+                raise
+            cause = error.code if isinstance(error, Problem) else type(error).__name__
+            log.error("call_failed", callee=call.service, method=method, error=cause)
+            raise CallFailed(
+                f"{call.service} is running, but the call {call.name} failed ({cause}). "
+                "Ask the operator to look for call_failed in the log."
+            ) from None
+        return response
+
+    def ask_each(
+        self, calls: Mapping[str, Call[Request, Response]], request: Request
+    ) -> dict[str, Response]:
+        """Make the calls in parallel, and return the available services' responses by service."""
+        return gather([*calls], lambda service: self.ask(calls[service], request))
+
+
+def gather(services: Sequence[Name], ask: Callable[[Name], Response]) -> dict[Name, Response]:
+    """Run `ask` for each service in parallel, and leave out the services that are unavailable."""
+
+    def attempt(service: Name) -> Response | Problem:
+        try:
+            return ask(service)
+        except Problem as problem:
+            return problem  # eventlet would print an error that ends a thread.
+
+    responses = {}
+    for service, outcome in zip(
+        services, eventlet.GreenPool().imap(attempt, services), strict=True
+    ):
+        if not isinstance(outcome, Problem):
+            responses[service] = outcome
+        elif not isinstance(outcome, Unavailable):
+            raise outcome
+    return responses
 
 
 class RpcClient(DependencyProvider):
-    """Provides a function that calls a method of another service and returns its JSON result.
-
-        call_membership = RpcClient("membership")
-        ...
-        self.call_membership("get_unit", token, code="1280")
-
-    The function raises the method's Problem. It raises Unavailable if there is no reply within
-    `timeout_seconds`; the method may still have run. Never call it inside a write transaction.
-    """
+    """Provides an `Rpc`, whose calls wait for a reply for at most `timeout_seconds`."""
 
     resources = Resources()
 
-    def __init__(self, service: str, timeout_seconds: float = 10.0) -> None:
-        self._service = service
+    def __init__(self, timeout_seconds: float = 10.0) -> None:
         self._timeout_seconds = timeout_seconds
 
     def setup(self) -> None:
         uri = self.resources.settings.amqp_uri
-        self._channels = None if uri is None else ChannelPool(uri)
+        self._pools = {service: ChannelPool(uri) for service in SERVICES} if uri else {}
         self._reply_keys = WeakKeyDictionary[amqp.Connection, str]()
 
     def stop(self) -> None:
-        if self._channels is not None:
-            self._channels.close()
+        for pool in self._pools.values():
+            pool.close()
 
-    def get_dependency(self, worker_ctx: Any) -> Callable[..., Any]:
+    def get_dependency(self, worker_ctx: Any) -> Rpc:
+        sign_token = partial(self.resources.tokens.for_service, self.container.service_name)
         # A reference to the worker itself would form a cycle, which keeps its arguments in memory.
-        return partial(self._call, worker_ctx.context_data)
+        return Rpc(partial(self._call, worker_ctx.context_data), sign_token)
 
-    def _call(self, context: dict[str, Any], method: str, token: str, /, **arguments: Any) -> Any:
+    def _call(
+        self, context: dict[str, Any], service: str, method: str, token: str, /, **arguments: Any
+    ) -> Any:
         data = context | {"auth_token": token}
         data |= {"caller": None, "client": None, "pause": None}
         headers = {f"nameko.{key}": value for key, value in data.items() if value is not None}
         payload = json.dumps({"args": [], "kwargs": arguments})
-        unavailable = Unavailable(f"{self._service} does not answer. Try again in a few seconds.")
+        unavailable = Unavailable(f"{service} does not answer. Try again in a few seconds.")
         caller = self.container.service_name
-        outage = outages.calls(caller, self._service)
+        outage = outages.calls(caller, service)
         try:
             with eventlet.Timeout(self._timeout_seconds, unavailable):
-                reply = json.loads(self._send(method, payload, headers))
+                reply = json.loads(self._send(service, method, payload, headers))
         except (Unavailable, *AMQP_ERRORS) as error:
-            is_broker = self._channels is not None and isinstance(error, OSError)
+            is_broker = not self.resources.settings.embedded and isinstance(error, OSError)
             (outages.broker(caller) if is_broker else outage).failed(error)
             raise unavailable from None
-        refusal = reply["error"] and _error_of(reply["error"])
-        # Only a rejected token counts as an outage. The other service logs other errors itself.
-        if isinstance(refusal, Unauthorized):
-            outage.failed(refusal)
-        else:
-            outage.succeeded()
-        if refusal:
-            raise refusal
+        outage.succeeded()
+        if reply["error"]:
+            raise _error_of(reply["error"])
         return reply["result"]
 
-    def _send(self, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
-        if self._channels is None:
-            if self._service not in embedded_servers:
+    def _send(self, service: str, method: str, payload: bytes, headers: Mapping[str, Any]) -> bytes:
+        if self.resources.settings.embedded:
+            if service not in embedded_servers:
                 raise OSError("the service does not run in this process")
-            server = embedded_servers[self._service]
+            server = embedded_servers[service]
             # The call goes on in its own thread if the time limit interrupts this one.
             return bytes(server.calls.spawn(server.answer, method, payload, headers).wait())
         call_id, replies = str(uuid4()), list[amqp.Message]()
         # The broker drops a call that no service has taken when the time is up.
-        expiration = str(round(self._timeout_seconds * 1000))
-        properties = {"application_headers": headers, "expiration": expiration}
-        with self._channels.borrow() as channel:
+        options = {"headers": headers, "expiration": self._timeout_seconds, "mandatory": True}
+        with self._pools[service].borrow() as channel:
             key = self._reply_key(channel)
             channel.basic_consume(self._reply_queue(key), no_ack=True, callback=replies.append)
-            call = json_message(payload, reply_to=key, correlation_id=call_id, **properties)
-            channel.basic_publish(call, RPC_EXCHANGE, f"{self._service}.{method}", mandatory=True)
+            options |= {"reply_to": key, "correlation_id": call_id}
+            publish_json(channel, payload, RPC_EXCHANGE, f"{service}.{method}", **options)
             # An earlier call that was redelivered has left a second reply.
             while not (own := [each for each in replies if _is_reply(each, call_id)]):
                 channel.connection.drain_events()

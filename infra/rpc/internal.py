@@ -1,7 +1,7 @@
 """The `@internal` decorator, which exposes a service method to Samtal's own services only."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar, cast, get_type_hints
+from typing import Any
 
 from nameko.extensions import register_entrypoint
 
@@ -9,28 +9,37 @@ from infra.api.declaration import Route
 from infra.api.event_wait import with_event_wait
 from infra.errors import Problem
 from infra.rabbitmq.topology import INTERNAL_PREFIX
+from infra.rpc.call import Call, Request, Response
 from infra.rpc.entrypoint import RpcEntrypoint
 
-Method = TypeVar("Method", bound=Callable[..., Any])
+Method = Callable[[Any, Request], Response]
 
 
-def internal(scope: str) -> Callable[[Method], Method]:
-    """Expose the decorated method over RPC to Samtal's own services only.
+def internal(
+    call: Call[Request, Response], scope: str
+) -> Callable[[Method[Request, Response]], Method[Request, Response]]:
+    """Make the decorated method answer `call`, for services whose token has `scope`.
 
-    The method takes a `body` and returns a dataclass. Its name must begin with `internal_`, because
+    The method takes the request as `body`. Its name is the call's name after `internal_`, because
     the broker denies external systems access to methods with that prefix.
     """
+    name = INTERNAL_PREFIX + call.name
+    route = Route(
+        "POST",
+        name,
+        scope=scope,
+        body=call.request,
+        response=call.response,
+        polled=True,
+        ignores_unknown=True,
+    )
 
-    def register(function: Method) -> Method:
-        name, hints = function.__name__, get_type_hints(function)
-        if not name.startswith(INTERNAL_PREFIX):
-            raise TypeError(f"Rename {name} to {INTERNAL_PREFIX}{name}.")
-        route = Route(
-            "POST", name, scope=scope, body=hints["body"], response=hints["return"], polled=True
-        )
+    def register(function: Method[Request, Response]) -> Method[Request, Response]:
+        if function.__name__ != name:
+            raise TypeError(f"Rename {function.__name__} to {name}.")
         options = {"expected_exceptions": Problem, "sensitive_arguments": ("body",)}
         waiting = with_event_wait(function)
         register_entrypoint(waiting, RpcEntrypoint(route, **options))
-        return cast("Method", waiting)
+        return waiting
 
     return register

@@ -14,7 +14,9 @@ from typing import Any
 import amqp
 import eventlet
 import structlog
+from amqp.spec import Basic
 from eventlet.semaphore import Semaphore
+from kombu import Producer
 from nameko.exceptions import MethodNotFound, serialize
 from nameko.extensions import SharedExtension
 
@@ -23,8 +25,14 @@ from infra.config import SERVICES
 from infra.errors import PROBLEMS, Problem
 from infra.formats import json
 from infra.observability import outages
-from infra.rabbitmq.connections import AMQP_ERRORS, ChannelPool, Nodes, connect, time_limit
-from infra.rabbitmq.declarations import expect_exchange
+from infra.rabbitmq.connections import (
+    AMQP_ERRORS,
+    ChannelPool,
+    Nodes,
+    connect,
+    declare_exchange,
+    time_limit,
+)
 from infra.rabbitmq.topology import INTERNAL_PREFIX, RPC_EXCHANGE, SUBSCRIBER_RPC_EXCHANGE
 from infra.workers import Resources, spawn_thread
 
@@ -103,7 +111,9 @@ class RpcServer(SharedExtension):
         service = self.container.service_name
         queue, self._last_tag = f"rpc-{service}", 0
         with time_limit():
-            expect_exchange(connection, RPC_EXCHANGE)
+            # Without the permission, the exchange comes from the broker's definitions.
+            with suppress(amqp.AccessRefused):
+                declare_exchange(connection.channel(), RPC_EXCHANGE)
             channel = connection.channel()
             channel.auto_decode = False
             channel.queue_declare(queue, durable=True, auto_delete=False)
@@ -151,18 +161,20 @@ class RpcServer(SharedExtension):
             method = _method_of(message, self.container.service_name)
             body = self.answer(method, bytes(message.body or b""), message.headers or {})
             correlation = message.properties.get("correlation_id")
-            self._reply(exchange, reply_to, json_message(body, correlation_id=correlation))
+            self._reply(exchange, reply_to, body, correlation)
         # If the connection is lost, the message stays unacknowledged and is redelivered.
         if message.channel.connection is not None:
             with suppress(*AMQP_ERRORS):
                 message.channel.basic_ack(message.delivery_tag)
 
-    def _reply(self, exchange: str, reply_to: str, reply: amqp.Message) -> None:
+    def _reply(self, exchange: str, reply_to: str, body: bytes, correlation_id: str | None) -> None:
         deadline = time.monotonic() + REPLY_TIMEOUT_SECONDS
         while time.monotonic() < deadline:
             try:
                 with self._replying, self._channels.borrow() as channel, time_limit():
-                    channel.basic_publish_confirm(reply, exchange, reply_to)
+                    channel.confirm_select()
+                    publish_json(channel, body, exchange, reply_to, correlation_id=correlation_id)
+                    channel.wait([Basic.Ack, Basic.Nack], callback=_check_confirm)
             except (amqp.exceptions.MessageNacked, amqp.NotFound, amqp.AccessRefused):
                 break
             except AMQP_ERRORS:
@@ -194,9 +206,17 @@ def _is_decoding_error(error: Exception) -> bool:
     return is_overflow or is_syntax or not isinstance(error, AMQP_ERRORS)
 
 
-def json_message(body: bytes, **properties: Any) -> amqp.Message:
-    """Build a message that the broker does not write to disk."""
-    return amqp.Message(body, content_type=CONTENT_TYPE, content_encoding="utf-8", **properties)
+def publish_json(
+    channel: amqp.Channel, body: bytes, exchange: str, key: str, **options: Any
+) -> None:
+    """Publish a call or a reply, as a transient message, since it may hold personal data."""
+    options |= {"content_type": CONTENT_TYPE, "content_encoding": "utf-8"}
+    Producer(channel).publish(body, key, exchange=exchange, delivery_mode="transient", **options)
+
+
+def _check_confirm(method: tuple[int, int], *_: object) -> None:
+    if method == Basic.Nack:
+        raise amqp.exceptions.MessageNacked
 
 
 def _serialise(error: Exception) -> Any:

@@ -118,8 +118,7 @@ class Service(DeadLetters, UnitAccess):
         self, route: Route, request: Mapping[str, Any]
     ) -> AbstractContextManager[Session]:
         """Open the transaction that a route's method gets as `session`."""
-        database: Database = self.database
-        return database.transaction() if route.writes else database.read_only()
+        return self.database.transaction() if route.writes else self.database.read_only()
 
     @route("GET", "/health/live", None, polled=True)
     def check_live(self) -> Liveness:
@@ -176,7 +175,7 @@ class Service(DeadLetters, UnitAccess):
     @route("GET", "/freshness", "events:read", polled=True)
     def get_lag(self) -> Lag:
         """Get how far this service is behind in handling each other service's events."""
-        lag: Lag = self.subscription.lag_report().report()
+        lag = self.subscription.lag_report().report()
         # Once this response reports an event as handled, no cached response from before that event
         # can be served.
         self.invalidate_caches()

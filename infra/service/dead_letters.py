@@ -3,7 +3,7 @@
 from base64 import b64encode
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Annotated, Any, ClassVar
+from typing import Annotated, ClassVar
 from uuid import UUID
 
 import structlog
@@ -16,6 +16,7 @@ from infra.events import dead_letters
 from infra.events.dead_letters import DeadLetter, Selection
 from infra.http import route
 from infra.observability.correlation_ids import split_into_lines
+from infra.service.subscribe import SubscriptionRunner
 from infra.validation.fields import QueryFlag
 from infra.validation.query_strings import Paging
 from infra.validation.schema import UNSET, from_attributes, provided_fields
@@ -102,7 +103,7 @@ class DeadLetters:
 
     name: ClassVar[str]
     database: Database
-    subscription: Any
+    subscription: SubscriptionRunner
 
     @route("GET", "/dead-letters", "ops", response=LetterSummary)
     def list_dead_letters(self, query: LettersQuery) -> Page[DeadLetter]:

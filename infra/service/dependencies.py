@@ -97,11 +97,14 @@ class DatabaseProvider(Provider):
 
 
 class CallerProvider(DependencyProvider):
-    """Provides the authenticated caller, or None if the worker runs without a token."""
+    """Provides the authenticated caller.
+
+    A worker without a token, such as a job or an open route, gets None and must not use it.
+    """
 
     def worker_setup(self, worker_ctx: Any) -> None:
         """Set the context for the worker's log lines and events."""
-        data, caller = worker_ctx.data, self.get_dependency(worker_ctx)
+        data, caller = worker_ctx.data, worker_ctx.data.get("caller")
         about = Context(
             data.get("correlation_id"),
             None,
@@ -113,7 +116,7 @@ class CallerProvider(DependencyProvider):
             about = about.of(caller.name, caller.unit, caller.person, caller.scopes)
         context.begin(about)
 
-    def get_dependency(self, worker_ctx: Any) -> Caller | None:
+    def get_dependency(self, worker_ctx: Any) -> Caller:
         return worker_ctx.data.get("caller")  # type: ignore[no-any-return]
 
 

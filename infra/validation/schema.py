@@ -108,7 +108,7 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     schema_cls = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})
     schema: Schema = schema_cls(unknown=EXCLUDE if ignore_unknown else RAISE)
     for field in schema.fields.values():
-        # Only requests take turns. A consumer must read its events without being interrupted.
+        # Only API requests take turns. A consumer must read its events without being interrupted.
         _limit_cost(field, takes_turns=not ignore_unknown)
     return schema
 
@@ -195,10 +195,10 @@ def _length_check(kind: type[Any], length: validate.Length) -> Callable[[Any], A
     return check
 
 
-def load(cls: type[Loaded], values: Any) -> Loaded:
+def load(cls: type[Loaded], values: Any, *, ignore_unknown: bool = False) -> Loaded:
     """Validate JSON values and build a `cls`. Raises Invalid with the invalid fields."""
     try:
-        loaded: Loaded = schema_of(cls).load(values)
+        loaded: Loaded = schema_of(cls, ignore_unknown=ignore_unknown).load(values)
     except ValidationError as error:
         errors = first_errors(error.messages)
         detail = "Some fields are wrong."
@@ -233,9 +233,19 @@ def dump(cls: type[Any], source: object) -> dict[str, Any]:
 
 
 def from_attributes(cls: type[Loaded], source: object, **others: Any) -> Loaded:
-    """Build a `cls` from the attributes of `source`. Keyword arguments take precedence."""
+    """Build a `cls` from the attributes of `source`. Keyword arguments take precedence.
+
+    `scripts/mypy_plugin.py` makes mypy check each field.
+    """
     names = [field.name for field in dataclass_fields(cls) if field.name not in others]  # type: ignore[arg-type]
     return cls(**{name: getattr(source, name) for name in names}, **others)
+
+
+def not_none(value: Loaded | None) -> Loaded:
+    """Return a value that is optional in general, but that a query or a rule guarantees here."""
+    if value is None:
+        raise TypeError("A required value is None.")
+    return value
 
 
 def provided_fields(request: object) -> Mapping[str, Any]:

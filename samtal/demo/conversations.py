@@ -61,7 +61,9 @@ def earlier_canvass_day(plan: Plan) -> date:
 
 def yearly_totals(plan: Plan, year: int) -> dict[Branch, int]:
     total = ELECTION_YEAR_CONVERSATIONS if is_election_year(year) else CONVERSATIONS
-    return plan.divide(plan.scaled(total), lambda each: each.talking, "talks", year)
+    return plan.divide_by_size(
+        plan.scaled(total), seed=("talks", year), factor=lambda each: each.talking
+    )
 
 
 def _talking_weight(day: date) -> float:
@@ -87,7 +89,7 @@ def campaign(plan: Plan, reports: list[Fact]) -> Iterator[Fact]:
     for name, day, path, change in (count for fact in reports for count in fact.counts):
         if name in names and plan.day(-CAMPAIGN_DAYS) <= day <= plan.started_on:
             so_far[path[0]] += change
-    shares = plan.divide(2 * so_far.total(), lambda _: 1, "campaign")
+    shares = plan.divide_by_size(2 * so_far.total(), seed=("campaign",))
     goals = {branch: max(share, so_far[branch.code] * 3 // 2) for branch, share in shares.items()}
     for unit, branches in {**plan.districts, plan.demo.code: [plan.demo]}.items():
         goal = {"target": max(1, sum(goals[branch] for branch in branches))}

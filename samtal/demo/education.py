@@ -61,28 +61,41 @@ def _next_session(day: date) -> date:
     return add_months(date(day.year, day.month - (day.month - 1) % 3, 20), 3)
 
 
+def _expect(day: date, count: Count) -> Fact:
+    """Return a change in a counter that the services make without any further request."""
+    return Fact(day, [], [count])
+
+
 def offers(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Iterator[Fact]:
+    yield from _offers_to_new_members(plan, members)
+    yield from _offers_to_leaders(plan, roles)
+
+
+def _offers_to_new_members(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     for member in members:
         for kind, due_on, offered_on in _obligations(plan, member):
             due = Count(f"{kind}.due", due_on, member.path)
-            yield Fact(member.joined_on, [], [due])
+            yield _expect(member.joined_on, due)
             if offered_on is not None:
                 on_time = Count(f"{kind}.on_time", due_on, member.path, offered_on <= due_on)
                 yield Fact(offered_on, [_offer(plan, member, kind, offered_on)], [on_time])
             elif member.left_on is not None:
-                yield Fact(member.left_on, [], [due._replace(change=-1)])
+                yield _expect(member.left_on, due._replace(change=-1))
+
+
+def _offers_to_leaders(plan: Plan, roles: list[HeldRole]) -> Iterator[Fact]:
     expired_on = last_day_of_terms(plan) + timedelta(days=1)
     # A member with several roles counts once, in the unit of the role that started first.
     latest_first = sorted(roles, key=lambda each: (each.started_on, each.id_in(plan)), reverse=True)
     for held_role in {each.member.id: each for each in latest_first if each.is_elected}.values():
         due = Count(f"{LEADERS}.due", held_role.started_on, held_role.path)
-        yield Fact(held_role.started_on, [], [due])
-        yield Fact(expired_on, [], [Count(due.name, expired_on, due.path, -1)])
+        yield _expect(held_role.started_on, due)
+        yield _expect(expired_on, Count(due.name, expired_on, due.path, -1))
         if held_role.started_on < plan.first_day and held_role.member.branch.profile.knocks_doors:
             day = plan.first_day + timedelta(days=plan.random(held_role.member.id).randrange(360))
             count = Count(f"{LEADERS}.on_time", day, held_role.path)
             yield Fact(day, [_offer(plan, held_role.member, LEADERS, day)], [count])
-            yield Fact(expired_on, [], [Count(count.name, expired_on, count.path, -1)])
+            yield _expect(expired_on, Count(count.name, expired_on, count.path, -1))
 
 
 def _obligations(plan: Plan, member: Member) -> Iterator[tuple[str, date, date | None]]:
@@ -122,11 +135,11 @@ def completions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             day = _next_session(offered_on) if kind == EDUCATION else offered_on + timedelta(days=4)
             if member.is_member_on(day):
                 yield _completion(plan, member, kind, offered_on, day)
-                yield Fact(day, [], [Count(f"{kind}.took_part", due_on, member.path)])
+                yield _expect(day, Count(f"{kind}.took_part", due_on, member.path))
     # New members are too few to give many districts a recent completion.
     active = {member.branch: member for member in members if member.is_active}
     for year in plan.years:
-        for branch, day in plan.opening_days(year).items():
+        for branch, day in plan.days_before_first_visit(year).items():
             yield _completion(plan, active[branch], INTRODUCTION, day, day)
 
 
@@ -143,7 +156,7 @@ def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
 
     Only long-standing members enrol, so the statistics on training for new members are unchanged.
     """
-    offered = [each.id for each in members if not each.is_recruit and not each.left_on]
+    not_enrolled = [each.id for each in members if not each.is_recruit and not each.left_on]
     for kind, offset, capacity, enrolled in OWN_SESSIONS:
         starts_at = datetime.combine(plan.working_day(offset), time(18), clock.TIME_ZONE)
         session_id = plan.id("own session", offset)
@@ -157,7 +170,7 @@ def own_sessions(plan: Plan, members: list[Member]) -> Iterator[Fact]:
             "address": "Folkets hus",
             "capacity": capacity,
         }
-        enrolments = {"member_ids": [offered.pop() for _ in range(enrolled)]}
+        enrolments = {"member_ids": [not_enrolled.pop() for _ in range(enrolled)]}
         steps = [
             Request("training", "/sessions", body),
             Request("training", f"/sessions/{session_id}/enrolments", enrolments),

@@ -96,7 +96,8 @@ def generate(plan: Plan) -> list[Member]:
 
 
 def yearly_new_members(plan: Plan, year: int) -> dict[Branch, int]:
-    return plan.divide(plan.scaled(YEARLY_NEW_MEMBERS), lambda each: each.recruiting, "joins", year)
+    total = plan.scaled(YEARLY_NEW_MEMBERS)
+    return plan.divide_by_size(total, seed=("joins", year), factor=lambda each: each.recruiting)
 
 
 def _joining_weight(day: date) -> float:

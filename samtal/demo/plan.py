@@ -165,18 +165,25 @@ class Plan:
             for number, branch in enumerate(list(busy.values())[:BUSY_DISTRICTS])
         }
 
-    def opening_days(self, year: int) -> dict[Branch, date]:
-        """Return `recent_days` for the first day on which `year` is a visitor's current year."""
+    def days_before_first_visit(self, year: int) -> dict[Branch, date]:
+        """Give some branches a day on or just before the first on which a visitor can see `year`.
+
+        That is the day of the demo's first run, or 1 January of a later year. Past years get none.
+        """
         if year < self.started_on.year:
             return {}
         return self.recent_days(max(self.started_on, date(year, 1, 1)))
 
-    def divide(
-        self, total: int, weight: Callable[[Profile], int], *about: object
+    def divide_by_size(
+        self,
+        total: int,
+        *,
+        seed: tuple[object, ...],
+        factor: Callable[[Profile], int] = lambda _: 1,
     ) -> dict[Branch, int]:
-        """Divide a total among the branches, by size * `weight(profile)` * luck in `about`."""
+        """Divide a total among the branches, by size * `factor(profile)` * luck from `seed`."""
         weights = {
-            each.code: each.size * weight(each.profile) * self.luck(each.code, *about)
+            each.code: each.size * factor(each.profile) * self.luck(each.code, *seed)
             for each in self.branches
         }
         parts = apportion(total, weights)
@@ -189,7 +196,7 @@ class Plan:
 
         A day gets items in proportion to its `weight`. The demo branch gets the year's first item,
         so that it has something to show on 2 January. For the same reason, each branch in
-        `opening_days` has its nearest item moved to its day.
+        `days_before_first_visit` has its nearest item moved to its day.
         """
         rng, first = self.random("schedule", year, weight.__name__), date(year, 1, 1)
         turns = []
@@ -203,7 +210,7 @@ class Plan:
         for rank, (_, branch, _) in enumerate(turns):
             day = days[bisect_right(sums, sums[-1] * rank / len(turns))]
             dates.setdefault(branch, []).append(day)
-        for branch, day in self.opening_days(year).items():
+        for branch, day in self.days_before_first_visit(year).items():
             if own := dates.get(branch):
                 own[index_of_nearest(own, day)] = day
         for _, branch, number in turns:

@@ -13,6 +13,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.programme.model import Programme
 from infra.observability.remedies import explain_outage
+from samtal.installation.extras import require_services
 
 RETRY_SECONDS = 0.5
 
@@ -32,10 +33,11 @@ def command(service: tuple[str, ...], wait: int) -> None:
 
     If the programme does not fit the stored data, nothing changes, and the exit status is 2.
     """
+    names = service or SERVICES
+    require_services(names)
     settings = config.load()
     settings.home.mkdir(parents=True, exist_ok=True)
     deadline = time.monotonic() + wait
-    names = service or SERVICES
     for name in names:
         with open_database(settings, name) as database:
             _await_answer(database, name, deadline)

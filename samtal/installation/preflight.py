@@ -30,7 +30,7 @@ def check(config: Config, services: Sequence[str]) -> None:
     if config.embedded:
         check_home(config)
         _check_schemas(config, services)
-        check_data(config, PROGRAMME)
+        check_data(config, PROGRAMME, services)
     _check_ports(config, services)
 
 

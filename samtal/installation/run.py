@@ -9,6 +9,7 @@ from infra.config import SERVICES
 from infra.database import restarts
 from infra.observability import library_output
 from samtal.installation import preflight
+from samtal.installation.extras import require_services
 from samtal.installation.migrate import open_database
 
 
@@ -24,6 +25,7 @@ def command(services: tuple[str, ...]) -> None:
     services still run, and the exit status is 1.
     """
     names = services or SERVICES
+    require_services(names)
     settings = config.load(decrypts=not {"membership", "campaign", "mail"}.isdisjoint(names))
     preflight.check(settings, names)
     # This comes before the imports, during which a process with too little memory is killed.

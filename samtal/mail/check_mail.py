@@ -7,7 +7,13 @@ import click
 
 from infra import clock, config
 from infra.mail_settings import ASCII_ADDRESS
-from services.mail.sending.smtp import Envelope, Outcome, ServerDown, mailbox_path, open_transport
+from services.mail.sending.smtp import (
+    RELAYED,
+    Envelope,
+    ServerDown,
+    mailbox_path,
+    open_transport,
+)
 
 TIMEOUT_SECONDS = 20
 
@@ -35,7 +41,7 @@ def command(address: str) -> None:
         login = "refused the login" in str(error)
         remedy = "user name and password" if login else "mail server's name, port and login"
         raise click.ClickException(f"{str(error).rstrip('.')}: check the {remedy}.") from error
-    if outcome != Outcome("sent"):
+    if outcome != RELAYED:
         reply = getattr(outcome, "reply", "no answer")
         raise click.ClickException(
             f"The server did not take the message ({reply}): check both addresses, and that this "

@@ -1,16 +1,19 @@
 """The dependencies that only access needs."""
 
-from collections.abc import Callable, Sequence
-from typing import Any, TypeVar
+from collections.abc import Sequence
 from uuid import UUID
 
 from sqlalchemy import exists, select
 
 from infra.domain.correspondence.sign_in import (
-    Accepted,
+    FIND_ADDRESS_OWNERS,
+    FIND_SINGLE_SIGN_ON_MEMBER,
+    GET_CODE_STATUS,
+    GET_IDENTITIES,
+    IDENTIFY_JOINER,
+    SEND_SECRET,
     AddressOwners,
     AddressRequest,
-    Identities,
     IdentitiesRequest,
     Identity,
     Joiner,
@@ -21,13 +24,10 @@ from infra.domain.correspondence.sign_in import (
     SingleSignOnMember,
     SingleSignOnMemberRequest,
 )
-from infra.errors import Forbidden, Unauthorized, Unavailable
+from infra.errors import Unavailable
 from infra.events.dead_letters import DeadLetter
 from infra.rpc.client import RpcClient
 from infra.service import Service
-from infra.validation.schema import dump, schema_of
-
-Result = TypeVar("Result")
 
 ROLE_AND_DEPARTURE_EVENTS = (
     "membership.role_started.v1",
@@ -45,8 +45,8 @@ class AccessBase(Service):
     These calls can raise Unavailable, and must never be made inside a transaction.
     """
 
-    call_membership = RpcClient("membership")
-    call_mail = RpcClient("mail", 5.0)
+    rpc = RpcClient()
+    mail_rpc = RpcClient(timeout_seconds=5.0)
 
     def require_current_roles(self) -> None:
         """Raise Unavailable unless this service's copy of the roles is known to be up to date.
@@ -66,38 +66,28 @@ class AccessBase(Service):
 
     def find_address_owners(self, email: str) -> AddressOwners:
         request = AddressRequest(email=email)
-        return self._call("membership", "find_address_owners", request, AddressOwners)
+        return self.rpc.ask(FIND_ADDRESS_OWNERS, request)
 
     def find_single_sign_on_member(self, claim: str) -> SingleSignOnMember:
         request = SingleSignOnMemberRequest(claim=claim)
-        return self._call("membership", "find_single_sign_on_member", request, SingleSignOnMember)
+        return self.rpc.ask(FIND_SINGLE_SIGN_ON_MEMBER, request)
 
     def get_identities(self, member_ids: Sequence[UUID], *, named: bool = False) -> list[Identity]:
         """Fetch each current member's unit and sign-in details, with their name if `named`."""
         request = IdentitiesRequest(member_ids=[*member_ids], with_names=named)
-        return self._call("membership", "get_identities", request, Identities).members
+        return self.rpc.ask(GET_IDENTITIES, request).members
 
     def identify_joiner(self, request: JoinerRequest) -> Joiner:
-        return self._call("membership", "identify_joiner", request, Joiner)
+        return self.rpc.ask(IDENTIFY_JOINER, request)
 
     def shares_address(self, member_id: UUID) -> bool:
         """Whether another member whom the caller can see has this member's e-mail address."""
         request = IdentitiesRequest(member_ids=[member_id], shared_in=self.caller.unit or None)
-        members = self._call("membership", "get_identities", request, Identities).members
+        members = self.rpc.ask(GET_IDENTITIES, request).members
         return any(member.shares_address for member in members)
 
     def send_secret(self, message: SecretMessage) -> None:
-        self._call("mail", "send_secret", message, Accepted)
+        self.mail_rpc.ask(SEND_SECRET, message)
 
     def get_mail_status(self) -> MailStatus:
-        return self._call("mail", "get_code_status", MailStatusRequest(), MailStatus)
-
-    def _call(self, service: str, method: str, request: object, result: type[Result]) -> Result:
-        client: Callable[..., Any] = self.call_mail if service == "mail" else self.call_membership
-        token = self.tokens.for_service(self.name)
-        try:
-            reply = client(f"internal_{method}", token, body=dump(type(request), request))
-        except (Unavailable, Unauthorized, Forbidden):
-            raise Unavailable(f"{service} does not answer. Try again in a few seconds.") from None
-        loaded: Result = schema_of(result, ignore_unknown=True).load(reply)
-        return loaded
+        return self.mail_rpc.ask(GET_CODE_STATUS, MailStatusRequest())

@@ -1,3 +1,12 @@
+"""The events that the access service publishes, by the module that declares them.
+
+- `connections/models.py`: ConnectionChanged, ConnectionTokensRevoked
+- `events.py`: AddressConfirmed
+- `invitations/models.py`: InvitationIssued
+- `links/revocations.py`: TokensRevoked
+- `sign_in/passkeys.py`: PasskeyRegistered
+"""
+
 from dataclasses import dataclass
 from uuid import UUID
 

@@ -1,3 +1,10 @@
+"""The access service owns sign-in, tokens, connections and webhooks, and serves the web pages.
+
+Its main event is `TokensRevoked`, in `links/revocations.py`, which tells the other services to
+refuse a member's tokens and links. The use case `revoke_tokens`, in the same module, publishes it.
+The service's `events.py` lists all its events.
+"""
+
 from infra.service.unit_handlers import UnitHandlers
 from services.access.connections.entrypoints import ConnectionEntrypoints
 from services.access.invitations.entrypoints import InvitationEntrypoints

@@ -1,3 +1,10 @@
+"""Campaign owns conversations, door-knocking, activities, consultations and proposals.
+
+Its core event is `ConversationLogged`, in `conversations/events.py`. The use case
+`log_conversations`, in `conversations/use_cases.py`, stores the conversation reports and publishes
+their events in one transaction. The service's `events.py` lists all its events.
+"""
+
 from infra.service.unit_handlers import UnitHandlers
 from services.campaign.activities.entrypoints import ActivityEntrypoints
 from services.campaign.activities.led_activities.entrypoints import LeaderEntrypoints

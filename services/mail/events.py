@@ -1,3 +1,11 @@
+"""The events that the mail service publishes, by the module that declares them.
+
+- `choices/preferences.py`: CallChoiceChanged
+- `choices/unsubscribe_links.py`: ConsentWithdrawn
+- `messages/deliveries.py`: CourseOfferBounced, CourseOffered
+- `messages/returns.py`: AddressBounced
+"""
+
 from infra.events.event import Fact
 
 

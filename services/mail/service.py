@@ -1,3 +1,11 @@
+"""The mail service owns e-mail messages, their deliveries, and what recipients have turned off.
+
+It mostly reacts to the other services' events, in `automatic/entrypoints.py`. Its own main event is
+`CourseOffered`, in `messages/deliveries.py`. The use case `record_offer`, in the same module,
+publishes it when an invitation to a course has been sent. The service's `events.py` lists all its
+events.
+"""
+
 from infra.service.unit_handlers import UnitHandlers
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
 from services.mail.choices.entrypoints import ChoiceEntrypoints

@@ -1,11 +1,9 @@
 """The dependencies that membership's entrypoints share."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, TypeVar
+from typing import Any
 
-from eventlet import GreenPool
-from nameko.exceptions import RemoteError
 from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
@@ -14,19 +12,16 @@ from infra.config import Config
 from infra.domain.organisation.units import VersionCache, load_tree
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
-from infra.errors import Problem, Unavailable
+from infra.errors import Unavailable
 from infra.http import Route
 from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
 from infra.service import Provider, Service
-from infra.validation.schema import dump, schema_of
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import Duplicate
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault, Vaults, check_key
 from services.membership.member_details.views import MemberView
-
-Reply = TypeVar("Reply")
 
 CALL_TIMEOUT_SECONDS = 8.0
 
@@ -61,11 +56,7 @@ class EntrypointsBase(Service):
     vaults = VaultsProvider()
     tree = TreeProvider()
 
-    call_access = RpcClient("access", CALL_TIMEOUT_SECONDS)
-    call_campaign = RpcClient("campaign", CALL_TIMEOUT_SECONDS)
-    call_mail = RpcClient("mail", CALL_TIMEOUT_SECONDS)
-    call_metrics = RpcClient("metrics", CALL_TIMEOUT_SECONDS)
-    call_training = RpcClient("training", CALL_TIMEOUT_SECONDS)
+    rpc = RpcClient(CALL_TIMEOUT_SECONDS)
 
     refusal_purpose = "Registering a member"
     """The purpose written to the access log when a duplicate error reveals that a member exists."""
@@ -87,13 +78,11 @@ class EntrypointsBase(Service):
 
         Call this outside a transaction, because the first call may start its own transaction.
         """
-        vault: Vault = self.vaults.open(self.database, context.current().sender or "")
-        return vault
+        return self.vaults.open(self.database, context.current().sender or "")
 
     def unit_tree(self, session: Session, *, lock: bool = False) -> Tree:
         """Return the unit tree. If `lock` is true, block changes to the tree until the commit."""
-        tree: Tree = self.tree.get(session, lock=lock)
-        return tree
+        return self.tree.get(session, lock=lock)
 
     @contextmanager
     def open_session(self, route: Route, request: Mapping[str, Any]) -> Iterator[Session]:
@@ -134,22 +123,3 @@ class EntrypointsBase(Service):
             who = self.caller.subject
             with self.database.transaction() as session:
                 log_access(session, who=who, members=ids, purpose=purpose, what="duplicate")
-
-    def ask_services(
-        self, services: Sequence[str], method: str, request: object, cls: type[Reply]
-    ) -> dict[str, Reply]:
-        """Call the services in parallel, and return the replies of those that answered.
-
-        Never call this inside a transaction.
-        """
-        token, body = self.tokens.for_service(self.name), dump(type(request), request)
-
-        def ask(service: str) -> Any:
-            try:
-                return getattr(self, f"call_{service}")(f"internal_{method}", token, body=body)
-            except (Problem, RemoteError):
-                return None
-
-        schema = schema_of(cls, ignore_unknown=True)
-        replies = zip(services, GreenPool().imap(ask, services), strict=True)
-        return {service: schema.load(reply) for service, reply in replies if reply is not None}

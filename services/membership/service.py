@@ -1,4 +1,9 @@
-"""The membership service: the organisation, its members and their tasks."""
+"""The membership service owns the register: units, members, prospects, roles and petitions.
+
+Its core event is `MemberJoined`, in `member_details/events.py`. The use case `join`, in
+`register/new_memberships.py`, stores the member and publishes the event in one transaction. The
+service's `events.py` lists all its events.
+"""
 
 from services.membership.importing.entrypoints import ImportingEntrypoints
 from services.membership.joining.entrypoints import JoiningEntrypoints

@@ -1,4 +1,8 @@
-"""The base class for events that the metrics service publishes."""
+"""The events that the metrics service publishes, by the module that declares them.
+
+- `goals/statuses.py`: GoalStatusChanged
+- `goals/targets/breakdown.py`: TargetBrokenDown
+"""
 
 from typing import Annotated
 

@@ -1,4 +1,11 @@
-"""Metrics: goal counters for every unit, and the targets they are compared with."""
+"""The metrics service owns every unit's counters, and the targets that they are compared with.
+
+It counts the other services' events. The rules for the three core events (`member_joined`,
+`conversation_logged` and `course_completed`) come first in `counting/goal_rules.py`.
+
+Its own main event is `GoalStatusChanged`, in `goals/statuses.py`. A job publishes it with
+`publish_changes`, in the same module. The service's `events.py` lists all its events.
+"""
 
 from services.metrics.counting.entrypoints import CountingEntrypoints
 from services.metrics.goals.entrypoints import GoalEntrypoints

@@ -1,7 +1,14 @@
-"""The base class for the training service's events."""
+"""The events that the training service publishes, by the module that declares them.
+
+- `courses/sessions.py`: SessionCancelled, SessionMoved
+- `enrolments/completions.py`: CourseCompleted, CourseCompletionVoided
+- `enrolments/use_cases.py`: EnrolmentRecorded, SeatAssigned, SeatReleased
+- `obligations/events.py`: ObligationCancelled, ObligationMet, ObligationMoved, ObligationOpened,
+  ObligationOverdue, ObligationReopened
+"""
 
 from infra.events.event import Fact
 
 
 class TrainingFact(Fact, source="training"):
-    pass
+    """Base class for the events that the training service publishes."""

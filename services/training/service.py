@@ -1,3 +1,10 @@
+"""The training service owns courses, enrolments, and the obligations to offer members a course.
+
+Its core event is `CourseCompleted`, in `enrolments/completions.py`. The use case `complete_course`,
+in the same module, stores the completion and publishes the event in one transaction. The service's
+`events.py` lists all its events.
+"""
+
 from infra.service.unit_handlers import UnitHandlers
 from services.training.courses.entrypoints import CourseEntrypoints
 from services.training.enrolments.entrypoints import EnrolmentEntrypoints

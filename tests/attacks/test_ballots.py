@@ -4,8 +4,8 @@ from contextlib import closing
 from uuid import uuid4
 
 from tests.access.client import Member, ok
+from tests.attacks.links import token_of_a_link
 from tests.attacks.officers import BRANCH, Officers, send
-from tests.attacks.test_consultation_links import token_of_a_link
 from tests.conftest import System
 from tests.contract.given import Given
 from tests.support.secret_mail import address_code_sent_to

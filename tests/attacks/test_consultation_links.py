@@ -1,17 +1,8 @@
 """A consultation link only allows reading and answering that one consultation."""
 
+from tests.attacks.links import token_of_a_link
 from tests.contract.api import Api
 from tests.contract.given import Given
-from tests.support.answer_links import consultation_link_token
-
-
-def token_of_a_link(given: Given, consultation_id: str, member_id: str) -> str:
-    """Create a consultation link, and return the link's token."""
-    token = consultation_link_token(given.api.system.running["access"], consultation_id, member_id)
-    call = given.api.system.call
-    return str(
-        call("POST", "access", "/consultation-links/token", {"token": token}).json()["token"]
-    )
 
 
 def test_consultation_link_token_is_refused_on_other_routes(given: Given, api: Api) -> None:

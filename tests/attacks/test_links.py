@@ -1,39 +1,16 @@
 """Attacks with a canvass link, or with a phone that has opened one."""
 
-from datetime import timedelta
-from typing import Any
 from uuid import uuid4
 
 import pytest
 
 from infra import clock
 from tests.access.client import Device, ok
+from tests.attacks.links import Phone
 from tests.attacks.officers import BRANCH, EMBEDDED
 from tests.conftest import System
 
 pytestmark = EMBEDDED
-
-
-def link_request(unit: str = BRANCH) -> dict[str, object]:
-    return {"unit": unit, "until": (clock.now() + timedelta(days=1)).isoformat(), "devices": 50}
-
-
-class Phone(Device):
-    """A phone that has opened a new link, which the operator or the token's owner created."""
-
-    def __init__(self, system: System, unit: str = BRANCH, token: str | None = None) -> None:
-        super().__init__(system)
-        self.system = system
-        self.link: dict[str, Any] = ok(
-            system.call("POST", "access", "/canvass-links", link_request(unit), token)
-        )
-        ok(self.open(self.link["token"]))
-
-    def path_to_withdraw(self, kind: str) -> str:
-        """`kind` is `canvass-links` or `sessions`."""
-        listed = ok(self.system.call("GET", "access", f"/sessions?link_id={self.link['id']}"))
-        revoked = self.link if kind == "canvass-links" else listed["items"][-1]
-        return f"/{kind}/{revoked['id']}/revoke"
 
 
 @pytest.mark.parametrize("kind", ["canvass-links", "sessions"])

@@ -13,10 +13,10 @@ import pytest
 from infra import clock
 from infra.config import SERVICES
 from tests.access.client import Member, ok
+from tests.attacks.links import Phone
 from tests.attacks.officers import OTHER_BRANCH, Officers
 from tests.attacks.over_rpc import BOTH_WAYS
-from tests.attacks.test_links import Phone
-from tests.attacks.test_rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
+from tests.attacks.rights import FROM_ANY_UNIT, asked, is_out_of_reach, place
 from tests.contract.api import Api, Operation
 from tests.contract.given import Given
 from tests.contract.given.values import Body

@@ -1,25 +1,12 @@
 """An officer invents a member with a signer's address, to find or cancel their signature."""
 
 from contextlib import closing
-from uuid import uuid4
 
 from infra import clock
 from tests.access.client import ok
-from tests.attacks.officers import BRANCH, OTHER_BRANCH, Officers, new_address, send
+from tests.attacks.links import sign_elsewhere
+from tests.attacks.officers import BRANCH, Officers, new_address, send
 from tests.conftest import System
-from tests.support.secret_mail import signature_code_sent_to
-
-
-def sign_elsewhere(embedded: System, title: str, person: dict[str, str]) -> str:
-    """Sign a new petition of the other branch, and return its id."""
-    wording = dict.fromkeys(("title", "text", "recipient"), title)
-    body = {"unit": OTHER_BRANCH, **wording, "last_day": str(clock.today())}
-    petition_id = ok(embedded.call("POST", "membership", "/petitions", body))["id"]
-    form = {"token": uuid4().hex, "petition_id": petition_id, "revision": 1, **person}
-    ok(embedded.call("POST", "membership", "/signatures", form))
-    code = {"token": form["token"], "code": signature_code_sent_to(embedded, person["email"])}
-    ok(embedded.call("POST", "membership", "/signatures/confirm", code))
-    return str(petition_id)
 
 
 def test_invented_member_reaches_no_signature_in_another_branch(embedded: System) -> None:

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from tests.attacks.over_rpc import BOTH_WAYS
-from tests.attacks.test_rights import FROM_ANY_UNIT, is_party_wide, place
+from tests.attacks.rights import FROM_ANY_UNIT, is_party_wide, place
 from tests.contract.api import Api, Operation
 from tests.contract.client import Answer
 from tests.contract.given import IN_PATHS, Given

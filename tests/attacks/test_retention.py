@@ -18,7 +18,7 @@ from infra.config import SERVICES
 from infra.domain.retention import RETENTION
 from infra.security.caller import Person as SignedIn
 from services.membership.privacy.key_rotation import ENCRYPTED_COLUMNS
-from tests.attacks import test_marked_data as flows
+from tests.attacks import flows
 from tests.attacks.marks import Person, Search, word
 from tests.attacks.sites import Site, embedded
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds

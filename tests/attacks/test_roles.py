@@ -14,6 +14,7 @@ from infra import clock
 from infra.domain.organisation.roles import OFFICER_ROLES
 from tests.access.authenticator import Authenticator
 from tests.access.client import Device, Member, ok, prolonged
+from tests.attacks.links import Phone, link_request
 from tests.attacks.officers import (
     BRANCH,
     DISTRICT,
@@ -23,7 +24,6 @@ from tests.attacks.officers import (
     other_browser,
     send,
 )
-from tests.attacks.test_links import Phone, link_request
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.support.secret_mail import code_sent_to, invitation_sent_to, other_than

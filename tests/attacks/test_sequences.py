@@ -25,8 +25,8 @@ from hypothesis.stateful import (
 
 from infra import clock
 from tests.access.client import Device, Member, ok
+from tests.attacks.links import sign_elsewhere
 from tests.attacks.officers import BRANCH, DISTRICT, OTHER_BRANCH, Officers, new_address, send
-from tests.attacks.test_petitions import sign_elsewhere
 from tests.conftest import System
 from tests.support.example_counts import EXAMPLES, examples
 from tests.support.process import eventually

@@ -7,8 +7,8 @@ from uuid import UUID, uuid4
 import pytest
 
 from tests.access.client import Member, ok
+from tests.attacks.links import Phone
 from tests.attacks.officers import BRANCH, DISTRICT, EMBEDDED, Officers, send
-from tests.attacks.test_links import Phone
 from tests.conftest import System
 from tests.mail.factories import stored_token
 from tests.support.answer_links import consultation_link_token, database_of

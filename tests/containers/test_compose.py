@@ -11,9 +11,10 @@ import requests
 from infra import clock
 from infra.config import SERVICES
 from tests.containers.stack import BRANCH, Caller, Failed, Stack, report
+from tests.containers.subscribers import add_subscriber
 from tests.support.process import eventually
 from tests.support.slow_clients import crowd, drip
-from tests.support.ticker import EXAMPLES, check_ticker, read_settings, request_token, running
+from tests.support.ticker import EXAMPLES, check_ticker, request_token, running
 
 pytestmark = pytest.mark.timeout(1800)
 
@@ -182,13 +183,6 @@ def test_member_is_imported_and_then_exported_from_all_services(
 def test_doctor_reports_no_problems(stack: Stack) -> None:
     # The metrics service may lag briefly after a start. A failure shows the doctor's findings.
     assert stack.samtal("doctor", "--wait", "300").startswith("All is well")
-
-
-def add_subscriber(stack: Stack, *arguments: str) -> dict[str, str]:
-    """Return the printed settings. The command learns the test's ports as it would from .env."""
-    ports = [f"SAMTAL_PUBLIC_ADDRESS={stack.url()}", f"SAMTAL_BROKER_PORT={stack.ports['broker']}"]
-    run = ["run", "--rm", "--no-deps", "-T", *(f"--env={each}" for each in ports), "migrate"]
-    return read_settings(stack.compose(*run, "samtal", "subscriber", "add", *arguments))
 
 
 def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_path: Path) -> None:

@@ -6,13 +6,11 @@ from collections.abc import Iterator
 import pytest
 import requests
 
+from tests.containers.machine import OPERATOR, SENDER, Machine
 from tests.containers.stack import Stack
-from tests.containers.test_story import OPERATOR, SENDER, Machine, machine
 from tests.servers.smtp import PASSWORD, USER
 from tests.support.operating_guide import FOLDER, shell_blocks
 from tests.support.process import eventually
-
-__all__ = ["machine"]
 
 pytestmark = [pytest.mark.timeout(1800), pytest.mark.extended]
 

@@ -17,7 +17,7 @@ from pika.exceptions import AMQPError
 
 from infra.database import migrate
 from tests.containers.stack import BRANCH, DAY, Caller, Failed, Stack, report
-from tests.containers.test_compose import add_subscriber
+from tests.containers.subscribers import add_subscriber
 from tests.support.process import eventually
 
 pytestmark = [pytest.mark.timeout(2400), pytest.mark.extended]

@@ -3,110 +3,24 @@
 import re
 import socket
 import ssl
-import subprocess
-from collections.abc import Iterator
-from contextlib import ExitStack
-from dataclasses import dataclass
-from ipaddress import ip_network
 from pathlib import Path
 
 import pika
 import pytest
-import requests
 from authlib.integrations.requests_client import OAuth2Session, OAuthError
 from playwright.sync_api import Page, expect
 
-from tests.containers.stack import COMMAND_TIMEOUT_SECONDS, Stack
-from tests.servers import free_ports
-from tests.servers.pebble import Pebble, pebble, self_signed
-from tests.servers.smtp import PASSWORD, USER, SmtpServer
+from tests.containers.machine import OPERATOR, SENDER, Machine
+from tests.servers.pebble import self_signed
+from tests.servers.smtp import PASSWORD, USER
 from tests.support.browser import launched
 from tests.support.process import eventually
 from tests.web.conftest import add_authenticator
-from tests.web.test_connections import read_credentials
-from tests.web.test_doors import click
-from tests.web.test_first_day import create_passkey
+from tests.web.controls import click
+from tests.web.steps.connections import read_credentials
+from tests.web.steps.sign_in import create_passkey
 
 pytestmark = pytest.mark.timeout(1800)
-
-OPERATOR = "it@party.example"
-SENDER = "Workers' $ Party <hello@party.example>"
-
-
-@dataclass
-class Machine:
-    """The operator's server, and the certificate authority and mail server that it reaches."""
-
-    stack: Stack
-    authority: Pebble
-    relay: SmtpServer
-    https_port: int
-
-    @property
-    def site(self) -> str:
-        return f"https://localhost:{self.https_port}"
-
-    @property
-    def home(self) -> Path:
-        return self.stack.folder.parent / "home"
-
-    def type(self, command: str, *answers: str) -> subprocess.CompletedProcess[str]:
-        """Run a line in the operator's shell, in their home folder."""
-        env = self.stack.env
-        env.setdefault("DOCKER_CONFIG", str(Path.home() / ".docker"))
-        return subprocess.run(
-            ["bash", "-c", command],
-            input="".join(f"{each}\n" for each in answers),
-            cwd=self.home,
-            env={**env, "HOME": str(self.home), "PATH": f"{self.home}/.local/bin:{env['PATH']}"},
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-            check=False,
-            timeout=COMMAND_TIMEOUT_SECONDS,
-        )
-
-    def install(self, *answers: str) -> subprocess.CompletedProcess[str]:
-        return self.type(f"{self.stack.folder}/scripts/install", *answers)
-
-    def health(self) -> int:
-        root = str(self.authority.root)
-        return requests.get(f"{self.site}/health", verify=root, timeout=60).status_code
-
-    def await_mail(self, subject: str) -> None:
-        def has_arrived() -> bool:
-            return any(re.match(subject, each.subject) for each in self.relay.received(OPERATOR))
-
-        eventually(has_arrived, f"the operator gets {subject}", 420)
-
-
-@pytest.fixture(scope="module")
-def machine(stack: Stack, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Machine]:
-    folder = tmp_path_factory.mktemp("internet")
-    # The host has the subnet's first address. A new engine does not report it as the gateway.
-    template = "{{(index .IPAM.Config 0).Subnet}}"
-    subnet = stack.run("docker", "network", "inspect", "bridge", "--format", template).strip()
-    host = str(ip_network(subnet)[1])
-    https_port, http_port, relay_port = free_ports(3)
-    with ExitStack() as servers:
-        authority = servers.enter_context(pebble(folder / "pebble", http_port, host))
-        relay = servers.enter_context(SmtpServer(folder, relay_port, "starttls", host=host))
-        # Every container mounts the programmes.
-        trusted = authority.own.read_text() + relay.certificate.read_text()
-        (stack.folder / "programmes/trusted.pem").write_text(trusted)
-        with (stack.folder / ".dockerignore").open("a") as ignored:
-            ignored.write("programmes/trusted.pem\n")
-        with (stack.folder / ".env").open("a") as settings:
-            settings.write(
-                f"SAMTAL_ACME_DIRECTORY={authority.directory}\n"
-                f"SAMTAL_HTTPS_PORT=127.0.0.1:{https_port}\n"
-                f"SAMTAL_HTTP_PORT=127.0.0.1:{http_port}\n"
-                "REQUESTS_CA_BUNDLE=/app/programmes/trusted.pem\n"
-                "SSL_CERT_FILE=/app/programmes/trusted.pem\n"
-            )
-        machine = Machine(stack, authority, relay, https_port)
-        machine.home.mkdir()
-        yield machine
 
 
 @pytest.fixture(scope="module", autouse=True)

@@ -7,12 +7,12 @@ import pytest
 from jsonschema import Draft202012Validator, FormatChecker
 
 from infra.config import SERVICES
-from tests.attacks.test_rights import is_party_wide
 from tests.contract.api import WHY, Api, Operation
 from tests.contract.client import Answer
 from tests.contract.conftest import IN_BOTH_MODES, Unchanged
 from tests.contract.given import EXAMPLES, Given, example_of
 from tests.contract.given.petitions import petition
+from tests.contract.valid_requests import ask
 
 FORMATS = FormatChecker(formats=("date", "uuid"))
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?Z")
@@ -61,18 +61,6 @@ def without_progress(response: Answer) -> dict[str, Any]:
     """Return a response's fields, except those that change while mail is sent."""
     progress = ("is_prepared", "is_finished", "deliveries")
     return {name: value for name, value in response.json().items() if name not in progress}
-
-
-def ask(given: Given, op: Operation) -> Answer:
-    """Send a valid request with the least privileged token that should be accepted."""
-    if str(op) == "access GET /health":
-        given.access.report_all_well()
-    body = None if op.body is None else given.body(op)
-    unit = "SE" if is_party_wide(op) else "skane"
-    scopes = f"{op.scope} {example_of(op).extra_scope}"
-    # If the token is None, `send` uses the token of the consultation's respondent.
-    token = None if op.scope in (None, "campaign:answer") else given.api.token_for(op, scopes, unit)
-    return given.api.send(op, given.path_values(op), body, given.query(op), token)
 
 
 @pytest.mark.parametrize("service", SERVICES)

@@ -1,7 +1,9 @@
 """Each subscriber's schema is compatible with the events that other services publish."""
 
+import re
 from dataclasses import dataclass, make_dataclass
 from datetime import date, datetime
+from importlib import import_module
 from typing import Annotated, Any, Literal
 from uuid import UUID
 
@@ -34,6 +36,18 @@ def checker(document: schema.Schema) -> Draft202012Validator:
 )
 def test_subscriber_schema_accepts_published_event(subscribed: Subscribed) -> None:
     assert list(wrong(subscribed, FACTS)) == []
+
+
+@pytest.mark.parametrize("service", SERVICES)
+def test_events_module_lists_every_published_event_with_its_module(service: str) -> None:
+    docstring = import_module(f"services.{service}.events").__doc__ or ""
+    listed = {
+        (f"services.{service}.{path.replace('/', '.')}", name.strip())
+        for path, names in re.findall(r"- `(\S+)\.py`:([^-]+)", docstring)
+        for name in names.split(",")
+    }
+    published = [fact for fact in FACTS.values() if fact.event_source == service]
+    assert listed == {(fact.__module__, fact.__name__) for fact in published}
 
 
 def test_subscriptions_are_discovered_in_every_service() -> None:

@@ -16,7 +16,7 @@ from infra.config import SERVICES
 from infra.error_codes import ERROR_CODES
 from services.access.pages.files import current_version, find_file
 from services.mail.mailings.schemas import MAX_BODY
-from tests.samtal.doctor.test_cli import serve
+from tests.samtal.doctor.web_server import serve
 from tests.servers import free_ports
 from tests.servers.pebble import self_signed
 from tests.support.gateway import GATEWAY, gateway

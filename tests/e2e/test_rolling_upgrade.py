@@ -1,5 +1,6 @@
 """Tests a rolling upgrade, as Kubernetes does it, against a fake next release."""
 
+import re
 import shutil
 import subprocess
 import sys
@@ -10,10 +11,12 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
+from infra import clock
 from infra.config import SERVICES
 from tests.e2e.shared import Platform
-from tests.support.process import PROJECT, Running, environment, eventually
+from tests.support.process import PROJECT, Running, environment, eventually, launch
 
 REPORT = {"unit": "1280", "arena": "door", "held_on": "2026-03-03", "count": 1}
 JOIN = {"unit": "1280", "joined_on": "2026-03-03", "source": "digital", "name": "Kim Öst"}
@@ -122,3 +125,59 @@ def test_no_request_is_lost_during_rolling_upgrade(
     platform.counts(before + traffic.statuses["campaign", 201])
     assert platform.kept() == letters
     assert count("added") == stored + traffic.statuses["campaign", 201]
+
+
+def add_field_to_calls(folder: Path) -> None:
+    """Add an optional field to every class in the modules that declare internal calls."""
+    modules = [
+        each for each in folder.glob("infra/domain/**/*.py") if b"Call(" in each.read_bytes()
+    ]
+    assert modules
+    for module in modules:
+        source = module.read_text(encoding="utf-8")
+        changed = re.sub(r"(?m)^class .*:\n", r"\g<0>    added: int = 1\n", source)
+        module.write_text(changed, encoding="utf-8")
+
+
+def check_calls_to_and_from_mail(platform: Platform) -> None:
+    membership, mail_log = platform.running["membership"], platform.running["mail"].log
+    failures = mail_log.read_bytes().count(b"call_failed")
+    eventually(lambda: platform.get("mail", "/week?unit=1280")["missing"] == [], "mail calls four")
+    assert platform.get("access", "/mail-status") == {"is_stopped": False}
+    person = {**JOIN, "id": str(uuid4()), "email": f"{uuid4().hex}@example.org"}
+    person["joined_on"] = clock.today().isoformat()
+    assert membership.call("POST", "membership", "/members", person).status_code == 201
+
+    def has_welcome() -> bool:
+        response = membership.http.get(
+            f"{membership.url('membership')}/members/{person['id']}/history",
+            headers={
+                "Authorization": f"Bearer {membership.token()}",
+                "X-Purpose": "Check the welcome",
+            },
+        )
+        assert response.json()["missing"] == []
+        return any(entry["word"] == "welcome" for entry in response.json()["entries"])
+
+    # To send it, mail also calls access. Its entry in the history is a nested object.
+    eventually(has_welcome, "membership gets the welcome from mail's history")
+    assert mail_log.read_bytes().count(b"call_failed") == failures
+
+
+def test_one_newer_service_works_beside_five_older_ones(platform: Platform, tmp_path: Path) -> None:
+    """Mail is the newer service, since it calls all the others, and both other callers call it."""
+    write_next_release(tmp_path)
+    add_field_to_calls(tmp_path)
+    migrate = [sys.executable, "-m", "samtal", "migrate", "--service", "mail"]
+    env = environment(platform.home, {}, platform.env)
+    subprocess.run(migrate, cwd=tmp_path, env=env, check=True)
+    assert platform.running["mail"].stop() == 0
+    newer = launch(["mail"], platform.home, platform.env, ports=platform.ports, code=tmp_path)
+    platform.running["mail"] = newer
+    try:
+        newer.wait_ready()
+        check_calls_to_and_from_mail(platform)
+        assert newer.stop() == 0
+    finally:
+        newer.close()
+        platform.start("mail")

@@ -1,22 +1,13 @@
 """One pass through real RabbitMQ and PostgreSQL, with one process per service."""
 
 from collections import Counter
-from typing import Any
-from uuid import uuid4
 
 from infra import clock
 from tests.conftest import System
+from tests.e2e.retries import post_twice
 from tests.support.branches import unused_branch
 
 BRANCH = unused_branch()
-
-
-def post_twice(system: System, service: str, path: str, body: dict[str, Any]) -> str:
-    """Create something and replay the request, as a client does that got no response."""
-    body = {"id": str(uuid4()), **body}
-    responses = [system.call("POST", service, path, body) for _ in range(2)]
-    assert [response.status_code for response in responses] == [201, 200], responses[0].text
-    return body["id"]
 
 
 def counters(system: System) -> Counter[str]:

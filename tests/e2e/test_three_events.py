@@ -6,7 +6,7 @@ import pytest
 
 from infra import clock
 from tests.conftest import System
-from tests.e2e.test_smoke import post_twice
+from tests.e2e.retries import post_twice
 from tests.support.branches import unused_branch
 
 

@@ -30,12 +30,12 @@ HOOKS = ["setup", "result", "teardown"]
 
 class Client:
     name = "access"
-    call_membership = RpcClient("membership")
+    rpc = RpcClient()
 
     @dummy
     def call(self, method, token, arguments):
         try:
-            return self.call_membership(method, token, **arguments)
+            return self.rpc.send("membership", method, token, **arguments)
         except Problem as problem:
             return problem.document()
 

@@ -87,6 +87,12 @@ def test_unchanged_version_gets_new_base_images(clone: Clone) -> None:
     assert "nothing to go back to" in clone.upgrade("--rollback", ok=False)
 
 
+def test_service_with_its_own_image_is_not_left_behind(clone: Clone) -> None:
+    override = "services:\n  metrics:\n    image: samtal-metrics:1.1.0\n"
+    (clone.folder / "docker-compose.override.yml").write_text(override)
+    assert "Remove that line" in clone.upgrade(ok=False)
+
+
 def test_newest_release_tag_is_preferred_to_the_branch(clone: Clone) -> None:
     commits = {}
     for tag in ("v1.9.0", "v1.10.0", "v2.0.0rc1"):

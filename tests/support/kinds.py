@@ -48,9 +48,11 @@ REQUIRED_ON_RABBITMQ = (
     "tests/chaos/",
     "tests/e2e/test_bad_night.py",
     "tests/e2e/test_frameworks.py",
+    "tests/e2e/test_services_alone.py",
     "tests/e2e/test_smoke.py",
     "tests/e2e/test_three_events.py",
     "tests/infra/events/",
+    "tests/infra/rabbitmq/test_deliveries.py",
 )
 """The tests with RabbitMQ that every change must pass. The others are `extended`."""
 

@@ -2,6 +2,7 @@
 
 import json
 import sqlite3
+import struct
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
@@ -93,3 +94,22 @@ def _no_commitment_in(unit: str) -> str:
 def _run(path: Path, statement: str) -> None:
     with closing(sqlite3.connect(path, timeout=10)) as database, database:
         database.execute(statement)
+
+
+class RawHeader(pika.BasicProperties):  # type: ignore[misc]
+    """Properties with one header, whose value is already encoded."""
+
+    def __init__(self, value: bytes) -> None:
+        super().__init__()
+        self._table = b"\x01x" + value
+
+    def encode(self) -> list[bytes]:
+        return [struct.pack(">HI", self.FLAG_HEADERS, len(self._table)), self._table]
+
+
+def nested(depth: int) -> bytes:
+    """Return an encoded header value of arrays within arrays."""
+    value = b"V"
+    for _ in range(depth):
+        value = b"A" + struct.pack(">I", len(value)) + value
+    return value

@@ -217,10 +217,11 @@ def launch(
     *,
     ports: Mapping[str, int] | None = None,
     module: Sequence[str] = ("samtal",),
+    code: Path = PROJECT,
 ) -> Running:
     """Start services in one process without waiting for them to be ready.
 
-    The command line is `python -m <module...> run <services...>`.
+    The command line is `python -m <module...> run <services...>`, run in the folder `code`.
     """
     ports = ports or dict(zip(SERVICES, free_ports(len(SERVICES)), strict=True))
     home.mkdir(parents=True, exist_ok=True)
@@ -230,7 +231,7 @@ def launch(
         process = subprocess.Popen(
             [sys.executable, "-m", *module, "run", *services],
             env=variables,
-            cwd=PROJECT,
+            cwd=code,
             stdout=output,
             stderr=subprocess.STDOUT,
         )

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -19,10 +20,12 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
+from infra.config import SERVICES
 from infra.domain.programme.current import PROGRAMME
 from tests.access.client import Device, Member, ok, signed_in
 from tests.access.conftest import device, new_link  # noqa: F401
 from tests.conftest import System
+from tests.support import fork_server
 from tests.support.browser import OPTIONS, installed
 
 POLICY_VIOLATION = re.compile(".*Content Security Policy.*")
@@ -218,3 +221,10 @@ def check(page: Page) -> None:
     result = page.evaluate(RUN_AXE, WCAG)
     assert not result["violations"], AxeResults(result).generate_report()
     assert result["fits"]
+
+
+@pytest.fixture
+def empty(tmp_path: Path) -> Iterator[System]:
+    running = fork_server.start(SERVICES, tmp_path)
+    yield System(dict.fromkeys(SERVICES, running), "embedded")
+    running.close()

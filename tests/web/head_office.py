@@ -15,8 +15,9 @@ from tests.support.panel import GRADED
 from tests.support.process import eventually
 from tests.support.secret_mail import texts_sent_to
 from tests.web.conftest import check
+from tests.web.controls import press_last, row_with
 from tests.web.menus import choose_more, open_tab
-from tests.web.test_calls import add_member, press, row_of
+from tests.web.steps.members import add_member
 
 BRANCH = "1280"
 QUESTION, PROPOSAL = "Ska kongressen hållas på våren?", "Fler nattåg till Norrland."
@@ -51,21 +52,21 @@ def answer_yes(system: System, link_token: str) -> None:
 def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence[str]) -> None:
     """One member answers no on `phone`, and four more yes. Then head office reads the result."""
     page.goto("/consultations")
-    press(page, "Nytt rådslag")
+    press_last(page, "Nytt rådslag")
     page.get_by_label("De väljer ett alternativ").check()
     page.get_by_label("Fråga", exact=True).fill(QUESTION)
-    press(page, "Ställ frågan")
+    press_last(page, "Ställ frågan")
     expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
     phone.goto(f"/svara#r={mailed_token(system, addresses[0], 'r')}")
-    press(phone, "Nej")
-    press(phone, "Skicka svaret")
+    press_last(phone, "Nej")
+    press_last(phone, "Skicka svaret")
     expect(phone.get_by_role("main")).to_contain_text("Tack")
     for address in addresses[1:MIN_PEOPLE]:
         answer_yes(system, mailed_token(system, address, "r"))
     choose_more(page, "Avsluta nu")
-    press(page, "Avsluta nu")
+    press_last(page, "Avsluta nu")
     expect(page.locator(".results b")).to_have_text([re.compile(r"4 \(80"), re.compile(r"1 \(20")])
-    cells = row_of(page, "Skåne").get_by_role("cell")
+    cells = row_with(page, "Skåne").get_by_role("cell")
     expect(cells).to_contain_text(["5", "%", re.compile(r"80\s%"), re.compile(r"20\s%")])
 
 
@@ -73,12 +74,12 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
     """One member answers on `phone`, and nine more. The goal `voice_matters` becomes 70 %."""
     page.goto("/consultations")
     open_tab(page, "Panelen")
-    press(page, "Ny omgång")
+    press_last(page, "Ny omgång")
     page.get_by_label("Namn").fill("Inför kongressen")
-    press(page, "Planera omgången")
-    press(page, "Dra och bjud in")
+    press_last(page, "Planera omgången")
+    press_last(page, "Dra och bjud in")
     page.get_by_label("Antal medlemmar").fill("500")
-    press(page, "Dra och bjud in")
+    press_last(page, "Dra och bjud in")
     expect(page.locator(".notice")).to_contain_text("Fler medlemmar nås inte med mejl.")
     first, *others = (mailed_token(system, address, "p") for address in addresses)
     phone.goto(f"/svara#p={first}")
@@ -93,7 +94,7 @@ def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[
         ok(system.call("POST", "membership", "/panel/answers", answer))
     expect(page.locator(".turnout")).to_have_text("10 har svarat")
     choose_more(page, "Avsluta omgången")
-    press(page, "Avsluta omgången")
+    press_last(page, "Avsluta omgången")
     results = page.locator(".results li")
     expect(results.filter(has_text="Min röst")).to_contain_text(re.compile(r"70\s%"))
     expect(results.filter(has_text="givande")).to_contain_text("För få svar")
@@ -105,5 +106,5 @@ def answer_proposal(page: Page) -> None:
     open_tab(page, "Förslag")
     choose_more(page.get_by_role("row", name=PROPOSAL), "Svara")
     page.get_by_label("Ert svar").fill("Vi tar det till kongressen.")
-    press(page, "Skicka svaret")
+    press_last(page, "Skicka svaret")
     expect(page.get_by_text("Inget väntar.")).to_be_visible()

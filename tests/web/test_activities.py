@@ -12,7 +12,9 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, expect_on_board, new_page, sign_in, site_of, wait_until_loaded
+from tests.web.controls import field, press, save
 from tests.web.menus import choose_list, choose_more
+from tests.web.steps.activities import call, create_activity
 
 WEEK = timedelta(weeks=1)
 
@@ -23,34 +25,8 @@ def just_ended() -> dict[str, str]:
     return {"starts_at": rfc3339(starts_at), "ends_at": rfc3339(ends_at)}
 
 
-def call(system: System, path: str, body: object = None, method: str = "POST") -> Any:
-    response = system.call("GET" if body is None else method, "campaign", path, body)
-    assert response.ok, response.text
-    return response.json()
-
-
-def create_activity(system: System, unit: str, title: str, day: str) -> str:
-    """Plan an activity, and return its path in the API."""
-    times = {"starts_at": f"{day}T17:00:00Z", "ends_at": f"{day}T19:00:00Z"}
-    activity = {"unit": unit, "kind": "social", "title": title, "mode": "physical", **times}
-    return f"/activities/{call(system, '/activities', activity)['id']}"
-
-
-def click(page: Page, name: str) -> None:
-    page.get_by_role("button", name=name, exact=True).click()
-
-
-def field(page: Page, label: str) -> Locator:
-    return page.get_by_role("dialog").get_by_label(label, exact=True)
-
-
-def save(page: Page, notice: str, button: str = "Spara") -> None:
-    page.get_by_role("dialog").get_by_role("button", name=button).click()
-    expect(page.locator(".notice")).to_contain_text(notice)
-
-
 def undo(page: Page) -> None:
-    click(page, "Ångra")
+    press(page, "Ångra")
     expect(page.locator(".notice")).to_contain_text("Ångrat")
 
 
@@ -60,7 +36,7 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     unit, title = unused_branch(), "<b>Torgmöte</b>"
     sign_in(page, embedded, unit=unit)
     page.goto("/activities")
-    click(page, "Planera ett möte")
+    press(page, "Planera ett möte")
     field(page, "Vad händer?").fill(title)
     field(page, "Plats").fill("Torget")
     field(page, "Dag").fill("2040-03-25")  # Summer time begins at 02:00.
@@ -78,11 +54,11 @@ def test_activity_is_planned_moved_and_cancelled_in_stockholm_time(
     expect(page.get_by_text("Inget är planerat")).to_be_visible()
 
     page.goto(f"/activities/{activity['id']}")
-    click(page, "Återställ mötet")
+    press(page, "Återställ mötet")
     expect(page.locator("h1")).to_have_text(title)
     link = page.get_by_role("textbox", name="Länk")
     expect(link).to_have_value(f"{site_of(embedded)}/mot-oss/{unit}/{activity['id']}")
-    click(page, "Ändra")
+    press(page, "Ändra")
     field(page, "Dag").fill("2040-10-28")  # Summer time ends at 03:00.
     field(page, "Hur ses ni?").select_option("remote")
     field(page, "Länk till mötet").fill("https://example.org/torg")
@@ -118,12 +94,12 @@ def tick(page: Page, name: str) -> Locator:
 
 def plan_ten_tuesdays(page: Page, first: date) -> None:
     page.goto("/activities/templates")
-    click(page, "Ny mall")
+    press(page, "Ny mall")
     field(page, "Namn").fill("Skolkväll")
     page.get_by_label("Material").fill("Bjud in en rektor.")
     save(page, "Mallen är sparad")
     page.goto("/activities")
-    click(page, "Planera ett möte")
+    press(page, "Planera ett möte")
     page.get_by_role("dialog").get_by_label("Mall").select_option(label="Skolkväll")
     expect(field(page, "Vad händer?")).to_have_value("Skolkväll")
     field(page, "Dag").fill(str(first))
@@ -134,11 +110,11 @@ def plan_ten_tuesdays(page: Page, first: date) -> None:
 
 def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday: date) -> None:
     page.goto(f"/activities/{dates[3]['id']}")
-    click(page, "Ändra")
+    press(page, "Ändra")
     field(page, "Dag").fill(str(wednesday))
     save(page, "Mötet är ändrat")
     page.goto(f"/activities/{dates[2]['id']}")
-    click(page, "Ändra")
+    press(page, "Ändra")
     page.get_by_label("Det här och de följande").check()
     field(page, "Från").fill("18:30")
     save(page, "7 möten är ändrade")
@@ -152,13 +128,13 @@ def move_one_date_and_change_the_series(page: Page, dates: list[Any], wednesday:
 def test_board_meeting_is_offered_only_in_own_unit(page: Page, embedded: System) -> None:
     sign_in(page, embedded, unit="gavleborg")
     page.goto("/activities?unit=2104")
-    click(page, "Planera ett möte")
+    press(page, "Planera ett möte")
     kinds = field(page, "Typ av möte")
     expect(kinds).to_contain_text("Årsmöte")
     expect(kinds).not_to_contain_text("Styrelsemöte")
 
     page.goto("/activities?unit=gavleborg")
-    click(page, "Planera ett möte")
+    press(page, "Planera ett möte")
     kinds.select_option(label="Styrelsemöte")
     expect(page.get_by_text("Bara styrelsen ser mötet.")).to_be_visible()
     field(page, "Vad händer?").fill("Budget")
@@ -186,7 +162,7 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
 
     move_one_date_and_change_the_series(page, dates, first + 3 * WEEK + timedelta(days=1))
     expect(page.get_by_text("Bjud in en rektor.")).to_be_visible()
-    click(page, "Bjud in")
+    press(page, "Bjud in")
     page.get_by_label("Intresse").select_option("skola")
     expect(page.get_by_text("2 medlemmar får mejlet")).to_be_visible()
     save(page, "på väg", "Skicka inbjudan")
@@ -200,7 +176,7 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
 
     embedded.settle()
     page.goto("/activities?list=unreported")
-    click(page, "Vilka kom?: Skolkväll")
+    press(page, "Vilka kom?: Skolkväll")
     for name in ("Amina", "Omar", "Maja"):
         field(page, "Lägg till en medlem").fill(name)
         page.get_by_role("button", name=f"{name} Provgren").click()
@@ -208,10 +184,10 @@ def test_programme_officer_plans_a_series_and_ticks_who_came(page: Page, embedde
     check(page)
     save(page, "53 kom", "Spara: 53 kom")
     page.goto(f"/activities/{dates[0]['id']}")
-    click(page, "Rätta närvaron")
+    press(page, "Rätta närvaron")
     tick(page, "Maja").uncheck()
     field(page, "Gäster").fill("4")
-    click(page, "En gäst till")
+    press(page, "En gäst till")
     save(page, "7 kom")
 
     expect_on_board(
@@ -235,7 +211,7 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
 
     expect(page.locator("[data-total]").first).to_have_text("Att rapportera hos er (1)")
     check(page)
-    click(page, "Vilka kom?: Höstfika")
+    press(page, "Vilka kom?: Höstfika")
     expect(page.locator(".ticks b")).to_have_text(["Li Sund", "Ada Sund", "Bo Sund"])
     tick(page, "Bo Sund").check()
     check(page)
@@ -255,11 +231,11 @@ def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: S
     sign_in(page, embedded, "programme_officer", unit)
     page.goto(path)
     for name, notice in (("Li Sund", "är anmäld"), ("Bo Sund", "står i kö")):
-        click(page, "Anmäl en medlem")
+        press(page, "Anmäl en medlem")
         field(page, "Sök på namn").fill(name)
         save(page, f"{name} {notice}", name)
     expect(page.get_by_role("heading", name="I kö (1)")).to_be_visible()
-    click(page, "Avanmäl: Li Sund")
+    press(page, "Avanmäl: Li Sund")
     save(page, "borttagen", "Avanmäl")
     expect(page.locator(".card", has_text="Anmälda (1)").locator("li b")).to_have_text(["Bo Sund"])
     expect(page.get_by_role("heading", name="I kö")).to_have_count(0)
@@ -296,7 +272,7 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
 
     sign_in(page, embedded, unit=unit)
     page.goto("/activities?list=unreported")
-    click(page, "Vilka kom?: Kaffe i hamnen")
+    press(page, "Vilka kom?: Kaffe i hamnen")
     tick(page, "Bo Ny").check()
     expect(tick(page, "Namnet visas inte")).not_to_be_checked()
     field(page, "Gäster").fill("3")
@@ -308,17 +284,17 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     assert stored() == ["planned", 0, 0, None]
 
     page.get_by_role("link", name="Kaffe i hamnen").click()
-    click(page, "Vilka kom?")
+    press(page, "Vilka kom?")
     field(page, "Gäster").fill("11")
     save(page, "12 kom")
-    click(page, "Rätta närvaron")
+    press(page, "Rätta närvaron")
     tick(page, "Li Sund").uncheck()
     tick(page, "Bo Ny").check()
     save(page, "12 kom")
     assert stored() == ["held", 0, 12, None]
     undo(page)
     assert call(embedded, f"{path}/attendance") == came | {"prospects": []}
-    click(page, "Utvärdera")
+    press(page, "Utvärdera")
     field(page, "5 – Mycket bra").check()
     page.get_by_label("Det här fungerade").fill("Fikat.")
     save(page, "Utvärderingen är sparad")
@@ -344,7 +320,7 @@ def test_template_is_changed_shared_and_reviewed(page: Page, embedded: System) -
     save(page, "sparad")
     poster = page.get_by_role("link", name="Vår affisch")
     expect(poster).to_have_attribute("href", "https://example.org/affisch")
-    click(page, "Lämna omdöme")
+    press(page, "Lämna omdöme")
     field(page, "4 – Bra").check()
     save(page, "Omdömet är sparat")
     expect(page.get_by_role("listitem").get_by_text("4 av 5")).to_be_visible()
@@ -364,7 +340,7 @@ def test_unchanged_built_in_title_follows_the_readers_language(
         page.goto("/activities/templates")
         page.locator(f"a[href*='{template['id']}']", has_text="Practise the conversation").click()
         page.get_by_role("button", name="More options").click()
-        click(page, "Change")
+        press(page, "Change")
         page.get_by_label("Links").fill("Poster https://example.org/poster")
         save(page, "saved", "Save")
     assert call(embedded, f"/templates/{template['id']}")["title"] == "Öva samtalet"
@@ -398,14 +374,14 @@ def test_calendar_address_works_until_it_is_turned_off(page: Page, embedded: Sys
     page.goto("/activities")
 
     choose_more(page, "Visa i ditt kalenderprogram")
-    click(page, "Skapa en adress")
+    press(page, "Skapa en adress")
     undo(page)
     expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)
-    click(page, "Skapa en adress")
+    press(page, "Skapa en adress")
     address = page.get_by_role("textbox", name="Länk").input_value()
     assert "SUMMARY:Höstfest" in page.request.get(address).text()
     check(page)
     page.get_by_role("button", name="Stäng av adressen").click()
-    click(page, "Stäng av adressen")
+    press(page, "Stäng av adressen")
     expect(page.get_by_role("textbox", name="Länk")).to_have_count(0)
     assert page.request.get(address).status == 401

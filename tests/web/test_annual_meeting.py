@@ -10,8 +10,8 @@ from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
-from tests.web.test_doors import row_of
-from tests.web.test_person import choose, manage, press, submit
+from tests.web.controls import press, row_of, submit
+from tests.web.steps.members import choose, manage
 
 
 def test_secretary_makes_the_voting_roll(page: Page, embedded: System) -> None:

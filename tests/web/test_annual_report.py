@@ -1,6 +1,5 @@
 """The annual report in a browser, and on paper."""
 
-import re
 from uuid import uuid4
 
 from playwright.sync_api import Page, expect
@@ -9,29 +8,10 @@ from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import sign_in
+from tests.web.steps.annual_reports import freeze
 
 DISTRICT, BRANCH = "vasterbotten", "2409"
 """Robertsfors, which no other test reports conversations from."""
-
-A4_POINTS = (595, 842)
-
-
-def freeze(page: Page) -> None:
-    """Freeze this year's report of the chair's unit. The page stays on the report."""
-    page.goto("/annual-report")
-    page.get_by_role("button", name="Frys rapporten").click()
-    page.get_by_role("dialog").get_by_role("button", name="Frys rapporten").click()
-    expect(page.get_by_text("Siffrorna ändras inte.")).to_be_visible()
-
-
-def print_on_a4(page: Page) -> None:
-    page.evaluate("addEventListener('beforeprint', () => (document.body.dataset.printed = ''))")
-    page.get_by_role("button", name="Skriv ut").click()
-    expect(page.locator("body[data-printed]")).to_have_count(1)
-    content = page.pdf(prefer_css_page_size=True)
-    sizes = re.findall(rb"/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]", content)
-    assert 3 <= len(sizes) <= 8
-    assert {(round(float(width)), round(float(height))) for width, height in sizes} == {A4_POINTS}
 
 
 def log_conversations(system: System, count: int) -> None:

@@ -15,37 +15,20 @@ from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.membership.client import PURPOSE, Client
-from tests.samtal.monitoring.test_logs import followed
+from tests.samtal.monitoring.log_files import followed
 from tests.support.process import eventually
-from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than, texts_sent_to
+from tests.support.secret_mail import code_sent_to, joining_code_sent_to, other_than
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.controls import field, press, save
 from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
-from tests.web.test_activities import click, field, save
-from tests.web.test_mot_oss import plan_activity, prospects, send
-from tests.web.test_sign_in import ask_for_code, enter
+from tests.web.steps.activities import plan_activity
+from tests.web.steps.joining import enter_code, prospects, send, send_details
+from tests.web.steps.mailbox import wait_for_mail
+from tests.web.steps.sign_in import ask_for_code, enter
 
 EDA, TORSBY, KIL, MUNKFORS, YDRE = "1730", "1737", "1715", "1762", "0512"
 """Branches that no other test uses."""
-
-
-def send_details(page: Page, name: str, address: str) -> None:
-    # If the script prefilled a field in the middle of `fill`, the text would be doubled.
-    page.locator("[data-started]").get_by_label("För- och efternamn").fill(name)
-    page.get_by_role("textbox", name="E-post").fill(address)
-    page.get_by_label("Födelsedatum").fill("2004-03-17")
-    page.get_by_label("Jag vill bli medlem").check()
-    page.get_by_role("button", name="Bli medlem").click()
-    expect(page.locator("h1")).to_have_text("Titta i din e-post")
-
-
-def enter_code(page: Page, code: str) -> None:
-    page.get_by_label("Kod med tolv siffror").fill(code)
-    page.get_by_role("button", name="Bli medlem").click()
-
-
-def wait_for_mail(system: System, address: str, words: str) -> None:
-    eventually(lambda: any(words in each for each in texts_sent_to(system, address)), words)
 
 
 def goal(system: System, unit: str) -> Any:
@@ -60,7 +43,7 @@ def tick_as_present(browser: Browser, system: System, activity: str, name: str) 
         sign_in(officer, system, unit="SE")
         officer.goto(f"/activities/{activity}")
         # The clock cannot be moved to the day of the activity, so the activity moves.
-        click(officer, "Ändra")
+        press(officer, "Ändra")
         for label, value in (("Dag", str(today())), ("Från", "00:00"), ("Till", "00:01")):
             field(officer, label).fill(value)
         save(officer, "Mötet är ändrat")

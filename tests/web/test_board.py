@@ -10,10 +10,10 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
-from tests.web.test_calls import open_list
-from tests.web.test_doors import click, row_of
-from tests.web.test_tasks import choose
+from tests.web.steps.members import open_list
+from tests.web.steps.roles import choose
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.secret_mail import address_code_sent_to
 from tests.web.conftest import check, sign_in
-from tests.web.test_me import expect_notice, press
+from tests.web.controls import expect_notice, press_action
 
 BRANCH, WARNING = unused_branch(), "har kommit tillbaka flera gånger"
 
@@ -25,10 +25,10 @@ def test_member_removes_the_flag_with_a_code(page: Page, embedded: System) -> No
         expect(page.get_by_text(WARNING)).to_contain_text(member.email)
     check(page)
 
-    press(page, "Adressen fungerar")
-    press(page, "Skicka kod")
+    press_action(page, "Adressen fungerar")
+    press_action(page, "Skicka kod")
     page.get_by_label("Kod", exact=True).fill(address_code_sent_to(embedded, member.email))
-    press(page, "Bekräfta din adress")
+    press_action(page, "Bekräfta din adress")
 
     expect_notice(page, "Du får våra mejl igen.")
     expect(page.get_by_text(WARNING)).to_have_count(0)
@@ -57,7 +57,7 @@ def test_officer_removes_the_flag(page: Page, embedded: System) -> None:
         page.goto(f"/{kind}/{person_id}")
         expect(page.get_by_text(WARNING)).to_be_visible()
         check(page)
-        press(page, "Skicka mejl igen")
-        press(page.get_by_role("dialog"), "Skicka mejl igen")
+        press_action(page, "Skicka mejl igen")
+        press_action(page.get_by_role("dialog"), "Skicka mejl igen")
         expect_notice(page, "Adressen får mejl igen.")
         expect(page.get_by_text(WARNING)).to_have_count(0)

@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from playwright.sync_api import Locator, Page, Playwright, Route, expect
+from playwright.sync_api import Page, Playwright, Route, expect
 
 from infra.clock import now, rfc3339, today
 from infra.security.encryption import Cipher
@@ -23,14 +23,11 @@ from tests.support.browser import OPTIONS, WHOLE_BROWSERS, installed
 from tests.support.course_sessions import plan_session
 from tests.support.process import DATA_KEY, eventually
 from tests.web.conftest import check, sign_in, site_of
-from tests.web.menus import choose_list, choose_more
-from tests.web.test_mailings import recipients
-
-
-def create(system: System, service: str, path: str, body: dict[str, Any]) -> Any:
-    response = system.call("POST", service, path, body)
-    assert response.ok, response.text
-    return response.json().get("id")
+from tests.web.controls import press_last, row_with
+from tests.web.menus import choose_more
+from tests.web.steps.goal_board import figures
+from tests.web.steps.mailbox import recipients
+from tests.web.steps.members import add_interest, add_member, create, open_list
 
 
 def send_form(system: System, unit: str, **changes: Any) -> None:
@@ -39,44 +36,9 @@ def send_form(system: System, unit: str, **changes: Any) -> None:
     create(system, "membership", "/interest", body)
 
 
-def add_member(system: System, unit: str, name: str, **changes: Any) -> Any:
-    body = {"unit": unit, "source": "digital", "joined_on": str(today()), "name": name}
-    return create(system, "membership", "/members", {**body, **changes})
-
-
-def figures(system: System, unit: str) -> dict[str, Any]:
-    """Return the goals' values and the other counters of a unit's board."""
-    system.settle()
-    board = system.call("GET", "metrics", f"/goals?unit={unit}").json()
-    goals = {goal["key"]: (goal["value"], goal.get("split")) for goal in board["goals"]}
-    return {**goals, **board["counters"]}
-
-
-def row_of(page: Page, name: str) -> Locator:
-    return page.get_by_role("row").filter(has_text=name)
-
-
 def answer(page: Page, name: str, label: str) -> None:
     page.get_by_role("button", name=f"Vad hände?: {name}").click()
     page.get_by_label(label).check()
-
-
-def press(page: Page, name: str) -> None:
-    page.get_by_role("button", name=name, exact=True).last.click()
-
-
-def open_list(page: Page, label: str, count: int) -> None:
-    # The counts can add entries, which would move the link during the click.
-    expect(page.locator(".dropdown.lists .count").first).to_be_attached()
-    choose_list(page, label)
-    expect(page.get_by_role("button", name=f"Lista: {label} ({count})")).to_be_visible()
-
-
-def add_interest(page: Page, label: str) -> None:
-    press(page, "Lägg till intresse")
-    page.get_by_label("Sök bland intressena").fill(label)
-    press(page, label)
-    expect(page.get_by_role("button", name=f"{label}: Ta bort")).to_be_visible()
 
 
 def choose_course(page: Page, title: str) -> None:
@@ -91,7 +53,7 @@ def choose_course(page: Page, title: str) -> None:
 
 def search(page: Page, text: str) -> None:
     page.get_by_role("searchbox").fill(text)
-    press(page, "Sök")
+    press_last(page, "Sök")
 
 
 @pytest.mark.story(4)
@@ -119,17 +81,17 @@ def test_officer_calls_invites_and_gives_newcomer_a_mentor(page: Page, embedded:
     expect(first.get_by_role("link", name=name)).to_have_attribute("href", f"/members/{member}")
     answer(page, name, "Vi pratade")
     add_interest(page, "Skola")
-    press(page, "Bjud in till kurs")
+    press_last(page, "Bjud in till kurs")
     choose_course(page, "Ny i Borlänge")
-    press(page, "Bjud in 1 medlem")
+    press_last(page, "Bjud in 1 medlem")
     expect(page.get_by_role("dialog").get_by_text("Inbjudan är på väg.")).to_be_visible()
-    press(page, "Välj mentor")
+    press_last(page, "Välj mentor")
     page.get_by_role("button", name="Maja Mentor Ledig").click()
     expect(page.get_by_role("dialog")).to_have_count(1)
-    press(page, "Spara")
+    press_last(page, "Spara")
 
     open_list(page, "Klara senaste 30 dagarna", 1)
-    expect(row_of(page, name)).to_contain_text(
+    expect(row_with(page, name)).to_contain_text(
         re.compile("Har mentor.*Vi pratade.*Vilma Värd", re.DOTALL)
     )
 
@@ -166,7 +128,7 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     sign_in(page, embedded, unit=unit)
     before = figures(embedded, unit)
     page.goto("/calls")
-    expect(row_of(page, name)).to_contain_text(
+    expect(row_with(page, name)).to_contain_text(
         re.compile("Bli medlem.*Komma på möte.*Kafé", re.DOTALL)
     )
     number = page.get_by_role("link", name="070-174 06 31")
@@ -175,20 +137,20 @@ def test_prospect_declines_is_brought_back_and_joins(page: Page, embedded: Syste
     expect(page.get_by_role("link", name="Skicka sms")).to_have_attribute("href", message)
 
     answer(page, name, "Tackade nej")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
     open_list(page, "Klara senaste 30 dagarna", 1)
-    press(page, f"Öppna: {name}")
+    press_last(page, f"Öppna: {name}")
     expect(page.locator("a[href^='sms:']")).to_have_count(0)
-    press(page, "Ta bort: Tackade nej")
+    press_last(page, "Ta bort: Tackade nej")
     open_list(page, "Intresserade att ringa", 1)
     assert figures(embedded, unit) == before
 
     answer(page, name, "Blev medlem")
-    press(page, "Registrera")
+    press_last(page, "Registrera")
     open_list(page, "Nya att välkomna", 1)
-    expect(row_of(page, name)).to_be_visible()
+    expect(row_with(page, name)).to_be_visible()
     assert figures(embedded, unit)["prospects_asked"] == before["prospects_asked"] + 1
 
 
@@ -207,29 +169,29 @@ def test_welcome_is_recorded_and_undone_exactly(page: Page, embedded: System) ->
     page.goto("/calls?list=newcomers")
 
     answer(page, name, "Svarade inte")
-    press(page, "Klimat: Ta bort")
+    press_last(page, "Klimat: Ta bort")
     add_interest(page, "Skola")
     for step, session_id in offered.items():
         page.get_by_label(f"Jag erbjöd {step}").select_option(session_id)
-    press(page, "Välj mentor")
+    press_last(page, "Välj mentor")
     page.get_by_role("button", name="Maja Mentor Ledig").click()
     page.get_by_role("textbox", name="Första sysslan").fill("Ring 070-174 06 05")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_text("utan telefonnummer").last).to_be_visible()
     check(page)
     page.get_by_role("textbox", name="Första sysslan").fill("Koka kaffe")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_text("Ingen väntar i den här listan.")).to_be_visible()
     assert figures(embedded, unit)["mentorships"] == before["mentorships"] + 1
     search(page, "nour")
-    expect(row_of(page, name)).to_contain_text(
+    expect(row_with(page, name)).to_contain_text(
         re.compile("Koka kaffe.*Har mentor.*Svarade", re.DOTALL)
     )
 
-    press(page, "Ångra")
+    press_last(page, "Ångra")
     expect(page.get_by_text("Ångrat.")).to_be_visible()
-    press(page, "Visa listan igen")
-    expect(row_of(page, name)).to_contain_text(re.compile("Introduktion.*Utbildning", re.DOTALL))
+    press_last(page, "Visa listan igen")
+    expect(row_with(page, name)).to_contain_text(re.compile("Introduktion.*Utbildning", re.DOTALL))
     stored = embedded.call("GET", "membership", f"/members/{member}").json()
     assert stored["interests"] == ["klimat"]
     assert figures(embedded, unit) == before
@@ -246,13 +208,13 @@ def test_district_reaches_every_fee_and_sees_who_leaves(page: Page, embedded: Sy
     sign_in(page, embedded, unit="gotland")
     page.goto("/calls?list=fees")
     expect(page.get_by_text("Visar 2 av 3")).to_be_visible()
-    press(page, "Visa fler")
-    expect(row_of(page, "Gotland")).to_have_count(3)
+    press_last(page, "Visa fler")
+    expect(row_with(page, "Gotland")).to_have_count(3)
 
     answer(page, "Bo Avgift", "Vill lämna")
-    press(page, "Spara")
+    press_last(page, "Spara")
     open_list(page, "Vill lämna", 1)
-    expect(row_of(page, "Bo Avgift")).to_be_visible()
+    expect(row_with(page, "Bo Avgift")).to_be_visible()
     expect(page.get_by_text("Be den som sköter medlemsregistret")).to_be_visible()
 
 
@@ -269,7 +231,7 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
     expect(names).to_have_text(["Nora Nykvist", "Linnéa Lindén", "Alex Avgift"])
     expect(names.first).to_be_in_viewport()
     expect(page.locator(".shortcuts a[href='/calls']")).to_have_attribute("data-count", "3")
-    expect(row_of(page, "Alex Avgift")).to_contain_text("Avgiften gick ut")
+    expect(row_with(page, "Alex Avgift")).to_contain_text("Avgiften gick ut")
     check(page)
 
 
@@ -288,14 +250,14 @@ def test_show_more_save_and_undo_each_read_one_page(page: Page, embedded: System
     page.goto("/calls?list=fees")
     rows = page.get_by_role("rowheader").get_by_role("link")
     for count in (2, 3):
-        press(page, "Visa fler")
+        press_last(page, "Visa fler")
         expect(rows).to_have_text(names[:count])
     assert len(reads) == 3
 
     answer(page, "Cia Sida", "Vill lämna")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(rows).to_have_text(["Ada Sida", "Bo Sida", "Dan Sida"])
-    press(page, "Ångra")
+    press_last(page, "Ångra")
     expect(rows).to_have_text(names[:3])
     assert reads[3:] == [reads[2]] * 2
 
@@ -313,11 +275,11 @@ def test_bounced_address_and_do_not_call_are_tagged(page: Page, embedded: System
     sign_in(page, embedded, unit=unit)
 
     page.goto("/calls?list=fees")
-    expect(row_of(page, "Rut Retur")).to_contain_text("Be om ny e-post")
-    expect(row_of(page, "Tyra Tyst")).to_have_count(0)
+    expect(row_with(page, "Rut Retur")).to_contain_text("Be om ny e-post")
+    expect(row_with(page, "Tyra Tyst")).to_have_count(0)
     search(page, "Tyra")
-    expect(row_of(page, "Tyra Tyst")).to_contain_text("Ring inte")
-    press(page, "Öppna: Tyra Tyst")
+    expect(row_with(page, "Tyra Tyst")).to_contain_text("Ring inte")
+    press_last(page, "Öppna: Tyra Tyst")
     expect(page.get_by_role("dialog")).to_contain_text("har bett om att inte bli uppringd")
     expect(page.locator("a[href^='tel:'], a[href^='sms:']")).to_have_count(0)
     check(page)
@@ -334,19 +296,19 @@ def test_spam_is_discarded_without_the_real_request(page: Page, embedded: System
     sign_in(page, embedded, unit=unit)
     page.goto("/calls")
     encoded = "mailto:a%3Fbcc%3Devil%2540x.se%26body%3Dhej@example.org"
-    expect(row_of(page, "Elak").get_by_role("link", name="@")).to_have_attribute("href", encoded)
-    press(page, "Vad hände?: Elak")
-    press(page, "Ta bort som skräp")
+    expect(row_with(page, "Elak").get_by_role("link", name="@")).to_have_attribute("href", encoded)
+    press_last(page, "Vad hände?: Elak")
+    press_last(page, "Ta bort som skräp")
     expect(page.get_by_text("försvinner för gott")).to_be_visible()
-    press(page, "Ta bort som skräp")
+    press_last(page, "Ta bort som skräp")
     expect(page.get_by_text("1 borttagen som skräp.")).to_be_visible()
 
     choose_more(page, "Rensa skräp")
-    press(page, "Markera alla")
+    press_last(page, "Markera alla")
     page.get_by_role("checkbox", name="Linnéa Lindén").uncheck()
     check(page)
-    press(page, "Ta bort 3 markerade")
-    press(page, "Ta bort som skräp")
+    press_last(page, "Ta bort 3 markerade")
+    press_last(page, "Ta bort som skräp")
     expect(page.get_by_role("rowheader")).to_have_text(["Linnéa Lindén"])
 
 
@@ -365,7 +327,7 @@ def test_officers_browser_stores_nothing_about_a_member(
         sign_in(page, embedded, unit=unit)
         page.goto(f"{site_of(embedded)}/calls")
         search(page, person.family)
-        press(page, f"Öppna: {person.name}")
+        press_last(page, f"Öppna: {person.name}")
         expect(page.get_by_role("dialog")).to_contain_text(person.name)
         page.evaluate("word => localStorage.control = word", control)
     by_file = Search([control, *person.marks()]).in_files(tmp_path)

@@ -10,8 +10,9 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import name_of, unused_branch
 from tests.web.conftest import check, new_page, sign_in
+from tests.web.controls import press, submit_form
 from tests.web.menus import choose_more
-from tests.web.test_union_work import conversations_on_board, press, save
+from tests.web.steps.goal_board import conversations_on_board
 
 BRANCH = unused_branch()
 
@@ -31,12 +32,12 @@ def create_campaign(page: Page) -> None:
     page.get_by_label("Sista dag").fill(str(today() + timedelta(days=30)))
     page.get_by_label("Mål, antal samtal").fill("40")
     check(page)
-    save(page)
+    submit_form(page)
     expect(page.get_by_role("row").filter(has_text="Vi lyssnar")).to_contain_text("0 av 40")
     page.get_by_role("link", name="Vi lyssnar").click()
     choose_more(page, "Välj områden")
     page.get_by_label("Kyrkbyn").check()
-    save(page)
+    submit_form(page)
 
 
 def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded: System) -> None:
@@ -52,7 +53,7 @@ def test_canvass_counts_towards_campaign_until_it_is_voided(page: Page, embedded
     expect(page.get_by_text("25 % av målet")).to_be_visible()
     page.get_by_role("button", name=f"Sätt mål: {name_of(BRANCH)}").first.click()
     page.get_by_label("Mål, antal samtal").fill("")
-    save(page)
+    submit_form(page)
     expect(page.get_by_text("Ni har inget mål")).to_be_visible()
     press(page, "Ångra")
     expect(page.get_by_text("25 % av målet")).to_be_visible()
@@ -104,7 +105,7 @@ def test_topics_are_summed_by_month_and_can_be_retired(page: Page, embedded: Sys
     page.goto("/settings?tab=words")
     press(page, "Välj vilka som visas")
     page.get_by_label("Fäbodar").uncheck()
-    save(page)
+    submit_form(page)
     expect(page.get_by_text("Visas inte: fäbodar.")).to_be_visible()
     page.goto(f"/doors/reports?unit={BRANCH}")
     press(page, "Rapportera samtal")

@@ -14,10 +14,10 @@ from tests.conftest import System
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server, process
 from tests.web.conftest import expect_on_board, new_page, sign_in
+from tests.web.controls import click, row_of
 from tests.web.menus import open_tab
 from tests.web.phone import ALL_SENT, outlast_double_tap
-from tests.web.test_doors import click, row_of, start_canvass
-from tests.web.test_doors_import import choose_file, send_file, workbook
+from tests.web.steps.doors import choose_file, send_file, start_canvass, workbook
 
 UNIT = "0180"
 FILES = Path(__file__).with_name("real_districts")

@@ -8,18 +8,11 @@ from infra.clock import today
 from tests.access.client import Member
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
-from tests.web.test_activities import call, create_activity
-from tests.web.test_doors import click
-from tests.web.test_first_day import (
-    empty,
-    expect_steps_done,
-    follow,
-    new_device,
-    set_contact_address,
-)
-from tests.web.test_tasks import choose
-
-__all__ = ["empty"]
+from tests.web.controls import click, follow
+from tests.web.steps.activities import call, create_activity
+from tests.web.steps.first_day import expect_steps_done, set_contact_address
+from tests.web.steps.roles import choose
+from tests.web.steps.sign_in import new_device
 
 BRANCH = "1781"
 

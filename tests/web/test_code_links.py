@@ -9,7 +9,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.secret_mail import address_code_sent_to, code_link_sent_to, code_sent_to
 from tests.web.conftest import check
-from tests.web.test_sign_in import ask_for_code, enter
+from tests.web.steps.sign_in import ask_for_code, enter
 
 BRANCH = unused_branch()
 

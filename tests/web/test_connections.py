@@ -1,27 +1,17 @@
 """The party's chair connects the fee system, sees it work, and revokes it."""
 
 import pytest
-from authlib.integrations.requests_client import OAuth2Session, OAuthError
+from authlib.integrations.requests_client import OAuthError
 from playwright.sync_api import Page, expect
 
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
-from tests.web.test_doors import click
+from tests.web.controls import click
+from tests.web.steps.connections import read_credentials
 
 BRANCH = unused_branch()
-
-
-def read_credentials(page: Page) -> OAuth2Session:
-    dialog = page.get_by_role("dialog", name="Inloggningsuppgifter")
-    url, client_id, secret = (
-        dialog.get_by_label(label).input_value() for label in ("token URL", "client ID", "secret")
-    )
-    check(page)
-    click(dialog, "Jag har sparat dem")
-    expect(dialog).to_have_count(0)
-    return OAuth2Session(client_id, secret, token_endpoint=url)
 
 
 def test_chair_connects_the_fee_system_and_revokes_it(page: Page, embedded: System) -> None:

@@ -18,10 +18,12 @@ from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import texts_sent_to
 from tests.web.conftest import check, join_canvass, new_page, sign_in
+from tests.web.controls import press_last
 from tests.web.head_office import mailed_token
 from tests.web.menus import choose_more
-from tests.web.test_calls import add_member, figures, press
-from tests.web.test_proposals import fill_in
+from tests.web.steps.goal_board import figures
+from tests.web.steps.member_voice import fill_in
+from tests.web.steps.members import add_member
 
 BRANCH = "1280"
 QUESTION = "Vad ska vi driva?"
@@ -41,10 +43,10 @@ def tell_what_voters_said(volunteer: Page, system: System) -> None:
     link = {"unit": BRANCH, "until": rfc3339(now() + timedelta(hours=2))}
     join_canvass(volunteer, system, ok(system.call("POST", "access", "/canvass-links", link)))
     volunteer.goto("/ute")
-    press(volunteer, "Berätta för styrelsen vad du hörde")
+    press_last(volunteer, "Berätta för styrelsen vad du hörde")
     volunteer.get_by_label("Vad ville folk förändra?").fill(HEARD)
     volunteer.get_by_label("Ämne").select_option("kollektivtrafik")
-    press(volunteer, "Skicka till styrelsen")
+    press_last(volunteer, "Skicka till styrelsen")
     expect(volunteer.get_by_text("Tack! Styrelsen läser det.")).to_be_visible()
 
 
@@ -55,7 +57,7 @@ def pass_to_party(page: Page, system: System) -> None:
         page.get_by_role("row", name=text).get_by_role("checkbox").check()
     page.locator(".toolbar").get_by_role("button", name="Skicka uppåt").click()
     page.get_by_role("dialog").get_by_role("radio").last.check()
-    press(page, "Skicka uppåt")
+    press_last(page, "Skicka uppåt")
     expect(page.get_by_text("2 förslag är skickade uppåt.")).to_be_visible()
 
 
@@ -63,27 +65,27 @@ def open_consultation(page: Page, system: System) -> None:
     sign_in(page, system, unit="SE")
     system.settle()
     page.goto("/consultations")
-    press(page, "Nytt rådslag")
+    press_last(page, "Nytt rådslag")
     page.get_by_label("Fråga", exact=True).fill(QUESTION)
-    press(page, "Skapa utkast")
+    press_last(page, "Skapa utkast")
     for count, text in enumerate((HEARD, PROPOSAL), 1):
-        press(page, f"Ta med: {text}")
+        press_last(page, f"Ta med: {text}")
         expect(page.get_by_role("heading", name=f"{count} påstående")).to_be_visible()
-    press(page, "Skriv ett påstående")
+    press_last(page, "Skriv ett påstående")
     page.get_by_role("dialog").get_by_label("Påstående", exact=True).fill(DIVISIVE)
-    press(page, "Lägg till")
-    press(page, "Öppna rådslaget")
+    press_last(page, "Lägg till")
+    press_last(page, "Öppna rådslaget")
     page.get_by_role("dialog").get_by_role("button", name="Öppna rådslaget").click()
     expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
 
 
 def take_part(phone: Page) -> None:
     """Agree with the proposals, and disagree with the board's own statement."""
-    press(phone, "Var med · 1 minut")
+    press_last(phone, "Var med · 1 minut")
     for number in (1, 2, 3):
         heading = phone.get_by_role("heading", name=f"{number} av 3")
-        press(phone, "Håller inte med" if DIVISIVE in heading.inner_text() else "Håller med")
-    press(phone, "Skicka mina svar")
+        press_last(phone, "Håller inte med" if DIVISIVE in heading.inner_text() else "Håller med")
+    press_last(phone, "Skicka mina svar")
     expect(phone.get_by_text("Ditt svar är sparat.")).to_be_visible()
 
 
@@ -98,7 +100,7 @@ def agree_with_all(system: System, address: str) -> None:
 
 def read_result_and_reply(page: Page) -> None:
     choose_more(page, "Avsluta nu")
-    press(page, "Avsluta nu")
+    press_last(page, "Avsluta nu")
     expect(page.locator("[data-verdict=uniting] li")).to_have_count(2)
     for text in (HEARD, PROPOSAL):
         row = page.locator("[data-verdict=uniting] li").filter(has_text=text)
@@ -110,7 +112,7 @@ def read_result_and_reply(page: Page) -> None:
     check(page)
     page.get_by_role("button", name="Svara senast").click()
     page.get_by_label("Ert svar").fill(REPLY)
-    press(page, "Skicka svaret")
+    press_last(page, "Skicka svaret")
     expect(page.locator(".board-answer")).to_contain_text(REPLY)
 
 
@@ -130,7 +132,7 @@ def test_proposals_become_a_consultation_whose_answer_returns(
         author = sign_in(phone, system, "member", BRANCH)
         system.settle()
         phone.goto("/me/say")
-        press(phone, "Lämna ett förslag")
+        press_last(phone, "Lämna ett förslag")
         fill_in(phone, PROPOSAL)
         expect(phone.locator(".proposal")).to_contain_text("Väntar hos Malmö")
         pass_to_party(page, system)

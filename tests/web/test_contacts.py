@@ -7,7 +7,7 @@ from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in, wait_until_loaded
-from tests.web.test_doors import click
+from tests.web.controls import click
 
 BRANCH, ADDRESS = unused_branch(), "styrelsen@example.org"
 

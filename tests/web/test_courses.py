@@ -13,9 +13,10 @@ from tests.support.branches import unused_branch
 from tests.support.course_sessions import plan_session
 from tests.support.process import eventually
 from tests.web.conftest import check, sign_in
+from tests.web.controls import press_last, row_with
 from tests.web.menus import choose_list, choose_more, open_tab
-from tests.web.test_calls import add_member, press, row_of
-from tests.web.test_mailings import recipients
+from tests.web.steps.mailbox import recipients
+from tests.web.steps.members import add_member
 
 
 def choose(page: Page, *names: str) -> None:
@@ -25,26 +26,26 @@ def choose(page: Page, *names: str) -> None:
 
 def choose_session(page: Page, session_id: str, submit: str) -> None:
     page.get_by_role("dialog").get_by_label("Kurstillfälle").select_option(session_id)
-    press(page, submit)
+    press_last(page, submit)
     expect(page.get_by_role("dialog")).to_have_count(0)
 
 
 def plan_in_browser(page: Page, title: str) -> str:
     """Create a course, and a session of it tomorrow with two seats. Returns the session's id."""
     page.goto("/courses/catalogue")
-    press(page, "Ny kurs")
+    press_last(page, "Ny kurs")
     page.get_by_role("dialog").get_by_label("Namn").fill(title)
-    press(page, "Spara")
-    expect(row_of(page, title)).to_contain_text("Medlemsutbildning")
+    press_last(page, "Spara")
+    expect(row_with(page, title)).to_contain_text("Medlemsutbildning")
     open_tab(page, "Att erbjuda")
-    press(page, "Planera kurstillfälle")
+    press_last(page, "Planera kurstillfälle")
     page.get_by_label("Kurs", exact=True).select_option(label=title)
     page.get_by_label("Dag", exact=True).fill(str(today() + timedelta(days=1)))
     page.get_by_label("Lokal").fill("Folkets hus")
     page.get_by_label("Antal platser").fill("2")
     page.get_by_label("Medlemmar från andra enheter").uncheck()
     check(page)
-    press(page, "Planera")
+    press_last(page, "Planera")
     page.wait_for_url("/courses/sessions/*")
     return page.url.rpartition("/")[2]
 
@@ -64,34 +65,34 @@ def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedd
     page.get_by_role("link", name="Välj vilka som bjuds in").click()
     expect(page.get_by_role("listitem").filter(has_text=title)).to_contain_text("2 lediga platser")
     choose(page, "Alva Ahl")
-    press(page, "Bjud in")
+    press_last(page, "Bjud in")
     choose_session(page, session_id, "Bjud in 1 medlem")
     expect(page.get_by_label("Välj Alva Ahl")).to_have_count(0)
     eventually(lambda: email in recipients(embedded, title), "the invitation arrives")
     choose(page, "Dan Dahl")
-    press(page, "Erbjudna muntligt")
+    press_last(page, "Erbjudna muntligt")
     choose_session(page, session_id, "Spara för 1 medlem")
-    expect(row_of(page, "Dan Dahl")).to_have_count(0)
+    expect(row_with(page, "Dan Dahl")).to_have_count(0)
     choose(page, "Bo Berg", "Cilla Carp")
-    press(page, "Anmäl")
+    press_last(page, "Anmäl")
     choose_session(page, session_id, "Anmäl 2 medlemmar")
 
     page.goto(f"/courses/sessions/{session_id}")
-    press(page, "Lägg till deltagare")
+    press_last(page, "Lägg till deltagare")
     page.get_by_role("searchbox").fill("Alva")
     page.get_by_role("button", name="Alva Ahl").click()
     expect(page.get_by_role("table", name="Kö")).to_contain_text("Alva Ahl")
-    press(page, "Avanmäl: Bo Berg")
-    press(page, "Avanmäl")
+    press_last(page, "Avanmäl: Bo Berg")
+    press_last(page, "Avanmäl")
     expect(page.get_by_role("table", name="Deltagare")).to_contain_text("Alva Ahl")
 
     choose_more(page, "Ändra")
     page.get_by_label("Dag", exact=True).fill(str(today()))
     page.get_by_label("Från", exact=True).fill("00:00")
-    press(page, "Spara")
-    press(page, "Alla gick kursen")
+    press_last(page, "Spara")
+    press_last(page, "Alla gick kursen")
     expect(page.get_by_text("2 deltagare är klara.")).to_be_visible()
-    press(page, "Ta bort markeringen: Cilla Carp")
+    press_last(page, "Ta bort markeringen: Cilla Carp")
     expect(page.get_by_role("button", name="Markera som klar: Cilla Carp")).to_be_visible()
 
     embedded.settle()
@@ -114,7 +115,7 @@ def test_menu_and_lists_count_the_same_members(page: Page, embedded: System) -> 
     page.goto("/courses")
     expect(page.locator("[data-total]")).to_have_attribute("data-total", "4")
     choose(page, "Elsa Ek")
-    press(page, "Erbjudna muntligt")
+    press_last(page, "Erbjudna muntligt")
     choose_session(page, session_id, "Spara för 1 medlem")
     expect(page.locator("[data-total]")).to_have_attribute("data-total", "3")
 
@@ -133,8 +134,8 @@ def test_guest_from_another_branch_has_a_name_but_no_link(page: Page, embedded: 
     body = {"member_ids": [guest]}
     assert embedded.call("POST", "training", f"/sessions/{session_id}/enrolments", body).ok
     page.goto(f"/courses/sessions/{session_id}")
-    expect(row_of(page, "Gun Gäst")).to_be_visible()
-    expect(row_of(page, "Gun Gäst").locator("a, button")).to_have_count(0)
+    expect(row_with(page, "Gun Gäst")).to_be_visible()
+    expect(row_with(page, "Gun Gäst").locator("a, button")).to_have_count(0)
 
 
 def test_study_plan_is_set_and_undone(page: Page, embedded: System) -> None:
@@ -142,13 +143,13 @@ def test_study_plan_is_set_and_undone(page: Page, embedded: System) -> None:
     plan_session(embedded, unit, "academy", title)
     sign_in(page, embedded, "study_organiser", unit)
     page.goto("/courses/plan")
-    press(page, "Lägg till i planen")
+    press_last(page, "Lägg till i planen")
     page.get_by_label("Kurs", exact=True).select_option(label=title)
     page.get_by_label("Antal gånger").fill("7")
-    press(page, "Spara")
-    expect(row_of(page, title)).to_contain_text("7")
-    press(page, "Ångra")
-    expect(row_of(page, title)).to_have_count(0)
+    press_last(page, "Spara")
+    expect(row_with(page, title)).to_contain_text("7")
+    press_last(page, "Ångra")
+    expect(row_with(page, title)).to_have_count(0)
 
 
 def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:
@@ -167,5 +168,5 @@ def test_member_enrols_and_withdraws(page: Page, embedded: System) -> None:
         re.compile(f"{title}.*Anmäld", re.DOTALL)
     )
     page.get_by_role("button", name=f"Avanmäl: {title}").click()
-    press(page, "Avanmäl")
+    press_last(page, "Avanmäl")
     expect(page.get_by_role("button", name=f"Anmäl mig: {title}")).to_be_visible()

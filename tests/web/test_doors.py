@@ -1,33 +1,13 @@
 """An officer prepares areas, holds a canvass, and follows it up."""
 
-from typing import Any
-
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from infra.clock import today
-from tests.access.client import Device
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_list, choose_more
-
-
-def click(within: Page | Locator, name: str) -> None:
-    within.get_by_role("button", name=name).click()
-
-
-def row_of(page: Page, table: str, text: str) -> Locator:
-    return page.get_by_role("table", name=table).get_by_role("row").filter(has_text=text)
-
-
-def take_area(system: System, link_token: str) -> dict[str, Any]:
-    """Open a link on a new phone and ask for an area. Returns the session and its assignment."""
-    phone = Device(system)
-    phone.open(link_token)
-    session = phone.token()
-    body = {"unit": session["unit"], "assignee": session["subject"], "until": session["until"]}
-    response = system.call("POST", "campaign", "/areas/hand-out", body, session["token"])
-    assert response.ok, response.text
-    return {**session, **response.json()}
+from tests.web.steps.doors import start_canvass, take_area
 
 
 def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: System) -> None:
@@ -74,19 +54,6 @@ def test_area_is_created_changed_and_deleted_with_undo(page: Page, embedded: Sys
     expect(page.get_by_text("Här finns inga områden än")).to_be_visible()
     page.go_back()
     expect(page.locator("h1")).to_have_text("Området finns inte")
-
-
-def start_canvass(page: Page) -> str:
-    """Start a canvass, close its code with Back, and return the code's address."""
-    dialog = page.get_by_role("dialog")
-    click(page, "Starta kvällen")
-    click(dialog, "Starta kvällen")
-    expect(dialog.get_by_role("img", name="Kod med länken")).to_be_in_viewport()
-    address = dialog.get_by_role("textbox").input_value()
-    page.go_back()
-    expect(dialog).to_have_count(0)
-    expect(page.get_by_role("heading", name="Kvällen slutar")).to_contain_text("21:00")
-    return address
 
 
 def test_canvass_hands_out_areas_that_the_officer_follows(

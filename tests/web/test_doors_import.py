@@ -1,19 +1,18 @@
 """Files of election districts and lists of addresses, also bad ones."""
 
-import io
 import json
 from pathlib import Path
 from typing import Any
 
 from playwright.sync_api import Browser, Page, expect
-from xlsxwriter import Workbook
 
-from tests.campaign.areas.test_election_districts import square
+from tests.campaign.areas.shapes import square
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
 from tests.web.phone import ALL_SENT
-from tests.web.test_doors import click, row_of, start_canvass
+from tests.web.steps.doors import choose_file, send_file, start_canvass, workbook
 
 COLUMNS = ["Valdistriktskod", "Valdistriktsnamn", "Antal röstberättigade", "Antal röstande"]
 COLUMNS += ["Antal giltiga valsedlar", "S"]
@@ -27,26 +26,8 @@ def district(code: str | int, name: str, *parts: list[list[float]]) -> dict[str,
     return {"type": "Feature", "geometry": geometry, "properties": {"Lkfv": code, "Vdnamn": name}}
 
 
-def choose_file(page: Page, label: str, content: bytes) -> None:
-    page.get_by_label(label).set_input_files({"name": "fil", "mimeType": "", "buffer": content})
-
-
-def send_file(page: Page, content: bytes) -> None:
-    choose_file(page, "Fil från Valmyndigheten", content)
-    page.get_by_role("dialog").get_by_role("button", name="Läs in", exact=True).click()
-
-
 def borders(*features: dict[str, Any]) -> bytes:
     return json.dumps({"features": features, "type": "FeatureCollection"}).encode()
-
-
-def workbook(*rows: list[Any]) -> bytes:
-    file = io.BytesIO()
-    with Workbook(file) as book:
-        sheet = book.add_worksheet()
-        for number, row in enumerate(rows):
-            sheet.write_row(number, 0, row)
-    return file.getvalue()
 
 
 def list_areas(system: System, unit: str) -> dict[str, Any]:

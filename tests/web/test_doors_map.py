@@ -13,7 +13,7 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.process import SHARED
 from tests.web.conftest import check, sign_in
-from tests.web.test_doors import row_of
+from tests.web.controls import row_of
 from tests.web.tiles import tile_server
 
 CORNERS = ".map .marker-icon:not(.marker-icon-middle, .cursor-marker)"

@@ -8,8 +8,9 @@ from playwright.sync_api import Page, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
-from tests.web.test_doors import click, row_of, take_area
+from tests.web.steps.doors import take_area
 
 UNIT = "0763"
 """Tingsryd, a branch that no other test uses."""

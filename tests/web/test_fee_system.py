@@ -12,10 +12,9 @@ from tests.support.branches import unused_branch
 from tests.support.process import eventually
 from tests.support.workbooks import cells
 from tests.web.conftest import check, expect_on_board, sign_in
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
-from tests.web.test_calls import open_list
-from tests.web.test_doors import click, row_of
-from tests.web.test_import import upload
+from tests.web.steps.members import open_list, upload
 
 BRANCH = unused_branch()
 

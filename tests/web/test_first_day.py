@@ -1,7 +1,6 @@
 """The first day of an empty installation: from `samtal setup` to a branch's officers."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
 from datetime import date
 from pathlib import Path
 
@@ -10,15 +9,16 @@ from playwright.sync_api import Browser, Page, expect
 from xlsxwriter import Workbook
 
 from infra.clock import today
-from infra.config import SERVICES
 from tests.conftest import System
 from tests.membership.factories.uploads import REGISTER
 from tests.support import fork_server
 from tests.support.secret_mail import invitation_sent_to
-from tests.web.conftest import DESK, add_authenticator, check, new_page
+from tests.web.conftest import check
+from tests.web.controls import click, follow, row_of
 from tests.web.menus import choose_more, open_place, open_tab
-from tests.web.test_doors import click, row_of
-from tests.web.test_roles import BELOW, OWN, choose_member
+from tests.web.steps.first_day import expect_steps_done, set_contact_address
+from tests.web.steps.roles import BELOW, OWN, choose_member
+from tests.web.steps.sign_in import create_passkey, new_device
 
 HEADER = ["Medlemsnr", "Namn", "Kontakt", "Kommun", "Medlem sedan", "Betald till"]
 PEOPLE = [
@@ -33,40 +33,13 @@ RECIPIENTS = ("Petra Partsson", "Maja Medlemsson")
 
 
 @pytest.fixture
-def empty(tmp_path: Path) -> Iterator[System]:
-    running = fork_server.start(SERVICES, tmp_path)
-    yield System(dict.fromkeys(SERVICES, running), "embedded")
-    running.close()
-
-
-@contextmanager
-def new_device(browser: Browser, system: System) -> Iterator[Page]:
-    """Open a person's own browser, which can keep passkeys."""
-    with new_page(browser, system) as page:
-        page.set_viewport_size(DESK)
-        add_authenticator(page)
-        yield page
-
-
-@pytest.fixture
 def party(browser: Browser, empty: System) -> Iterator[Page]:
     with new_device(browser, empty) as page:
         yield page
 
 
-def create_passkey(page: Page, link: str, role: str) -> None:
-    page.goto(link)
-    expect(page.get_by_role("main")).to_contain_text(role)
-    click(page, "Skapa nyckel")
-    expect(page.get_by_role("navigation", name="Meny")).to_be_visible()
-
-
 def accept_invitation(page: Page, system: System, address: str, role: str) -> None:
     create_passkey(page, f"/start#i={invitation_sent_to(system, address)}", role)
-
-
-def follow(page: Page, name: str) -> None:
-    page.get_by_role("link", name=name, exact=True).click()
 
 
 def fill_vacancy(page: Page, vacancy: str, name: str, rights: str) -> None:
@@ -76,12 +49,6 @@ def fill_vacancy(page: Page, vacancy: str, name: str, rights: str) -> None:
     expect(dialog).to_contain_text(f"Inbjudan går till {name.split(maxsplit=1)[0].lower()}@")
     click(dialog, "Utse")
     expect(page.locator(".notice")).to_contain_text(f"{name} är nu")
-
-
-def expect_steps_done(page: Page, system: System, count: int, *, total: int = 8) -> None:
-    system.settle()
-    follow(page, "Översikt")
-    expect(page.locator(".first-day")).to_contain_text(f"{count} av {total} steg klara")
 
 
 def set_up_party(page: Page, system: System, home: Path) -> None:
@@ -141,15 +108,6 @@ def state_fee(page: Page) -> None:
     page.locator("[name=fee_text]").fill("300 kronor om året")
     click(page, "Spara")
     expect(page.locator(".notice")).to_contain_text("Inställningarna är sparade.")
-
-
-def set_contact_address(page: Page, before: str = "Kontaktadress saknas") -> None:
-    follow(page, "Ange kontaktadress")
-    expect(page.get_by_text(before)).to_be_visible()
-    click(page, "Ange adress")
-    page.get_by_label("E-postadress").fill("hej@example.org")
-    click(page, "Spara")
-    expect(page.get_by_text("Svar går till hej@example.org")).to_be_visible()
 
 
 def review_privacy_notice(page: Page) -> None:

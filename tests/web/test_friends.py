@@ -1,6 +1,5 @@
 """A member asks a friend, and an officer invites prospects."""
 
-import re
 from uuid import uuid4
 
 from playwright.sync_api import Browser, Page, expect
@@ -10,37 +9,14 @@ from tests.conftest import System
 from tests.support.process import eventually
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web.conftest import check, new_page, share_cookies, sign_in
+from tests.web.controls import field, press
 from tests.web.menus import choose_more
-from tests.web.test_activities import click, field, save
-from tests.web.test_bli_medlem import enter_code, send_details
-from tests.web.test_mot_oss import plan_activity, prospects
+from tests.web.steps.activities import plan_activity
+from tests.web.steps.joining import enter_code, invite_prospects, prospects, send_details, share
+from tests.web.steps.mailbox import mailed_path
 
 BRANCH, OTHER_BRANCH = "2460", "2462"
 """Vännäs and Vilhelmina, which no other browser test uses."""
-
-
-def share(page: Page, button: str) -> str:
-    """Tap a button for sharing, and return the link that the phone's share sheet gets."""
-    page.evaluate("() => { navigator.share = async ({ url }) => { window.shared = url; }; }")
-    page.get_by_role("button", name=button).click()
-    return str(page.evaluate("window.shared"))
-
-
-def invite_prospects(officer: Page, activity_id: str, count: str) -> None:
-    officer.goto(f"/activities/{activity_id}")
-    click(officer, "Bjud in")
-    dialog = officer.get_by_role("dialog")
-    dialog.get_by_label("Mottagare i").select_option("prospects")
-    expect(dialog).to_contain_text(count)
-    check(officer)
-    save(officer, "på väg", "Skicka inbjudan")
-
-
-def mailed_path(system: System, address: str, start: str) -> str:
-    """Wait for a mail with a link that begins like this, and return the link without its host."""
-    pattern = re.compile(rf"{re.escape(start)}\S+")
-    texts = eventually(lambda: pattern.findall("".join(texts_sent_to(system, address))), start)
-    return str(texts[-1])
 
 
 def come_as_guest(page: Page, name: str, address: str, *, wants_mail: bool = False) -> None:
@@ -49,7 +25,7 @@ def come_as_guest(page: Page, name: str, address: str, *, wants_mail: bool = Fal
     page.get_by_label("får spara mina uppgifter").check()
     page.get_by_label("Mejla mig också").set_checked(wants_mail)
     check(page)
-    click(page, "Jag kommer")
+    press(page, "Jag kommer")
     expect(page.locator("h1")).to_contain_text("Vi ses")
 
 
@@ -63,7 +39,7 @@ def test_friend_comes_joins_later_and_is_credited(
     share_cookies(page, maja)
     embedded.settle()
     page.goto("/me/calendar")
-    click(page, "Språkkafé")
+    press(page, "Språkkafé")
     from_dialog = share(page, "Fråga en vän: Språkkafé")
     page.keyboard.press("Escape")
     check(page)
@@ -81,7 +57,7 @@ def test_friend_comes_joins_later_and_is_credited(
         friend.goto(link.partition("#")[0])
         come_as_guest(friend, "Frej Vännman", address, wants_mail=True)
         friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}#m="))
-        click(friend, "Ja, mejla mig")
+        press(friend, "Ja, mejla mig")
         expect(friend.locator("h1")).to_contain_text("Din e-postadress är bekräftad")
         check(friend)
     with new_page(browser, embedded) as officer, new_page(browser, embedded) as friend:
@@ -90,7 +66,7 @@ def test_friend_comes_joins_later_and_is_credited(
         eventually(lambda: "#i=" in texts_sent_to(embedded, address)[-1], "the invitation")
         friend.goto(mailed_path(embedded, address, f"/mot-oss/{BRANCH}/"))
         expect(friend.locator("h1")).to_have_text("Bussen")
-        click(friend, "Nej, jag fick den av någon annan")
+        press(friend, "Nej, jag fick den av någon annan")
         expect(friend.get_by_label("Namn")).to_be_visible()
         friend.goto(f"/bli-medlem/{BRANCH}")
         send_details(friend, "Frej Vännman", address)
@@ -112,26 +88,26 @@ def test_person_from_paper_list_gets_mail_and_withdraws(
     dialog = page.get_by_role("dialog")
     field(page, "Namn").fill("Cia Ceder")
     dialog.get_by_label("E-post").fill(address)
-    click(page, "Lägg in")
+    press(page, "Lägg in")
     expect(dialog.get_by_role("alert")).to_contain_text("bara in den som har sagt ja")
     dialog.get_by_role("checkbox").check()
-    click(page, "Lägg in")
+    press(page, "Lägg in")
     expect(dialog.locator("form").get_by_role("status")).to_contain_text("Cia Ceder är inlagd")
     expect(field(page, "Namn")).to_be_empty()
     expect(dialog.get_by_role("checkbox")).not_to_be_checked()
     check(page)
-    click(page, "Klar")
+    press(page, "Klar")
 
-    click(page, "Skriv till dem")
+    press(page, "Skriv till dem")
     expect(page.get_by_text("1 intresserad får mejlet")).to_be_visible()
     page.get_by_label("Ämne").fill("Nytt från oss")
     page.get_by_label("Text", exact=True).fill("Välkommen!")
-    click(page, "Skicka …")
-    click(page, "Skicka till 1")
+    press(page, "Skicka …")
+    press(page, "Skicka till 1")
     with new_page(browser, embedded) as phone:
         phone.goto(mailed_path(embedded, address, "/avregistrera#k="))
         expect(phone.locator("h1")).to_have_text("Vill du inte höra av oss?")
         check(phone)
-        click(phone, "Radera mina uppgifter")
+        press(phone, "Radera mina uppgifter")
         expect(phone.locator("h1")).to_have_text("Vi hör inte av oss igen")
     eventually(lambda: not prospects(embedded, OTHER_BRANCH), "the prospect is erased")

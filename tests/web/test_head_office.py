@@ -11,6 +11,7 @@ from infra.config import SERVICES
 from tests.conftest import System
 from tests.support import fork_server
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.controls import follow, press_last
 from tests.web.head_office import (
     answer_proposal,
     ask_all_members,
@@ -18,9 +19,7 @@ from tests.web.head_office import (
     set_scene,
 )
 from tests.web.menus import choose_list
-from tests.web.test_annual_report import freeze, print_on_a4
-from tests.web.test_calls import press
-from tests.web.test_first_day import follow
+from tests.web.steps.annual_reports import freeze, print_on_a4
 
 FIKA = "Fika för nya medlemmar"
 
@@ -40,26 +39,26 @@ def draft_next_annual_plan(page: Page, year: int) -> None:
     follow(page, "Ändra årshjulet")
     expect(page.get_by_text("Publicerat")).to_be_visible()
     follow(page, str(year))
-    press(page, f"Kopiera Årshjul {year - 1}")
-    press(page, "Skapa utkast")
+    press_last(page, f"Kopiera Årshjul {year - 1}")
+    press_last(page, "Skapa utkast")
 
-    press(page, "Ny aktivitet")
+    press_last(page, "Ny aktivitet")
     page.get_by_role("combobox", name="Mall").select_option(label="Öppet temamöte")
     page.get_by_role("textbox", name="Namn").fill("Kongressmöte")
     page.get_by_label("Första dag").fill(f"{year}-03-01")
     page.get_by_label("Sista dag").fill(f"{year}-02-01")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_role("alert")).to_contain_text("Välj den första dagen eller en senare.")
     check(page)
     page.get_by_label("Sista dag").fill(f"{year}-04-30")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_text("Aktiviteten finns i årshjulet.")).to_be_visible()
 
-    press(page, f"Ändra: {FIKA}")
+    press_last(page, f"Ändra: {FIKA}")
     page.get_by_role("textbox", name="Namn").fill("Välkomstfika")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_text("Aktiviteten är ändrad.")).to_be_visible()
-    press(page, "Ta bort: Planera nästa år")
+    press_last(page, "Ta bort: Planera nästa år")
     expect(page.get_by_text("Borttagna (1)")).to_be_visible()
 
 
@@ -71,7 +70,7 @@ def publish_next_annual_plan(page: Page, officer: Page) -> None:
     follow(officer, str(year))
     expect(officer.get_by_text(f"Årshjulet har inget för er {year}")).to_be_visible()
 
-    press(page, "Publicera")
+    press_last(page, "Publicera")
     expect(page.get_by_text("Årshjulet är publicerat.")).to_be_visible()
     officer.reload()
     for title, count in {"Kongressmöte": 1, "Välkomstfika": 1, "Planera nästa år": 0}.items():
@@ -83,11 +82,11 @@ def publish_next_annual_plan(page: Page, officer: Page) -> None:
 def hold_conference(page: Page, officer: Page) -> None:
     """Head office records two units, and a branch records itself."""
     page.goto("/plan/conference")
-    press(page, "Planera konferensen")
+    press_last(page, "Planera konferensen")
     page.get_by_label("Dag", exact=True).fill(str(today()))
     page.get_by_label("Heldag").check()
     page.get_by_role("textbox", name="Plats").fill("Folkets hus")
-    press(page, "Spara")
+    press_last(page, "Spara")
     officer_and_units = ((page, ("Alingsås", "Blekinge")), (officer, ("Malmö",)))
     expect(page.get_by_text("Bocka för de enheter som var med.")).to_be_visible()
     held: list[Route] = []
@@ -102,8 +101,8 @@ def hold_conference(page: Page, officer: Page) -> None:
     for each, units in officer_and_units:
         for unit in units:
             each.get_by_label(f"Välj {unit}").check()
-        press(each, "Anteckna närvaro")
-        press(each, "Anteckna närvaro")
+        press_last(each, "Anteckna närvaro")
+        press_last(each, "Anteckna närvaro")
         expect(each.get_by_text("Närvaron är antecknad.")).to_be_visible()
         choose_list(each, "Var med")
         expect(each.get_by_role("button", name=f"Var med ({len(units)})")).to_be_visible()

@@ -12,14 +12,10 @@ from tests.membership.factories.exports import EXAMPLES, Export
 from tests.support.branches import unused_branch
 from tests.support.process import PROJECT
 from tests.web.conftest import check, sign_in
-from tests.web.test_doors import click, row_of
+from tests.web.controls import click, row_of
+from tests.web.steps.members import upload
 
 BRANCH = unused_branch()
-
-
-def upload(page: Page, file: Path) -> None:
-    page.get_by_label("Fil med medlemmar").set_input_files(file)
-    click(page, "Ladda upp")
 
 
 def test_huge_and_wrong_files_are_refused(page: Page, embedded: System, tmp_path: Path) -> None:

@@ -9,7 +9,7 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
-from tests.web.test_doors import click
+from tests.web.controls import click
 
 BRANCH = unused_branch()
 

@@ -13,8 +13,8 @@ from tests.support.secret_mail import (
     joining_code_sent_to,
 )
 from tests.web.conftest import check, new_page
-from tests.web.test_bli_medlem import enter_code, send_details
-from tests.web.test_sign_in import ask_for_code, enter
+from tests.web.steps.joining import enter_code, send_details
+from tests.web.steps.sign_in import ask_for_code, enter
 
 BRANCH = "2083"
 """Hedemora."""

@@ -1,15 +1,13 @@
 """An officer writes to a unit's members, and the party's chair changes a template."""
 
 from datetime import datetime, time, timedelta
-from email import message_from_bytes, policy
-from mailbox import Maildir
-from pathlib import Path
 
 from playwright.sync_api import Page, Route, expect
 
 from infra.clock import TIME_ZONE, today
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
+from tests.web.steps.mailbox import recipients
 
 BRANCH = "2581"
 """Piteå, which no other test uses."""
@@ -21,12 +19,6 @@ def add_member(system: System, joined_on: str, email: str | None) -> None:
     member = {"unit": BRANCH, "name": "Åsa Provgren", "source": "import", "joined_on": joined_on}
     response = system.call("POST", "membership", "/members", {**member, "email": email})
     assert response.ok, response.text
-
-
-def recipients(system: System, subject: str) -> list[str]:
-    mailbox = Maildir(Path(system.running["mail"].env["SAMTAL_HOME"]) / "mailbox")
-    messages = (message_from_bytes(each.as_bytes(), policy=policy.default) for each in mailbox)
-    return sorted(each["To"] for each in messages if subject in each["Subject"])
 
 
 def test_mailing_is_counted_tested_sent_once_and_reported(page: Page, embedded: System) -> None:

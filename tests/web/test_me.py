@@ -5,15 +5,16 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from infra.clock import now, rfc3339, today
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.secret_mail import address_code_sent_to, code_sent_to
 from tests.web.conftest import check, expect_on_board, share_cookies, sign_in, wait_until_loaded
-from tests.web.test_calls import figures
-from tests.web.test_sign_in import ask_for_code, enter
+from tests.web.controls import expect_notice, press_action
+from tests.web.steps.goal_board import figures
+from tests.web.steps.sign_in import ask_for_code, enter
 
 DISTRICT, BRANCH, OTHER_BRANCH = "dalarna", "2062", "2034"
 """Mora and Orsa, which no other test uses."""
@@ -21,18 +22,10 @@ DISTRICT, BRANCH, OTHER_BRANCH = "dalarna", "2062", "2034"
 ACTIVITY, TASK, QUESTION = "Möte om skolan", "Koka kaffe på mötena", "Ska skoldagen börja senare?"
 
 
-def press(place: Page | Locator, name: str) -> None:
-    place.get_by_role("button", name=re.compile(f"^{re.escape(name)}(:|,|$)")).last.click()
-
-
 def follow(page: Page, name: str) -> None:
     page.get_by_role("link", name=name, exact=True).last.click()
     expect(page).to_have_title(re.compile(f"^{'Min sida' if name == 'Hem' else name} "))
     wait_until_loaded(page)
-
-
-def expect_notice(page: Page, text: str) -> None:
-    expect(page.locator(".notice")).to_contain_text(text)
 
 
 def plan_week(system: System) -> dict[str, str]:
@@ -64,35 +57,35 @@ def plan_week(system: System) -> dict[str, str]:
 def take_first_steps(page: Page) -> None:
     page.get_by_role("link", name="Börja introduktionen").click()
     expect(page.get_by_role("heading", name="Vad vi vill")).to_be_visible()
-    press(page, "Jag är klar")
+    press_action(page, "Jag är klar")
     page.get_by_role("link", name="Till nästa steg").click()
     step = page.locator(".card").filter(has_text="Nästa steg")
     expect(step).to_contain_text("6 lediga platser")
     check(page)
-    press(step, "Anmäl mig")
+    press_action(step, "Anmäl mig")
     expect_notice(page, "Du är anmäld till Medlemsutbildning.")
     step.get_by_role("link", name="Se lediga sysslor").click()
-    press(page, f"Jag tar det: {TASK}")
-    press(page, "Ångra")
-    press(page, f"Jag tar det: {TASK}")
+    press_action(page, f"Jag tar det: {TASK}")
+    press_action(page, "Ångra")
+    press_action(page, f"Jag tar det: {TASK}")
     expect(page.get_by_role("heading", name="Du har en syssla")).to_be_visible()
 
 
 def speak_up(page: Page) -> None:
     follow(page, "Påverka")
-    press(page, "Lämna ett förslag")
+    press_action(page, "Lämna ett förslag")
     page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
     page.get_by_label("Förslag", exact=True).fill("Fler bussar på helgen.")
-    press(page, "Skicka förslaget")
+    press_action(page, "Skicka förslaget")
     expect_notice(page, "Du får ett mejl när styrelsen har behandlat det.")
-    press(page.get_by_role("group", name=QUESTION), "Ja")
-    press(page, "Skicka svaret")
+    press_action(page.get_by_role("group", name=QUESTION), "Ja")
+    press_action(page, "Skicka svaret")
     expect(page.get_by_text("Ditt svar är sparat.")).to_be_visible()
     follow(page, "Mina uppgifter")
-    press(page, "Anmäl trakasserier")
+    press_action(page, "Anmäl trakasserier")
     page.get_by_label("Bo Ek och Li Al").check()
     page.get_by_label("Vad har hänt?").fill("Det hände i tisdags.")
-    press(page, "Skicka anmälan")
+    press_action(page, "Skicka anmälan")
     expect_notice(page, "Anmälan är skickad.")
 
 
@@ -118,7 +111,7 @@ def test_member_goes_from_introduction_to_first_task(page: Page, embedded: Syste
     expect(page.get_by_role("switch", name="Utskick")).not_to_be_checked()
     expect(page.get_by_role("row", name="Eva Läsgren")).to_contain_text("Rätta adress")
     follow(page, "Kalender")
-    press(page, f"Jag kommer: {ACTIVITY}")
+    press_action(page, f"Jag kommer: {ACTIVITY}")
     expect(page.get_by_role("listitem").filter(has_text=ACTIVITY)).to_contain_text("Anmäld")
 
     ok(member.use_code())
@@ -140,44 +133,44 @@ def test_member_changes_details_and_address_then_leaves(page: Page, embedded: Sy
     email = f"{uuid4().hex}@example.se"
     page.goto("/me/details")
     wait_until_loaded(page)
-    press(page, "Ändra uppgifter")
+    press_action(page, "Ändra uppgifter")
     page.get_by_role("textbox", name="Telefon").fill("12")
     page.get_by_role("textbox", name="Ort").fill("Mora")
-    press(page, "Spara")
+    press_action(page, "Spara")
     expect(page.get_by_role("textbox", name="Telefon")).to_have_attribute("aria-invalid", "true")
     check(page)
     page.get_by_role("textbox", name="Telefon").fill("0701740698")
-    press(page, "Spara")
+    press_action(page, "Spara")
     expect(page.locator(".facts")).to_contain_text("070-174 06 98")
     expect(page.get_by_text("Du bor nu i Mora och tillhör fortfarande Orsa")).to_be_visible()
     expect(page.get_by_role("link", name=re.compile("om att bli överflyttad"))).to_be_visible()
 
-    press(page, "Ålder, kön och fack")
+    press_action(page, "Ålder, kön och fack")
     page.get_by_label("Födelsedag").fill("1998")
     page.get_by_label("Kön").last.select_option("Kvinna")
     page.get_by_role("textbox", name="Fackförbund").fill("Kommunal")
     page.get_by_label("Har fackligt uppdrag").check()
-    press(page, "Spara")
+    press_action(page, "Spara")
     expect(page.get_by_role("dialog")).to_contain_text("sparas bara med samtycke")
     check(page)
     page.get_by_label("får spara mitt fackförbund").check()
-    press(page, "Spara")
+    press_action(page, "Spara")
     for stated in ("1998", "Kvinna", "Kommunal, har fackligt uppdrag"):
         expect(page.locator(".facts")).to_contain_text(stated)
 
-    press(page, "Byt e-postadress")
+    press_action(page, "Byt e-postadress")
     page.get_by_label("Ny e-postadress").fill(email)
-    press(page, "Skicka kod")
+    press_action(page, "Skicka kod")
     page.get_by_label("Kod", exact=True).fill(address_code_sent_to(embedded, email))
     check(page)
-    press(page, "Byt e-postadress")
+    press_action(page, "Byt e-postadress")
     page.wait_for_url("/start?next=*")
     ask_for_code(page, email)
     enter(page, code_sent_to(embedded, email))
     expect(page.locator(".facts")).to_contain_text(email)
 
-    press(page, "Gå ur partiet")
-    press(page.get_by_role("dialog"), "Gå ur partiet")
+    press_action(page, "Gå ur partiet")
+    press_action(page.get_by_role("dialog"), "Gå ur partiet")
     expect_notice(page, "Du har gått ur partiet.")
     check(page)
     assert figures(embedded, OTHER_BRANCH)["members_left"][0] == 1
@@ -188,11 +181,11 @@ def test_head_office_edits_the_introduction(page: Page, embedded: System) -> Non
     page.goto("/settings?tab=introduction")
     page.get_by_label("Svenska").fill("# Hej <b>\nFörsta raden\n- ett\n- två\n\nSlut")
     check(page)
-    press(page, "Spara")
+    press_action(page, "Spara")
     expect_notice(page, "Introduktionen är sparad.")
     page.get_by_role("link", name="Se den som medlem").click()
     parts = page.locator(".article :is(h2, p, li)")
     expect(parts).to_have_text(["Hej <b>", "Första raden", "ett", "två", "Slut"])
     page.go_back()
-    press(page, "Använd standardtexten")
+    press_action(page, "Använd standardtexten")
     expect(page.get_by_label("Svenska")).to_have_value(re.compile("^# Vad vi vill"))

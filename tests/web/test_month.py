@@ -5,8 +5,9 @@ from playwright.sync_api import Locator, Page, expect
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import DESK, PHONE, check, sign_in, wait_until_loaded
-from tests.web.test_activities import call, click, create_activity, field, save
-from tests.web.test_calls import create
+from tests.web.controls import field, press, save
+from tests.web.steps.activities import call, create_activity
+from tests.web.steps.members import create
 
 MARCH = "/activities?month=2040-03"
 
@@ -62,7 +63,7 @@ def test_secretary_plans_on_a_day_by_keyboard_without_courses(page: Page, embedd
         page.keyboard.press(key)
     choices = page.get_by_role("dialog").locator(".buttons button")
     expect(choices).to_have_text(["Möte", "Dörrknackning"])
-    click(page, "Dörrknackning")
+    press(page, "Dörrknackning")
     field(page, "Vad händer?").fill("Byn")
     field(page, "Plats").fill("Torget")
     save(page, "9 mars 2040")

@@ -1,50 +1,23 @@
 """A visitor asks to join, signs up to an activity, and deletes the request."""
 
 import re
-from datetime import timedelta
 from pathlib import Path
 from quopri import decodestring
-from typing import Any
 from uuid import uuid4
 
 from playwright.sync_api import Page, Route, expect
 
-from infra.clock import today
 from tests.conftest import System
 from tests.support.process import eventually
 from tests.web.conftest import check
 from tests.web.own_installation import embedded
+from tests.web.steps.activities import plan_activity
+from tests.web.steps.joining import prospects, send
 
 __all__ = ["embedded"]
 
 BODEN, LULEA, KALIX, PAJALA, HAPARANDA, KIRUNA = "2582", "2580", "2514", "2521", "2583", "2584"
 """Branches of Norrbotten. No other test plans activities there."""
-
-
-def plan_activity(
-    system: System, unit: str, title: str, place: str = "Biblioteket", **series: Any
-) -> str:
-    tomorrow = today() + timedelta(days=1)
-    times = {"starts_at": f"{tomorrow}T17:00:00Z", "ends_at": f"{tomorrow}T19:00:00Z"}
-    activity = {"unit": unit, "kind": "theme_meeting", "title": title, "mode": "physical"}
-    path = "/activities/series" if series else "/activities"
-    response = system.call(
-        "POST", "campaign", path, {**activity, **times, "place": place, **series}
-    )
-    assert response.ok, response.text
-    return str(response.json()["id"])
-
-
-def send(page: Page, button: str = "Jag kommer", phone: str = "070-174 06 13") -> None:
-    """Fill in the form for an activity or a call, and send it."""
-    page.get_by_label("Namn").fill("Bo Ström")
-    page.get_by_label("Telefon").fill(phone)
-    page.get_by_label("får spara mina uppgifter").check()
-    page.get_by_role("button", name=button, exact=True).click()
-
-
-def prospects(system: System, unit: str) -> list[dict[str, Any]]:
-    return list(system.call("GET", "membership", f"/prospects?unit={unit}").json()["items"])
 
 
 def test_visitor_asks_to_join_and_deletes_the_request(page: Page, embedded: System) -> None:

@@ -6,16 +6,10 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.secret_mail import code_sent_to
 from tests.web.conftest import new_page, sign_in, wait_until_loaded
-from tests.web.test_sign_in import ask_for_code, enter
+from tests.web.page_scripts import SAFARI_15
+from tests.web.steps.sign_in import ask_for_code, enter
 
 BRANCH = "1280"
-SAFARI_15 = """
-delete AbortSignal.timeout;
-delete AbortSignal.any;
-delete Object.groupBy;
-delete HTMLFormElement.prototype.requestSubmit;
-for (const name of ["toSorted", "toReversed", "toSpliced", "with"]) delete Array.prototype[name];
-"""
 MESSAGE = """() => {
   const { display, content } = getComputedStyle(document.documentElement, "::before");
   return display === "none" ? "" : content;

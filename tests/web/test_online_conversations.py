@@ -7,7 +7,8 @@ from tests.access.client import ok
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in
-from tests.web.test_union_work import conversations_on_board, press, save
+from tests.web.controls import press, submit_form
+from tests.web.steps.goal_board import conversations_on_board
 
 BRANCH = unused_branch()
 
@@ -30,7 +31,7 @@ def test_one_tap_reports_a_campaigns_online_conversation(page: Page, embedded: S
     press(page, "Spara")
     expect(page.get_by_text("Skriv högst fem").first).to_be_visible()
     page.get_by_label("Texter att dela").fill("Vill du simma på söndag?\n\nVad tycker du?")
-    save(page)
+    submit_form(page)
     embedded.settle()
 
     page.goto("/me/help")

@@ -12,7 +12,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.people import somebody
 from tests.web.conftest import DESK, check, new_page, sign_in, wait_until_loaded
-from tests.web.test_session import SLEEP
+from tests.web.page_scripts import SLEEP
 
 BRANCH = unused_branch()
 

@@ -10,35 +10,18 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import Member, signed_in
 from tests.conftest import System
 from tests.web.conftest import DESK, check, expect_on_board, sign_in, wait_until_loaded
-from tests.web.test_calls import add_member, create, figures
+from tests.web.controls import press, submit
+from tests.web.steps.goal_board import figures
+from tests.web.steps.members import add_member, choose, create, manage
 
 DISTRICT, HOME, NEW_HOME = "halland", "1383", "1381"
 BRANCH = "1860"
 """Varberg, Laholm and Laxå are branches that no other browser test uses."""
 
 
-def press(within: Page | Locator, name: str) -> None:
-    within.get_by_role("button", name=name, exact=True).click()
-
-
-def manage(page: Page, action: str) -> None:
-    press(page, "Fler val")
-    page.get_by_role("button", name=re.compile(f"^{action}")).click()
-
-
-def submit(page: Page, name: str, notice: str) -> None:
-    press(page.get_by_role("dialog"), name)
-    expect(page.locator(".notice")).to_contain_text(notice)
-
-
 def undo(page: Page) -> None:
     press(page.locator(".notice"), "Ångra")
     expect(page.locator(".notice")).to_contain_text("Ångrat.")
-
-
-def choose(page: Page, search: str, hit: str) -> None:
-    page.get_by_role("dialog").get_by_role("searchbox").fill(search)
-    page.get_by_role("dialog").get_by_role("button", name=hit).click()
 
 
 def end_membership(page: Page, reason: str) -> None:

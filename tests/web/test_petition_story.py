@@ -12,10 +12,11 @@ from tests.support.branches import unused_branch
 from tests.support.secret_mail import joining_code_sent_to, texts_sent_to
 from tests.web import leaders
 from tests.web.conftest import check, expect_on_board, new_page, share_cookies, sign_in
-from tests.web.test_activities import click, field, save
-from tests.web.test_bli_medlem import enter_code, send_details
-from tests.web.test_friends import invite_prospects, mailed_path, share
-from tests.web.test_petitions import DEMAND, sign_petition, start_petition
+from tests.web.controls import field, press, save
+from tests.web.steps.activities import begin_planning
+from tests.web.steps.joining import enter_code, invite_prospects, send_details, share
+from tests.web.steps.mailbox import mailed_path
+from tests.web.steps.petitions import DEMAND, sign_petition, start_petition
 
 BRANCH = unused_branch()
 
@@ -25,19 +26,12 @@ FIRST_ACTIVITY, SECOND_ACTIVITY = "Kvällsbussen i riksdagen", "Bussgruppen trä
 
 def record_election(chair: Page) -> None:
     chair.goto("/roles/nominations")
-    click(chair, "Registrera val")
+    press(chair, "Registrera val")
     chair.get_by_role("dialog").get_by_role("searchbox").fill(REPRESENTATIVE)
     chair.get_by_role("dialog").get_by_role("button", name=REPRESENTATIVE).click()
     chair.locator("[name=title]").fill("Riksdagsledamot")
     field(chair, "Offentligt").check()
     save(chair, REPRESENTATIVE)
-
-
-def begin_planning(chair: Page, title: str, query: str = "") -> None:
-    chair.goto(f"/activities{query}")
-    click(chair, "Planera ett möte")
-    field(chair, "Vad händer?").fill(title)
-    field(chair, "Plats").fill("Folkets hus")
 
 
 def plan_with_representative(chair: Page, phone: Page, system: System) -> str:
@@ -60,7 +54,7 @@ def accept_invitation_and_join(phone: Page, system: System, email: str) -> None:
     expect(phone.get_by_text(f"Leds av {REPRESENTATIVE}, Riksdagsledamot").first).to_be_visible()
     expect(phone.get_by_text("Mejlade vi inbjudan till dig?")).to_be_visible()
     check(phone)
-    click(phone, "Ja, anmäl mig")
+    press(phone, "Ja, anmäl mig")
     expect(phone.locator("h1")).to_contain_text("Vi ses")
     check(phone)
     phone.get_by_role("link", name="Bli medlem").click()
@@ -73,7 +67,7 @@ def confirm_recruit(chair: Page) -> None:
     chair.goto("/members?list=unconfirmed")
     chair.get_by_role("link", name=SIGNER).click()
     expect(chair.locator("dt:text-is('Värvad av') + dd")).to_have_text(MEMBER)
-    click(chair, "Bekräfta medlemmen")
+    press(chair, "Bekräfta medlemmen")
     save(chair, "Medlemmen är bekräftad.", "Bekräfta medlemmen")
 
 

@@ -7,9 +7,9 @@ from playwright.sync_api import Browser, Page, expect
 from infra.clock import today
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in
+from tests.web.controls import press_last
 from tests.web.menus import choose_list, choose_more
 from tests.web.own_installation import embedded
-from tests.web.test_calls import press
 
 __all__ = ["embedded"]
 
@@ -43,16 +43,16 @@ def test_branch_adapts_and_drops_an_entry(page: Page, embedded: System) -> None:
     expect(page.get_by_role("button", name=TITLE, exact=True)).to_be_visible()
     check(page)
     expect(page.get_by_role("link", name="årshjul")).to_have_count(0)
-    press(page, TITLE)
+    press_last(page, TITLE)
     expect(page.get_by_role("dialog")).to_contain_text("Kaffe")
     check(page)
-    press(page, "Anpassa")
+    press_last(page, "Anpassa")
     page.get_by_role("textbox", name="Namn").fill("Söndagsfika")
-    press(page, "Spara")
-    press(page, "Söndagsfika")
-    press(page, "Stryk hos oss")
+    press_last(page, "Spara")
+    press_last(page, "Söndagsfika")
+    press_last(page, "Stryk hos oss")
     expect(page.get_by_text("Strukna hos er (1)")).to_be_visible()
-    press(page, "Ta tillbaka: Söndagsfika")
+    press_last(page, "Ta tillbaka: Söndagsfika")
     expect(page.get_by_role("button", name="Planera: Söndagsfika")).to_be_visible()
 
 
@@ -64,12 +64,12 @@ def test_district_publishes_and_unpublishes_its_own_annual_plan(
     sign_in(page, embedded, "programme_officer", "gotland")
     page.goto("/plan")
     page.get_by_role("link", name="Vårt eget årshjul").click()
-    press(page, "Börja med ett tomt")
-    press(page, "Skapa utkast")
-    press(page, "Ny aktivitet")
+    press_last(page, "Börja med ett tomt")
+    press_last(page, "Skapa utkast")
+    press_last(page, "Ny aktivitet")
     page.get_by_role("combobox", name="Mall").select_option(label="Färjemöte")
-    press(page, "Spara")
-    press(page, "Publicera")
+    press_last(page, "Spara")
+    press_last(page, "Publicera")
     expect(page.get_by_text("Årshjulet är publicerat.")).to_be_visible()
     check(page)
 
@@ -77,7 +77,7 @@ def test_district_publishes_and_unpublishes_its_own_annual_plan(
         sign_in(branch, embedded, "programme_officer", "0980")
         branch.goto("/plan")
         branch.get_by_role("button", name="Färjemöte", exact=True).click()
-        press(branch, "Anpassa")
+        press_last(branch, "Anpassa")
         expect(branch.get_by_label("Material")).to_have_value("Kaffe")
 
         choose_more(page.locator(".card"), "Ta tillbaka publiceringen")
@@ -91,10 +91,10 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
 ) -> None:
     sign_in(page, embedded, "programme_officer", "SE")
     page.goto("/guides?guide=registrar")
-    press(page, "Ändra guiden")
+    press_last(page, "Ändra guiden")
     page.get_by_label("Text (Svenska)").fill("- Rätta adresser varje vecka")
     check(page)
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_text("Guiden är sparad.")).to_be_visible()
 
     with new_page(browser, embedded) as reader:
@@ -104,7 +104,7 @@ def test_head_office_changes_a_guide_that_a_registrar_reads(
         expect(reader.locator(".article li")).to_have_text(["Rätta adresser varje vecka"])
         expect(reader.get_by_role("button", name="Ändra guiden")).to_have_count(0)
 
-    press(page, "Ångra")
+    press_last(page, "Ångra")
     expect(page.get_by_text("Ångrat.")).to_be_visible()
     expect(page.locator(".article")).not_to_contain_text("Rätta adresser varje vecka")
 

@@ -8,19 +8,15 @@ from infra.clock import now, rfc3339
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check, join_canvass, new_page, sign_in
+from tests.web.controls import press_last
 from tests.web.menus import choose_list, choose_more
-from tests.web.test_calls import figures, press
+from tests.web.steps.goal_board import figures
+from tests.web.steps.member_voice import fill_in
 
 BRANCH, DISTRICT, OTHER_BRANCH = "2026", "dalarna", "2021"
 """Gagnef and Vansbro, which no other browser test uses."""
 
 PROPOSAL, HEARD = "Fler bussar till byarna på helgen.", "Bussen går för sällan."
-
-
-def fill_in(page: Page, text: str) -> None:
-    page.get_by_role("dialog").get_by_label("Ämne").select_option("kollektivtrafik")
-    page.get_by_role("dialog").get_by_label("Förslag", exact=True).fill(text)
-    press(page, "Skicka förslaget")
 
 
 def test_members_proposal_is_passed_up_and_its_answer_returns(
@@ -29,7 +25,7 @@ def test_members_proposal_is_passed_up_and_its_answer_returns(
     sign_in(page, embedded, "member", BRANCH)
     embedded.settle()
     page.goto("/me/say")
-    press(page, "Lämna ett förslag")
+    press_last(page, "Lämna ett förslag")
     fill_in(page, PROPOSAL)
     expect(page.locator(".proposal")).to_contain_text("Väntar hos Gagnef")
 
@@ -46,14 +42,14 @@ def test_members_proposal_is_passed_up_and_its_answer_returns(
         desk.goto("/consultations/proposals")
         choose_more(desk.get_by_role("row", name=PROPOSAL), "Svara")
         desk.get_by_label("Ert svar").fill("Vi driver det i regionen.")
-        press(desk, "Skicka svaret")
+        press_last(desk, "Skicka svaret")
         expect(desk.get_by_text("Förslaget är besvarat.")).to_be_visible()
 
     page.reload()
     expect(page.locator(".proposal")).to_contain_text("Vi driver det i regionen.")
     check(page)
     assert figures(embedded, BRANCH)["proposals_answered"] == 1
-    press(page, f"Radera: {PROPOSAL}")
+    press_last(page, f"Radera: {PROPOSAL}")
     page.get_by_role("dialog").get_by_role("button", name="Radera").click()
     expect(page.locator(".proposal")).to_have_count(0)
 
@@ -66,7 +62,7 @@ def test_proposals_from_doors_and_meeting_are_joined_and_included(
     meeting = {"unit": OTHER_BRANCH, "kind": "theme_meeting", "title": "Bussen", "mode": "physical"}
     meeting |= {"starts_at": start, "ends_at": end}
     page.goto(f"/activities/{ok(embedded.call('POST', 'campaign', '/activities', meeting))['id']}")
-    press(page, "Lägg till ett förslag")
+    press_last(page, "Lägg till ett förslag")
     fill_in(page, PROPOSAL)
     expect(page.get_by_text("Förslaget ligger i styrelsens inkorg.")).to_be_visible()
 
@@ -76,24 +72,24 @@ def test_proposals_from_doors_and_meeting_are_joined_and_included(
     with new_page(browser, embedded) as phone:
         join_canvass(phone, embedded, link)
         phone.goto("/ute")
-        press(phone, "Berätta för styrelsen vad du hörde")
+        press_last(phone, "Berätta för styrelsen vad du hörde")
         phone.get_by_label("Vad ville folk förändra?").fill(HEARD)
         phone.get_by_label("Ämne").select_option("kollektivtrafik")
-        press(phone, "Skicka till styrelsen")
+        press_last(phone, "Skicka till styrelsen")
         expect(phone.get_by_text("Tack! Styrelsen läser det.")).to_be_visible()
 
     page.goto("/consultations/proposals")
     for text in (PROPOSAL, HEARD):
         page.get_by_role("row", name=text).get_by_role("checkbox").check()
     check(page)
-    press(page, "Slå ihop dubbletter")
+    press_last(page, "Slå ihop dubbletter")
     page.get_by_role("dialog").get_by_label(HEARD).check()
     page.get_by_role("dialog").get_by_role("button", name="Slå ihop").click()
     expect(page.locator(".duplicate")).to_contain_text(PROPOSAL)
     page.locator(".toolbar").get_by_role("button", name="Ta med i rådslag").click()
     page.get_by_label("Formulering").fill("Bussen ska gå varje timme.")
     page.get_by_label("Rådslagets fråga").fill("Vad ska vi driva?")
-    press(page, "Lägg till i utkastet")
+    press_last(page, "Lägg till i utkastet")
     expect(page.get_by_text("2 förslag är med i utkastet.")).to_be_visible()
 
     choose_list(page, "Behandlade")

@@ -7,7 +7,7 @@ from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.images import SVG, as_file, plain_file
 from tests.web.conftest import check, sign_in
-from tests.web.test_petitions import start_petition
+from tests.web.steps.petitions import start_petition
 
 BRANCH = unused_branch()
 

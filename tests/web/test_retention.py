@@ -16,7 +16,7 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.people import somebody
 from tests.web.conftest import check, new_page, sign_in
-from tests.web.test_annual_report import print_on_a4
+from tests.web.steps.annual_reports import print_on_a4
 
 YEAR = clock.today().year
 BRANCH = "1280"

@@ -1,25 +1,16 @@
 """A chair checks addresses, appoints, invites again, and clears up after an officer."""
 
 import requests
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check, sign_in
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_more
-from tests.web.test_doors import click, row_of
-
-OWN, BELOW = "Styrelsen", "Ordförande i enheterna under"
-
-
-def choose_member(page: Page, name: str) -> Locator:
-    dialog = page.get_by_role("dialog")
-    dialog.get_by_role("searchbox").fill(name)
-    click(dialog, name)
-    expect(dialog.get_by_role("heading")).to_have_text(f"Utse {name}")
-    return dialog
+from tests.web.steps.roles import OWN, choose_member
 
 
 def change_address(chair: Member, member: Member, address: str) -> None:

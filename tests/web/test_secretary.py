@@ -13,7 +13,7 @@ from infra.clock import today
 from tests.access.client import Member, ok
 from tests.conftest import System
 from tests.web.conftest import check, expect_on_board, sign_in
-from tests.web.test_activities import click, field, save
+from tests.web.controls import field, press, save
 
 BRANCH, DISTRICT, BRANCH_BELOW = "1444", "uppsala-lan", "0305"
 """Grästorp, and Håbo with its district, which no other test uses."""
@@ -35,7 +35,7 @@ def addresses(system: System, subject: str) -> list[str]:
 
 def plan(page: Page, kind: str, title: str) -> None:
     page.goto("/activities")
-    click(page, "Planera ett möte")
+    press(page, "Planera ett möte")
     field(page, "Typ av möte").select_option(label=kind)
     field(page, "Vad händer?").fill(title)
     field(page, "Plats").fill("Folkets hus")
@@ -54,7 +54,7 @@ def invite(page: Page, count: str, submit: str = "Skicka inbjudan") -> None:
 
 def print_letters(page: Page) -> None:
     page.get_by_role("link", name="Skriv ut brev").click()
-    click(page, "Ta fram breven")
+    press(page, "Ta fram breven")
     sheets = page.locator(".sheet")
     expect(sheets.locator("address")).to_have_text(
         ["Ada BergBo BergStorgatan 5467 30 Grästorp", "Cia CederByvägen 2467 30 Grästorp"]
@@ -69,7 +69,7 @@ def print_letters(page: Page) -> None:
     expect(page.locator(".ds-alert", has_text="postadress").locator("li")).to_have_text(["Dan Ek"])
     check(page)
     assert b"/Count 2" in page.pdf(prefer_css_page_size=True)
-    click(page, "Dela upp brevet: Ada Berg, Bo Berg")
+    press(page, "Dela upp brevet: Ada Berg, Bo Berg")
     expect(sheets).to_have_count(3)
 
 
@@ -84,13 +84,13 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     Member(embedded, BRANCH, name="Dan Ek", email=None)
     chair = sign_in(page, embedded, "chair", BRANCH, name="Olle Orre")
     page.goto("/roles")
-    click(page, "Ange adress")
+    press(page, "Ange adress")
     page.get_by_label("E-postadress").fill(CONTACT)
     save(page, "sparad")
     secretary = sign_in(page, embedded, "secretary", BRANCH, name="Siv Skog")
 
     plan(page, "Styrelsemöte", "Styrelsen i Grästorp")
-    click(page, "Kalla styrelsen")
+    press(page, "Kalla styrelsen")
     (agenda := tmp_path / "Dagordning.pdf").write_bytes(AGENDA)
     page.locator("input[type=file]").set_input_files(agenda)
     expect(page.get_by_role("dialog")).to_contain_text(agenda.name)
@@ -101,7 +101,7 @@ def test_secretary_calls_the_board_and_the_annual_meeting(
     assert (attached.get_filename(), attached.get_content()) == (agenda.name, AGENDA)
 
     plan(page, "Årsmöte", "Årsmöte i Grästorp")
-    click(page, "Bjud in")
+    press(page, "Bjud in")
     page.get_by_role("dialog").locator("textarea").fill("Vi bjuder på **tårta**.")
     invite(page, "3 medlemmar får mejlet")
     expect(page.get_by_text("4 nåddes inte")).to_be_visible()
@@ -130,15 +130,15 @@ def test_mailing_to_holders_is_resent_after_a_correction(page: Page, embedded: S
     check(page)
     page.get_by_label("Ämne").fill("Till kassörerna")
     page.get_by_label("Text", exact=True).fill("Dags för bokslut.")
-    click(page, "Skicka …")
-    click(page, "Skicka till 1")
+    press(page, "Skicka …")
+    press(page, "Skicka till 1")
     expect(page.get_by_text("1 nåddes inte")).to_be_visible()
     expect(page.locator("tbody td")).to_have_text(["Saknar e-postadress"])
 
-    click(page, "Skicka igen")
+    press(page, "Skicka igen")
     save(page, "Ingen av dem går att nå", "Skicka igen")
     missed.change_address()
-    click(page, "Skicka igen")
+    press(page, "Skicka igen")
     save(page, "skickas igen till 1 medlem", "Skicka igen")
     expect(page.get_by_text("Klart", exact=True)).to_be_visible()
     assert addresses(embedded, "Till kassörerna").count(reached.email) == 1

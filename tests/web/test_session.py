@@ -12,17 +12,11 @@ from tests.web.conftest import (
     sign_in,
     wait_until_loaded,
 )
+from tests.web.page_scripts import SLEEP
 from tests.web.sessions import age_sessions
 
 BRANCH = "2421"
 """Storuman."""
-
-SLEEP = """() => {
-  const now = Date.now;
-  Date.now = () => now() + 10 * 60_000;
-  document.dispatchEvent(new Event("visibilitychange"));
-}"""
-"""The tab wakes up after ten minutes."""
 
 
 def is_reported_active(page: Page) -> bool:

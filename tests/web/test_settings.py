@@ -8,8 +8,8 @@ from playwright.sync_api import Page, expect
 
 from tests.conftest import System
 from tests.web.conftest import DESK, check, sign_in
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_list
-from tests.web.test_doors import click, row_of
 
 LOGO = Path(__file__).parents[2] / "web" / "frame" / "icon.png"
 INK = "rgb(36, 26, 28)"

@@ -8,24 +8,12 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.secret_mail import code_sent_to, invitation_sent_to, other_than
 from tests.web.conftest import add_authenticator, check, new_page, site_of
+from tests.web.steps.sign_in import ask_for_code, enter
 
 BRANCH = "2418"
 """Malå."""
 
 SIGN_IN = "Logga in med nyckel"
-
-
-def ask_for_code(page: Page, email: str) -> None:
-    page.get_by_label("E-postadress").fill(email)
-    page.get_by_role("button", name="Skicka kod").click()
-    expect(page.get_by_label("Kod")).to_be_focused()
-
-
-def enter(page: Page, code: str) -> None:
-    page.get_by_label("Kod").fill(code)
-    with page.expect_response("**/code/verify"):
-        page.get_by_label("Kod").press("Enter")
-    expect(page.locator("main[aria-busy=true]")).to_have_count(0)
 
 
 def test_couple_chooses_a_person_after_the_code(page: Page, embedded: System) -> None:

@@ -11,9 +11,10 @@ from tests.access.client import ok
 from tests.access.factories import UNIT, Respondent
 from tests.conftest import System
 from tests.web.conftest import check, new_page, sign_in, wait_until_loaded
+from tests.web.controls import press_last
 from tests.web.menus import choose_more
-from tests.web.test_calls import press
-from tests.web.test_svara import STORED, address
+from tests.web.page_scripts import STORED
+from tests.web.steps.member_voice import address
 
 BRANCH = "1401"
 """Härryda, which no other test uses."""
@@ -47,7 +48,7 @@ def test_ballot_can_be_changed_and_finished_early_and_counts_once(
         page.route("**/answers", lose_first_response)
         page.goto(address(asked))
         link = page.url
-        press(page, "Var med · 2 minuter")
+        press_last(page, "Var med · 2 minuter")
         seen = []
         for number in range(1, 8):
             seen.append(read_statement(page, number))
@@ -56,17 +57,17 @@ def test_ballot_can_be_changed_and_finished_early_and_counts_once(
             page.keyboard.press("Enter")
         assert seen != STATEMENTS[:7]
 
-        press(page, "Tillbaka")
+        press_last(page, "Tillbaka")
         assert read_statement(page, 7) == seen[-1]
         expect(page.get_by_role("button", pressed=True)).to_have_text("Håller med")
         check(page)
-        press(page, "Avstår")
+        press_last(page, "Avstår")
         page.go_back()
         expect(page.get_by_text("Dina svar är inte skickade.")).to_be_visible()
         assert (page.evaluate(STORED), page.url, sent) == ("", link, [])
 
         for label in ("Fortsätt svara", "Sluta här", "Skicka mina svar"):
-            press(page, label)
+            press_last(page, label)
         expect(page.get_by_text("Stäng inte sidan.")).to_be_visible()
         page.evaluate("dispatchEvent(new Event('online')), null")
         expect(page.get_by_text("Du har redan svarat.")).to_be_focused()
@@ -85,21 +86,21 @@ def test_door_topic_begins_a_draft_with_its_proposals(page: Page, embedded: Syst
     items = [{"month": f"{today().year}-01-01", "topic": "skola", "conversations": 3}]
     page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": items}))
     page.goto("/doors/results")
-    press(page, "Fråga medlemmarna om det här: Skola")
-    press(page, "Skapa utkast")
+    press_last(page, "Fråga medlemmarna om det här: Skola")
+    press_last(page, "Skapa utkast")
     expect(page.locator("h1")).to_have_text("Väljarna tar upp skola. Vad ska vi göra?")
     expect(page.get_by_role("button", name="Ta med")).to_have_count(1)
-    press(page, "Ta med: Mer skola.")
-    press(page, "Ändra formuleringen: Mer skola.")
+    press_last(page, "Ta med: Mer skola.")
+    press_last(page, "Ändra formuleringen: Mer skola.")
     page.get_by_role("dialog").get_by_label("Påstående").fill("Fler lärare.")
-    press(page, "Spara")
+    press_last(page, "Spara")
     expect(page.get_by_role("listitem")).to_contain_text("Från dörrarna i Härryda")
     expect(page.get_by_role("button", name="Öppna rådslaget")).to_have_count(0)
     check(page)
-    press(page, "Ta bort: Fler lärare.")
+    press_last(page, "Ta bort: Fler lärare.")
     expect(page.get_by_role("button", name="Ta med: Mer skola.")).to_be_visible()
     choose_more(page, "Kasta utkastet")
-    press(page, "Kasta utkastet")
+    press_last(page, "Kasta utkastet")
     expect(page.get_by_text("Utkastet är kastat.")).to_be_visible()
     wait_until_loaded(page)
     expect(page.get_by_role("link", name="Väljarna tar upp skola")).to_have_count(0)

@@ -12,12 +12,12 @@ from tests.conftest import System
 from tests.support import fork_server
 from tests.support.secret_mail import code_link_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
-from tests.web.test_activities import save
-from tests.web.test_bli_medlem import wait_for_mail
-from tests.web.test_first_day import create_passkey, empty, new_device  # noqa: F401
-from tests.web.test_old_browsers import SAFARI_15
-from tests.web.test_petition_story import begin_planning
-from tests.web.test_petitions import DEMAND, start_petition
+from tests.web.controls import save
+from tests.web.page_scripts import SAFARI_15
+from tests.web.steps.activities import begin_planning
+from tests.web.steps.mailbox import wait_for_mail
+from tests.web.steps.petitions import DEMAND, start_petition
+from tests.web.steps.sign_in import create_passkey, new_device
 
 NAME, ADDRESS = "Lea Hassan", "lea@example.org"
 

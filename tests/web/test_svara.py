@@ -13,13 +13,8 @@ from tests.conftest import System
 from tests.support.answer_links import panel_tokens
 from tests.support.process import eventually
 from tests.web.conftest import check, new_page
-
-STORED = """async () => [document.cookie, ...Object.values({...localStorage, ...sessionStorage}),
-    ...(await indexedDB.databases()).map((each) => each.name), ...(await caches.keys())].join("")"""
-
-
-def address(asked: Respondent) -> str:
-    return f"/svara#r={asked.link_token}"
+from tests.web.page_scripts import STORED
+from tests.web.steps.member_voice import address
 
 
 def ended(system: System) -> Respondent:

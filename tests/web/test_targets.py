@@ -10,7 +10,7 @@ from infra.clock import today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import check, sign_in
-from tests.web.test_doors import click, row_of
+from tests.web.controls import click, row_of
 
 YEAR = today().year
 DISTRICT = "blekinge"

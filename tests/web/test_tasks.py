@@ -9,15 +9,10 @@ from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, sign_in, wait_until_loaded
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_list, choose_more, open_place, open_tab
-from tests.web.test_calls import add_interest
-from tests.web.test_doors import click, row_of
-
-
-def choose(page: Page, action: str, member: Member) -> None:
-    click(page, action)
-    page.get_by_role("dialog").get_by_role("searchbox").fill(member.name)
-    click(page.get_by_role("dialog"), member.name)
+from tests.web.steps.members import add_interest
+from tests.web.steps.roles import choose
 
 
 def test_welcome_officer_gives_ends_and_evaluates_a_task(page: Page, embedded: System) -> None:

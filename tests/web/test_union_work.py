@@ -3,12 +3,13 @@
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from infra.clock import today
-from tests.access.client import Member, ok
+from tests.access.client import Member
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
+from tests.web.controls import press, submit_form
 from tests.web.menus import choose_more, open_place, open_tab
+from tests.web.steps.goal_board import conversations_on_board
 
 BRANCH = "2061"
 """Smedjebacken, which no other browser test uses."""
@@ -18,34 +19,19 @@ OFFICIALS_BRANCH = unused_branch()
 CONSENT_AT = "2020-01-02T10:00:00Z"
 
 
-def press(page: Page, name: str) -> None:
-    page.get_by_role("button", name=name, exact=True).click()
-
-
-def save(page: Page) -> None:
-    page.get_by_role("dialog").locator("form > .buttons button").first.click()
-    expect(page.get_by_role("dialog")).to_have_count(0)
-
-
-def conversations_on_board(system: System, unit: str) -> int:
-    system.settle()
-    path = f"/goals/conversations?unit={unit}&year={today().year}"
-    return int(ok(system.call("GET", "metrics", path))["value"])
-
-
 def add_workplace_with_activity(page: Page) -> None:
     page.goto("/doors")
     page.get_by_role("link", name="Arbetsplatser").click()
     press(page, "Ny arbetsplats")
     page.get_by_role("textbox", name="Namn").fill("Lasaretet")
-    save(page)
+    submit_form(page)
     page.get_by_role("link", name="Lasaretet").click()
     press(page, "Planera möte här")
     page.get_by_role("dialog").locator("[name=title]").fill("Lunchmöte om scheman")
-    save(page)
+    submit_form(page)
     choose_more(page, "Byt namn")
     page.get_by_role("textbox", name="Namn").fill("Lasarettet, Smedjebacken")
-    save(page)
+    submit_form(page)
     expect(page.locator("h1")).to_have_text("Lasarettet, Smedjebacken")
     expect(page.get_by_role("link", name="Lunchmöte om scheman")).to_be_visible()
 
@@ -56,10 +42,10 @@ def report_and_correct(page: Page) -> None:
     page.get_by_text("Välj ämnen").click()
     page.get_by_label("Skola", exact=True).check()
     check(page)
-    save(page)
+    submit_form(page)
     page.get_by_role("button", name="Rätta: 41 samtal").click()
     page.get_by_label("Antal samtal").fill("14")
-    save(page)
+    submit_form(page)
     expect(page.get_by_role("row").filter(has_text="Struken")).to_contain_text("41")
     page.get_by_role("link", name="Arbetsplatser").click()
     row = page.get_by_role("row").filter(has_text="Lasarettet, Smedjebacken")

@@ -6,10 +6,10 @@ from playwright.sync_api import Browser, Locator, expect
 
 from tests.access.webhooks.sample_site import Site, site
 from tests.samtal.backup.installation import Installation
-from tests.samtal.integrations.test_webhook import received, report
+from tests.samtal.integrations.conversations import received, report
 from tests.support.process import eventually
 from tests.web.conftest import check, new_page, sign_in
-from tests.web.test_doors import click
+from tests.web.controls import click
 
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""

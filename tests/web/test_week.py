@@ -9,7 +9,7 @@ from infra.clock import now, rfc3339, today
 from tests.access.client import ok
 from tests.conftest import System
 from tests.web.conftest import sign_in
-from tests.web.test_calls import add_member
+from tests.web.steps.members import add_member
 
 BRANCH, NEIGHBOUR = "1764", "1763"
 """Grums and Forshaga, which no other test on a shared installation uses."""

@@ -22,7 +22,7 @@ from tests.support.answer_links import database_of
 from tests.support.process import eventually
 from tests.support.secret_mail import texts_sent_to
 from tests.web.conftest import check, new_page, share_cookies, sign_in
-from tests.web.test_calls import press
+from tests.web.controls import press_last
 
 BRANCH, SIZE, DAYS = "1280", 60, 30
 QUESTION = "Hjälper en mentor?"
@@ -49,7 +49,7 @@ def add_members(system: System, count: int, days_ago: int = 0) -> None:
 
 
 def start_trial(page: Page) -> None:
-    press(page, "Nytt försök")
+    press_last(page, "Nytt försök")
     expect(page.get_by_text("1 094 personer i varje grupp")).to_be_visible()
     page.get_by_label("Vad vill ni ta reda på?").fill(QUESTION)
     for legend, name in ARMS.items():
@@ -61,7 +61,7 @@ def start_trial(page: Page) -> None:
     page.get_by_label("Antal som ska lottas").fill(str(SIZE))
     expect(page.get_by_text("Med färre blir svaret oftare")).to_be_visible()
     check(page)
-    press(page, "Starta försöket")
+    press_last(page, "Starta försöket")
     expect(page.get_by_text(f"0 av {SIZE}")).to_be_visible()
 
 
@@ -79,7 +79,7 @@ def join_and_opt_out(page: Page, phone: Page, system: System) -> None:
     share_cookies(phone, member)
     phone.goto("/me/details")
     expect(phone.get_by_text(f"Lotten gav dig ”{name}”")).to_be_visible()
-    press(phone, "Avstå från försöket")
+    press_last(phone, "Avstå från försöket")
     phone.get_by_role("dialog").get_by_role("button", name="Avstå från försöket").click()
     expect(phone.get_by_text(f"Du har avstått från ”{QUESTION}”")).to_be_visible()
 

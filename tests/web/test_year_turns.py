@@ -20,9 +20,9 @@ from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, share_cookies
+from tests.web.controls import click, row_of
 from tests.web.menus import choose_more, open_place, open_tab
-from tests.web.test_doors import click, row_of
-from tests.web.test_person import choose
+from tests.web.steps.members import choose
 
 OLD_YEAR = clock.today().year
 NEW_YEAR = OLD_YEAR + 1

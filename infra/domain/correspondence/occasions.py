@@ -8,10 +8,12 @@ from uuid import UUID
 
 from infra.domain.texts import ADDRESSES
 from infra.domain.tree import Tree
+from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
 
 HISTORY_PERIOD = timedelta(days=365)
 """How long past activities and courses stay in a member's personal calendar."""
+Mode = Literal["physical", "remote", "hybrid"]
 
 
 def public_path_of(tree: Tree, unit: str, activity_id: UUID) -> str:
@@ -29,7 +31,7 @@ class OccasionRequest:
 class SeriesDate:
     starts_at: datetime
     ends_at: datetime
-    mode: Literal["physical", "remote", "hybrid"]
+    mode: Mode
     place: Annotated[str | None, Text(high=500)]
 
 
@@ -48,7 +50,7 @@ class OccasionDetails:
     open: bool
     title: str
     description: Annotated[str | None, Text(high=20_000)]
-    mode: Literal["physical", "remote", "hybrid"]
+    mode: Mode
     place: Annotated[str | None, Text(high=500)]
     link: Annotated[str | None, Text(high=500)]
     starts_on: date | None
@@ -128,3 +130,23 @@ class WelcomeOccasion:
     """The activity or introductory course to suggest in a new member's welcome mail, if any."""
 
     occasion: OccasionDetails | None
+
+
+LIST_OWN_ACTIVITIES = Call("campaign", "list_own_activities", OwnActivitiesRequest, OwnActivities)
+LIST_OWN_OCCASIONS = Call("training", "list_own_occasions", OwnOccasionsRequest, OwnOccasions)
+GET_OCCASION = {
+    service: Call(service, "get_occasion", OccasionRequest, OccasionDetails)
+    for service in ("campaign", "training")
+}
+LIST_PARTICIPANTS = {
+    service: Call(service, "list_participants", OccasionRequest, Participants)
+    for service in ("campaign", "training")
+}
+LIST_OCCASIONS = {
+    service: Call(service, "list_occasions", DayRequest, OccasionIds)
+    for service in ("campaign", "training")
+}
+GET_WELCOME_OCCASION = {
+    service: Call(service, "get_welcome_occasion", WelcomeRequest, WelcomeOccasion)
+    for service in ("campaign", "training")
+}

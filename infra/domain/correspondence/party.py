@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 
+from infra.rpc.call import Call
+
 
 @dataclass(frozen=True, kw_only=True)
 class PartyRequest:
@@ -13,3 +15,6 @@ class Party:
     """The party's name, which is None until the party's chair has set it."""
 
     name: str | None
+
+
+GET_PARTY = Call("access", "get_party", PartyRequest, Party)

@@ -8,6 +8,8 @@ from uuid import UUID
 from marshmallow.validate import Length
 
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
+from infra.errors import Invalid
+from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
 
 MAX_IDS = 1000
@@ -151,6 +153,11 @@ class Recipient:
     invitation_token: str | None = None
     subscription_token: str | None = None
     opted_out_at: datetime | None = None
+
+    @property
+    def is_addressed_as_member(self) -> bool:
+        """The membership service gives a first name only with a member's current address."""
+        return bool(self.first_name)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -302,3 +309,25 @@ class FormerAddress:
 
     recipient: Recipient
     changed_at: datetime
+
+
+GET_AUTHORS = Call("campaign", "get_authors", AuthorsRequest, Authors)
+GET_PAPER_COPY = Call("mail", "get_paper_copy", PaperRequest, PaperResponse)
+GET_APPLICANT_LETTER = Call("membership", "get_applicant_letter", ApplicantRequest, ApplicantLetter)
+GET_SIGNER_LETTERS = Call("membership", "get_signer_letters", SignersRequest, SignerLetters)
+LIST_AUDIENCE = Call("membership", "list_audience", AudienceRequest, AudiencePage)
+COUNT_AUDIENCE = Call(
+    "membership", "count_audience", AudienceRequest, AudienceCounts, raises=(Invalid,)
+)
+LIST_SENDERS = Call("membership", "list_senders", SendersRequest, Senders)
+GET_RECIPIENTS = Call("membership", "get_recipients", RecipientsRequest, RecipientsResponse)
+GET_FORMER_ADDRESS = Call("membership", "get_former_address", FormerAddressRequest, FormerAddress)
+GET_ADDRESS_CODE = Call("membership", "get_address_code", AddressCodeRequest, AddressCode)
+CREATE_ANSWER_LINKS = {
+    service: Call(service, "create_answer_links", AnswerLinksRequest, AnswerLinks)
+    for service in ("access", "membership")
+}
+GET_QUESTION = {
+    service: Call(service, "get_question", QuestionRequest, Question)
+    for service in ("campaign", "membership")
+}

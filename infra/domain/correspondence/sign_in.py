@@ -7,6 +7,8 @@ from uuid import UUID
 
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.correspondence.recipients import Ids
+from infra.errors import Invalid
+from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
 
 
@@ -132,3 +134,13 @@ class MailStatus:
     """Whether sign-in codes cannot be mailed right now, because mail is down or paused."""
 
     is_stopped: bool
+
+
+SEND_SECRET = Call("mail", "send_secret", SecretMessage, Accepted)
+GET_CODE_STATUS = Call("mail", "get_code_status", MailStatusRequest, MailStatus)
+IDENTIFY_JOINER = Call("membership", "identify_joiner", JoinerRequest, Joiner, raises=(Invalid,))
+FIND_ADDRESS_OWNERS = Call("membership", "find_address_owners", AddressRequest, AddressOwners)
+GET_IDENTITIES = Call("membership", "get_identities", IdentitiesRequest, Identities)
+FIND_SINGLE_SIGN_ON_MEMBER = Call(
+    "membership", "find_single_sign_on_member", SingleSignOnMemberRequest, SingleSignOnMember
+)

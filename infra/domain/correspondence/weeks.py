@@ -7,6 +7,7 @@ from typing import Annotated, Literal
 from uuid import UUID
 
 from infra.domain.tree import Tree
+from infra.rpc.call import Call
 from infra.validation.fields import Text, UnitCode
 from infra.validation.schema import UNSET
 
@@ -209,3 +210,10 @@ class Officers:
     """
 
     items: list[Officer]
+
+
+GET_CAMPAIGN_WEEK = Call("campaign", "get_week", WeekRequest, Calendars)
+GET_MEMBERSHIP_WEEK = Call("membership", "get_week", WeekRequest, PeopleOfUnits)
+LIST_OFFICERS = Call("membership", "list_officers", OfficersRequest, Officers)
+GET_METRICS_WEEK = Call("metrics", "get_week", WeekRequest, GoalPaces)
+GET_TRAINING_WEEK = Call("training", "get_week", WeekRequest, NearestSeats)

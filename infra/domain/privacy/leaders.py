@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
 
+from infra.rpc.call import Call
 from infra.validation.fields import Text
 
 
@@ -94,3 +95,9 @@ class Sheet:
     unit: str | None
     entries: list[SheetEntry]
     guests: int
+
+
+LIST_LEADERS = Call("campaign", "list_leaders", LeadersRequest, Leaders)
+LIST_LEADER_OFFERS = Call("campaign", "list_leader_offers", OffersRequest, Offers)
+GET_LEADER_SHEET = Call("campaign", "get_leader_sheet", SheetRequest, Sheet)
+GET_BYLINE = Call("membership", "get_byline", BylineRequest, Byline)

@@ -4,6 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from uuid import UUID
 
+from infra.config import SERVICES
+from infra.rpc.call import Call
 from infra.validation.partial_dates import PartialDate
 
 Rows = list[Mapping[str, object]]
@@ -63,3 +65,15 @@ class Seats:
 
     unit: str | None
     members: list[UUID]
+
+
+FIND_SEATS = Call("training", "find_seats", SeatsRequest, Seats)
+GET_HISTORY = {
+    service: Call(service, "get_history", PersonRequest, History)
+    for service in ("mail", "campaign", "training")
+}
+EXPORT_PERSON = {
+    service: Call(service, "export_person", PersonRequest, PersonExport)
+    for service in SERVICES
+    if service != "membership"
+}

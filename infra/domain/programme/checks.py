@@ -1,8 +1,13 @@
-"""Checks that a programme's parts are consistent. The model validates each single value."""
+"""Checks that a programme's parts are consistent. The model validates each single value.
+
+A service that is installed alone checks the texts and the map projection only if it has the files
+and the library that use them. `samtal programme check` needs all of Samtal, and checks everything.
+"""
 
 import json
 from collections.abc import Iterator
 from importlib import import_module
+from importlib.util import find_spec
 from pathlib import Path
 from zoneinfo import available_timezones
 
@@ -23,7 +28,7 @@ from infra.domain.programme.vocabulary import (
 )
 
 PROJECT = Path(__file__).parents[3]
-CATALOGUES = PROJECT / "web" / "texts" / "app"
+CATALOGUES = PROJECT / "infra" / "domain" / "texts"
 CATALOGUE_FOLDERS = ("web/texts", "infra/domain/texts", "services/mail/texts/data")
 MAX_MAIN_GOALS = 4
 MAX_TARGET = 1_000_000_000
@@ -47,11 +52,11 @@ def find_faults(programme: Programme) -> list[Fault]:
 
 def available_languages() -> list[str]:
     """Return the languages that have a catalogue of texts."""
-    return sorted(path.stem for path in CATALOGUES.glob("*.js") if path.stem != "index")
+    return sorted(path.stem for path in CATALOGUES.glob("*.toml"))
 
 
 def missing_catalogues(language: str) -> list[str]:
-    """Return the text files that exist for English but not for this language."""
+    """Return the installed text files that exist for English but not for this language."""
     english = [path for folder in CATALOGUE_FOLDERS for path in (PROJECT / folder).rglob("en.*")]
     needed = sorted(path.with_stem(language) for path in english)
     return [str(path.relative_to(PROJECT)) for path in needed if not path.is_file()]
@@ -91,7 +96,9 @@ def _geography(programme: Programme) -> Iterator[Fault]:
         return
     if not bounds:
         yield Fault("country.bounds", "Is missing. Add it, or remove country.projection.")
-    # The library is large, and a programme without a projection does not need it.
+    # Only the campaign service uses the projection, and only its extra has this library.
+    if not find_spec("pyproj"):
+        return
     from pyproj import CRS, exceptions  # noqa: PLC0415
 
     try:

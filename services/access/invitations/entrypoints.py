@@ -63,8 +63,8 @@ class InvitationEntrypoints(AccessBase):
                 text = "Another member could use the invitation. Enter an address of their own."
                 raise Conflict("email_address_shared", text, {"member_id": [text]})
             use_cases.reset_access(session, tree, body.member_id)
-            sender = self.caller.person
-            invitation = use_cases.invite(session, roles[0], "reset", sender and sender.member_id)
+            sender_id = self.caller.person.member_id if self.caller.person else None
+            invitation = use_cases.invite(session, roles[0], "reset", sender_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
     @route("POST", "/invitations/setup", "ops")

@@ -10,6 +10,9 @@ from infra.database import Base, Instant
 from infra.validation.fields import UnitCode
 from services.access.events import AccessFact
 
+Cause = Literal["appointment", "reset", "setup"]
+State = Literal["passkey", "invited", "waiting", "no_address", "uninvited"]
+
 
 class Invitation(Base):
     """An invitation to register a passkey for roles in `unit` and below. A member has at most one.
@@ -25,8 +28,8 @@ class Invitation(Base):
     member_id: Mapped[UUID]
     unit: Mapped[str] = mapped_column(String(64))
     role: Mapped[str] = mapped_column(String(40))
-    cause: Mapped[str] = mapped_column(String(20))
-    state: Mapped[str] = mapped_column(String(20))
+    cause: Mapped[Cause] = mapped_column(String(20))
+    state: Mapped[State] = mapped_column(String(20))
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     address_id: Mapped[UUID | None]
     created_at: Mapped[datetime] = mapped_column(Instant)
@@ -45,5 +48,5 @@ class InvitationIssued(AccessFact, subject="member/{member_id}"):
     invitation_id: UUID
     member_id: UUID
     unit: UnitCode
-    cause: Literal["appointment", "reset", "setup"]
+    cause: Cause
     sender_id: UUID | None = None

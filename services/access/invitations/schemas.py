@@ -1,17 +1,17 @@
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Annotated
 from uuid import UUID
 
 from infra.domain.organisation.held_roles import StartedData
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.validation.fields import QueryFlag, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
+from services.access.invitations.models import State
 from services.access.roles.holders import RECIPIENT
 from services.access.sign_in.passkeys import PasskeyOptions, PasskeySignInRequest
 
 RoleName = Annotated[str, Word(*OFFICER_ROLES)]
-State = Literal["passkey", "invited", "waiting", "no_address", "uninvited"]
 
 
 @dataclass(frozen=True, kw_only=True)

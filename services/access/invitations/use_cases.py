@@ -19,7 +19,7 @@ from infra.events.event import Event
 from infra.events.feed_table import FeedHead
 from infra.security.link_tokens import digest
 from infra.validation.schema import from_attributes
-from services.access.invitations.models import Invitation, InvitationIssued
+from services.access.invitations.models import Invitation, InvitationIssued, State
 from services.access.invitations.schemas import AppointmentData, Holder, HoldersQuery
 from services.access.links.revocations import revoke_tokens
 from services.access.roles.holders import RECIPIENT, KnownRole, opens
@@ -79,7 +79,8 @@ def describe_holders(session: Session, tree: Tree, roles: list[KnownRole]) -> li
     invitations = {each.member_id: each for each in session.scalars(query)}
     holders = []
     for held_role in roles:
-        invitation, state, until = invitations.get(held_role.member_id), "uninvited", None
+        invitation, until = invitations.get(held_role.member_id), None
+        state: State = "uninvited"
         if any((held_role.member_id, unit) in reaches for unit in tree.path(held_role.unit)):
             state = "passkey"
         elif invitation and opens(tree, invitation.unit, held_role.unit):
@@ -115,8 +116,10 @@ def invite(
         expires_at=now + (SETUP_LIFETIME if cause == "setup" else LIFETIME),
     )
     session.add(invitation)
-    about = {"invitation_id": invitation.id, "sender_id": sender_id}
-    outbox.append(session, from_attributes(InvitationIssued, invitation, **about))
+    event = from_attributes(
+        InvitationIssued, invitation, invitation_id=invitation.id, sender_id=sender_id
+    )
+    outbox.append(session, event)
     return invitation
 
 

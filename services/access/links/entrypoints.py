@@ -5,7 +5,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page
-from infra.domain.correspondence.recipients import AnswerLinks, AnswerLinksRequest
+from infra.domain.correspondence.recipients import (
+    CREATE_ANSWER_LINKS,
+    AnswerLinks,
+    AnswerLinksRequest,
+)
 from infra.domain.correspondence.sign_in import Identity
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, NotFound
@@ -231,7 +235,7 @@ class LinkEntrypoints(AccessBase):
         )
         return consultations.AnswerTokenResponse(consultation_id=link.consultation_id, token=token)
 
-    @internal("access:mail")
+    @internal(CREATE_ANSWER_LINKS["access"], "access:mail")
     def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
         """Create each member's link to a consultation. Whoever has the link can answer for them."""
         with self.database.transaction() as session:

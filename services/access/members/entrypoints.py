@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 from infra.database import AdvisoryLock, advisory_lock
 from infra.domain.organisation.erasures import find_erased
 from infra.domain.organisation.held_roles import EndedData, RoleData
-from infra.domain.privacy.schemas import PersonExport, PersonRequest
+from infra.domain.privacy.schemas import EXPORT_PERSON, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
 from infra.events.event import Event
 from infra.rpc.internal import internal
@@ -30,7 +30,7 @@ from services.access.roles.holders import sync_roles
 
 
 class MemberEntrypoints(Service):
-    @internal("person:export")
+    @internal(EXPORT_PERSON["access"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:

@@ -8,7 +8,7 @@ from infra.api.results import as_json
 from infra.config import Config
 from infra.database import upsert_all
 from infra.database.paging import Page
-from infra.domain.correspondence.party import Party, PartyRequest
+from infra.domain.correspondence.party import GET_PARTY, Party, PartyRequest
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, NotFound, Unavailable
 from infra.http import Raw, route
@@ -136,7 +136,7 @@ class PageEntrypoints(Service):
         status.save_report(session, body)
         return status.read_status(session, is_demo=self.settings.plays_demo)
 
-    @internal("access:mail")
+    @internal(GET_PARTY, "access:mail")
     def internal_get_party(self, body: PartyRequest) -> Party:
         """Get the party's name, for the signature of messages."""
         with self.database.read_only() as session:

@@ -4,19 +4,21 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
-from nameko.exceptions import RemoteError
 from nameko.extensions import DependencyProvider
 
-from infra.domain.public_pages import PublicActivities, PublicDetails
+from infra.domain.public_pages import (
+    GET_PUBLIC_DETAILS,
+    LIST_PUBLIC_ACTIVITIES,
+)
 from infra.domain.texts import ADDRESSES
 from infra.errors import Problem
 from infra.http import Raw, route
+from infra.rpc.call import Call, Request, Response
 from infra.rpc.client import RpcClient
 from infra.service import Service
 from infra.validation.fields import Text
-from infra.validation.schema import dump, schema_of
 from services.access.pages import files
 from services.access.pages.branding import read_organisation
 from services.access.public_pages.cache import PageCache
@@ -29,7 +31,6 @@ CALL_TIMEOUT_SECONDS = 4.0
 PATH = re.compile(r"([\w-]{0,100})(?:/([\w-]{1,100}))?")
 """Matches the two segments after a page's name, without punctuation that mail programs add."""
 
-Reply = TypeVar("Reply")
 Render = Callable[[Renderer, str, str], Html]
 
 
@@ -50,8 +51,7 @@ class CacheProvider(DependencyProvider):
 
 class PublicPageEntrypoints(Service):
     page_cache = CacheProvider()
-    campaign_for_pages = RpcClient("campaign", CALL_TIMEOUT_SECONDS)
-    membership_for_pages = RpcClient("membership", CALL_TIMEOUT_SECONDS)
+    page_rpc = RpcClient(CALL_TIMEOUT_SECONDS)
 
     def invalidate_caches(self) -> None:
         self.page_cache.clear()
@@ -89,8 +89,7 @@ class PublicPageEntrypoints(Service):
         language = choose_language(parameters.get("lang"), headers.languages)
         first, second = PATH.findall(path)[0]
         key = (render, first, second, language)
-        page: Raw = self.page_cache.get(key, partial(self._render_page, *key))
-        return page
+        return self.page_cache.get(key, partial(self._render_page, *key))
 
     def _render_page(self, render: Render, first: str, second: str, language: str) -> Raw:
         with self.database.read_only() as session:
@@ -102,12 +101,8 @@ class PublicPageEntrypoints(Service):
             organisation=organisation,
             site=self.settings.site,
             is_demo=is_demo,
-            ask_campaign=partial(
-                self._ask, self.campaign_for_pages, "list_public_activities", PublicActivities
-            ),
-            ask_membership=partial(
-                self._ask, self.membership_for_pages, "get_public_details", PublicDetails
-            ),
+            ask_campaign=lambda request: self._ask(LIST_PUBLIC_ACTIVITIES, request),
+            ask_membership=lambda request: self._ask(GET_PUBLIC_DETAILS, request),
         )
         html = render(renderer, first, second)
         digest = b64encode(sha256(html.style.encode()).digest()).decode()
@@ -116,14 +111,9 @@ class PublicPageEntrypoints(Service):
         page = Raw.tagged(html.text.encode(), files.CONTENT_TYPES[".html"], headers, compress=True)
         return page if html.status == 200 else replace(page, status=html.status, tag=None)
 
-    def _ask(
-        self, client: Callable[..., Any], method: str, cls: type[Reply], request: object
-    ) -> Reply | None:
+    def _ask(self, call: Call[Request, Response], request: Request) -> Response | None:
         """Call another service. Returns None if the call fails, which has then been logged."""
-        token, body = self.tokens.for_service(self.name), dump(type(request), request)
         try:
-            reply = client(f"internal_{method}", token, body=body)
-        except (Problem, RemoteError):
+            return self.page_rpc.ask(call, request)
+        except Problem:
             return None
-        loaded: Reply = schema_of(cls, ignore_unknown=True).load(reply)
-        return loaded

@@ -28,7 +28,7 @@ class PersonSession(Base):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     digest: Mapped[bytes] = mapped_column(LargeBinary)
     member_id: Mapped[UUID]
-    method: Mapped[str] = mapped_column(String(20))
+    method: Mapped[Method] = mapped_column(String(20))
     reach: Mapped[str | None] = mapped_column(String(64))
     passkey_id: Mapped[UUID | None]
     device: Mapped[str | None] = mapped_column(String(40))

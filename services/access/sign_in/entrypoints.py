@@ -17,7 +17,7 @@ from infra.http import Raw, route
 from infra.security.caller import Person
 from infra.security.link_tokens import new_token
 from infra.security.loopback import is_local_demo
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.access.dependencies import AccessBase
 from services.access.events import AddressConfirmed
 from services.access.links import phones
@@ -96,7 +96,10 @@ class SignInEntrypoints(AccessBase):
             raise invalid("member_id", "Choose one of the people that the first response listed.")
         if len(ids) > 1:
             members = self.get_identities(ids, named=True)
-            people = [from_attributes(codes.NamedMember, member) for member in members]
+            people = [
+                codes.NamedMember(member_id=member.member_id, name=not_none(member.name))
+                for member in members
+            ]
             return with_cookie(codes.VerifyResponse(is_signed_in=False, people=people), {})
         with self.database.transaction() as session:
             if not session.scalar(
@@ -305,7 +308,7 @@ class SignInEntrypoints(AccessBase):
         return demo_token.issue_token(self.tokens)
 
     def _lock_confirmed(self, session: Session) -> Person:
-        person: Person = self.caller.require_person()
+        person = self.caller.require_person()
         self.caller.require_confirmation()
         lock_member(session, person.member_id)
         check_caller(session, self.caller)
@@ -360,7 +363,7 @@ class SignInEntrypoints(AccessBase):
         # Choose the member who joined first, who stays the same when visitors register others.
         query, members = {"status": "member"}, []
         while True:
-            page = self.call_membership("list_members", token, query=query)
+            page = self.rpc.send("membership", "list_members", token, query=query)
             members += page["items"]
             if page["next"] is None:
                 break

@@ -1,3 +1,4 @@
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
@@ -70,7 +71,7 @@ class FeedDelivery:
 class WebhookResponse:
     name: str
     url: str
-    events: list[str]
+    events: Sequence[str]
     has_operator_events: bool
     """Whether the webhook gets sensitive events. If so, only the operator can change it."""
     owner_id: UUID | None

@@ -10,6 +10,10 @@ from infra.database import Database
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.occasions import (
+    GET_OCCASION,
+    GET_WELCOME_OCCASION,
+    LIST_OCCASIONS,
+    LIST_PARTICIPANTS,
     DayRequest,
     OccasionDetails,
     OccasionIds,
@@ -18,11 +22,15 @@ from infra.domain.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
-from infra.domain.correspondence.weeks import Calendars, WeekRequest
+from infra.domain.correspondence.weeks import GET_CAMPAIGN_WEEK, Calendars, WeekRequest
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
-from infra.domain.public_pages import PublicActivities, PublicActivitiesRequest
+from infra.domain.public_pages import (
+    LIST_PUBLIC_ACTIVITIES,
+    PublicActivities,
+    PublicActivitiesRequest,
+)
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, based_on_copy, unknown_member
 from infra.events.event import Event
@@ -171,7 +179,7 @@ class ActivityEntrypoints(Service):
         activity = queries.get_public_activity(session, activity_id)
         return queries.describe_open(session, tree, [activity])[0]
 
-    @internal("pages:read")
+    @internal(LIST_PUBLIC_ACTIVITIES, "pages:read")
     def internal_list_public_activities(self, body: PublicActivitiesRequest) -> PublicActivities:
         """List the open activities for a public page."""
         with self.database.read_only() as session:
@@ -200,7 +208,12 @@ class ActivityEntrypoints(Service):
 
         An activity that is open to the public is visible to all units until it has been held.
         """
-        response = from_attributes(ActivityResponse, activity, activity_id=activity.id)
+        response = from_attributes(
+            ActivityResponse,
+            activity,
+            activity_id=activity.id,
+            areas=list(map(UUID, activity.areas)),
+        )
         if self.caller.reaches(tree, activity.unit):
             return response
         return replace(response, leader_id=None, leader_answer=None)
@@ -477,7 +490,7 @@ class ActivityEntrypoints(Service):
             session, self._guest_cipher(), body.token, series=body.series
         )
 
-    @internal("campaign:mail")
+    @internal(GET_OCCASION["campaign"], "campaign:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get an activity's current details, for the mail service."""
         with self.database.read_only() as session:
@@ -485,7 +498,7 @@ class ActivityEntrypoints(Service):
             activity = get_row(session, Activity, body.id)
             return mail_lookups.details_of(activity, mail_lookups.later_dates(session, activity))
 
-    @internal("campaign:mail")
+    @internal(LIST_PARTICIPANTS["campaign"], "campaign:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
         """List the people who have a seat in an activity or are on its waiting list.
 
@@ -497,14 +510,14 @@ class ActivityEntrypoints(Service):
             paths = guest_links.create_guest_paths(session, self._guest_cipher(), activity)
             return replace(mail_lookups.participants_of(session, activity), guest_paths=paths)
 
-    @internal("campaign:mail")
+    @internal(LIST_OCCASIONS["campaign"], "campaign:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
         """List the activities that are planned for a given day and have participants."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return OccasionIds(ids=mail_lookups.ids_with_participants(session, body.day))
 
-    @internal("campaign:mail")
+    @internal(GET_WELCOME_OCCASION["campaign"], "campaign:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
         """Get the next public activity near a unit, to suggest in a new member's welcome mail."""
         with self.database.read_only() as session:
@@ -512,7 +525,7 @@ class ActivityEntrypoints(Service):
             upcoming = mail_lookups.next_open_activity(session, tree, body.unit)
             return WelcomeOccasion(occasion=mail_lookups.details_of(upcoming) if upcoming else None)
 
-    @internal("campaign:mail")
+    @internal(GET_CAMPAIGN_WEEK, "campaign:mail")
     def internal_get_week(self, body: WeekRequest) -> Calendars:
         """Get the dates of the last and the next activity, for a unit and each unit below it."""
         with self.database.read_only() as session:
@@ -574,4 +587,5 @@ def _listed(tree: Tree, activity: Activity, counts: SignupCounts) -> schemas.Lis
         unit_name=tree.check_known(activity.unit).name,
         signed_up_members=counts.members,
         signed_up_prospects=counts.prospects,
+        areas=list(map(UUID, activity.areas)),
     )

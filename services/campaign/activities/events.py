@@ -5,12 +5,12 @@ from uuid import UUID
 
 from marshmallow import validate
 
-from infra.validation.fields import Count, Text, UnitCode, Version, Word
+from infra.domain.correspondence.occasions import Mode
+from infra.validation.fields import Count, Text, UnitCode, Version
 from services.campaign.events import CampaignFact
 
 KIND_PATTERN = "^[a-z]+(_[a-z]+)*$"
 MAX_KIND_LENGTH = 40
-MODES = ("physical", "remote", "hybrid")
 MAX_GUESTS = 100_000
 ActivityKind = Annotated[
     str,
@@ -24,7 +24,6 @@ ActivityKind = Annotated[
     ),
     validate.Regexp(KIND_PATTERN),
 ]
-Mode = Annotated[str, Word(*MODES)]
 Guests = Annotated[int, Count(0, MAX_GUESTS)]
 
 

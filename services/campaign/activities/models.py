@@ -7,6 +7,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
+from infra.domain.correspondence.occasions import Mode
 from infra.domain.date_checks import check_not_future
 from infra.domain.pictures import Owner
 from infra.domain.programme.current import PROGRAMME
@@ -14,17 +15,13 @@ from infra.domain.programme.model import ActivityKind as ProgrammeKind
 from infra.errors import Conflict, invalid
 from services.campaign.activities.events import (
     MAX_KIND_LENGTH,
-    ActivityCancelled,
-    ActivityHeld,
-    ActivityPlanned,
 )
 from services.campaign.known_members import lock_merges
 
 PLAIN_KIND = ProgrammeKind(name={})
 CANCEL_REASONS = ("too_few", "no_leader", "no_venue", "weather", "other", "mistake")
 LEADER_ANSWERS = ("asked", "accepted", "declined")
-EVENT_OF_STATUS = {"planned": ActivityPlanned, "held": ActivityHeld, "cancelled": ActivityCancelled}
-STATUSES = tuple(EVENT_OF_STATUS)
+STATUSES = ("planned", "held", "cancelled")
 
 
 class Activity(Replayable):
@@ -54,7 +51,7 @@ class Activity(Replayable):
     kind: Mapped[str] = mapped_column(String(MAX_KIND_LENGTH))
     title: Mapped[str] = mapped_column(String(200))
     description: Mapped[str | None] = mapped_column(Text)
-    mode: Mapped[str] = mapped_column(String(20))
+    mode: Mapped[Mode] = mapped_column(String(20))
     place: Mapped[str | None] = mapped_column(String(200))
     link: Mapped[str | None] = mapped_column(String(500))
     open: Mapped[bool]

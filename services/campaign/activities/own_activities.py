@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.domain.correspondence.occasions import public_path_of
+from infra.domain.correspondence.occasions import Mode, public_path_of
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound
 from infra.validation.fields import Count, Text, UnitCode, Word
@@ -19,7 +19,6 @@ from infra.validation.schema import from_attributes
 from services.campaign.activities import signups
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.boards import boards_of_member, is_seen_from
-from services.campaign.activities.events import MODES
 from services.campaign.activities.models import Activity, Signup
 from services.campaign.activities.queries import get_activity, lock_later_dates
 from services.campaign.activities.schemas import Organiser
@@ -68,7 +67,7 @@ class OwnActivity:
     series_id: UUID | None
     title: str
     description: Annotated[str | None, Text(high=5000)]
-    mode: Annotated[str, Word(*MODES)]
+    mode: Mode
     place: str | None
     link: Annotated[str | None, Text(high=500)]
     starts_at: datetime
@@ -203,9 +202,9 @@ def _describe(
         is_leader=is_leader,
         link=activity.link if has_seat or is_leader else None,
         is_cancelled=activity.status == "cancelled",
-        organiser=organiser and from_attributes(Organiser, organiser),
+        organiser=from_attributes(Organiser, organiser) if organiser else None,
         free_seats=free_places(session, activity),
-        signup=signup and from_attributes(OwnSignup, signup),
+        signup=from_attributes(OwnSignup, signup) if signup else None,
         waiting_position=_position(session, signup) if signup and not has_seat else None,
         public_path=public_path_of(tree, activity.unit, activity.id) if is_public else None,
     )

@@ -1,6 +1,7 @@
 """The open activities that the public pages show."""
 
 from collections.abc import Sequence
+from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import select
@@ -57,7 +58,7 @@ def _find_with_later_dates(session: Session, tree: Tree, activity_id: UUID) -> l
 def _describe(dates: Sequence[Activity], picture: PublicPicture | None) -> PublicActivity:
     first, *later = dates
     is_upcoming = first.status == "planned" and first.ends_at > clock.now()
-    ending = "cancelled" if first.status == "cancelled" else "over"
+    ending: Literal["cancelled", "over"] = "cancelled" if first.status == "cancelled" else "over"
     names_leader = is_upcoming and first.has_leader and first.leader_is_public
     return from_attributes(
         PublicActivity,

@@ -6,6 +6,7 @@ from uuid import UUID
 from marshmallow import validate
 from marshmallow.validate import Length
 
+from infra.domain.correspondence.occasions import Mode
 from infra.domain.pictures import PublicPicture
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
@@ -23,7 +24,7 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET
-from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH, MODES
+from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH
 from services.campaign.activities.models import CANCEL_REASONS, LEADER_ANSWERS, STATUSES
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 
@@ -85,7 +86,7 @@ class ActivityRequest:
     """The name that participants see."""
     description: Description | None = None
     """The activity's agenda, with its speakers and their subjects."""
-    mode: Annotated[str, Word(*MODES)]
+    mode: Mode
     """Whether people take part in person, online or in both ways."""
     place: Annotated[str | None, ImpersonalText()] = None
     """Where it is held. A remote activity has no place."""
@@ -188,7 +189,7 @@ class OpenActivity:
     kind: str
     title: str
     description: Annotated[str | None, Text(high=5000)]
-    mode: Annotated[str, Word(*MODES)]
+    mode: Mode
     place: str | None
     series_id: UUID | None
     series_every: str | None
@@ -236,7 +237,7 @@ class ActivityChange:
     """The name that participants see."""
     description: Description | None = UNSET
     """The activity's agenda, with its speakers and their subjects."""
-    mode: Annotated[str, Word(*MODES)] = UNSET
+    mode: Mode = UNSET
     """Whether people take part in person, online or in both ways."""
     place: Annotated[str | None, ImpersonalText()] = UNSET
     """Where it is held. A remote activity has no place."""

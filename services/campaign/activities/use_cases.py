@@ -16,10 +16,15 @@ from infra.errors import Conflict, invalid
 from infra.events import outbox
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.announcements import announce
-from services.campaign.activities.events import ActivityCancelled, ActivityMoved
+from services.campaign.activities.events import (
+    ActivityCancelled,
+    ActivityHeld,
+    ActivityMoved,
+    ActivityPlanned,
+)
 from services.campaign.activities.kinds import check_kind
 from services.campaign.activities.leaders import announce_request, check_leader
-from services.campaign.activities.models import EVENT_OF_STATUS, Activity, ConferenceYear
+from services.campaign.activities.models import Activity, ConferenceYear
 from services.campaign.activities.schemas import ActivityChange, ActivityRequest
 from services.campaign.activities.signups import store_participants, update_signups
 from services.campaign.areas.models import Area
@@ -251,12 +256,17 @@ def append_event(session: Session, activity: Activity, *, corrected: bool = Fals
         held_on = None if activity.status == "cancelled" else activity.held_on
         reserve_conference_year(session, activity.id, held_on)
     if activity.status == "cancelled":
-        ids = {"activity_id": activity.id, "activity_ids": None}
-        announce(session, activity, from_attributes(ActivityCancelled, activity, **ids))
-        return
-    event_cls = EVENT_OF_STATUS[activity.status]
-    values = {"corrected": corrected or None} if activity.status == "held" else {}
-    outbox.append(session, from_attributes(event_cls, activity, activity_id=activity.id, **values))
+        event = from_attributes(
+            ActivityCancelled, activity, activity_id=activity.id, activity_ids=None
+        )
+        announce(session, activity, event)
+    elif activity.status == "held":
+        held = from_attributes(
+            ActivityHeld, activity, activity_id=activity.id, corrected=corrected or None
+        )
+        outbox.append(session, held)
+    else:
+        outbox.append(session, from_attributes(ActivityPlanned, activity, activity_id=activity.id))
 
 
 def unlist_area(session: Session, area_id: UUID) -> None:

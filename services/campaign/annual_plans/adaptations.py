@@ -21,7 +21,7 @@ from services.campaign.annual_plans.queries import (
     get_entry,
 )
 from services.campaign.annual_plans.schemas import AdaptationRequest, EntryPlanned, EntryWhole
-from services.campaign.annual_plans.templates import Template, get_version
+from services.campaign.annual_plans.templates import LinkToMaterial, Template, get_version
 
 Adaptations = Mapping[UUID, list[AnnualPlanAdaptation]]
 """Maps the id of each annual plan entry to the overrides that apply to one unit.
@@ -142,7 +142,8 @@ def entry_for_unit(
     for nearest in adaptations.get(entry.id, [])[:1]:
         material = material if nearest.material is None else nearest.material
         links = links if nearest.links is None else nearest.links
-    return from_attributes(EntryWhole, planned, material=material, links=links)
+    described = [LinkToMaterial(**link) for link in links]
+    return from_attributes(EntryWhole, planned, material=material, links=described)
 
 
 def _with_counts(

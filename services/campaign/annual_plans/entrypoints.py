@@ -1,3 +1,4 @@
+from datetime import date
 from typing import Annotated
 from uuid import UUID
 
@@ -6,7 +7,11 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
-from infra.domain.correspondence.occasions import OwnActivities, OwnActivitiesRequest
+from infra.domain.correspondence.occasions import (
+    LIST_OWN_ACTIVITIES,
+    OwnActivities,
+    OwnActivitiesRequest,
+)
 from infra.domain.tree import ROOT, Tree
 from infra.errors import based_on_copy, invalid
 from infra.formats.ical import CONTENT_TYPE, render
@@ -117,7 +122,15 @@ class AnnualPlanEntrypoints(Service):
         """Show an annual plan and its entries, including any changes that apply only to `unit`."""
         unit = self._viewing_unit(tree, plan, query.unit)
         entries = plan_for_unit(session, tree, plan, unit)
-        return from_attributes(schemas.AnnualPlanWhole, plan, entries=entries)
+        phases = [
+            schemas.AnnualPlanPhase(
+                name=each["name"],
+                from_on=date.fromisoformat(each["from_on"]),
+                to_on=date.fromisoformat(each["to_on"]),
+            )
+            for each in plan.phases
+        ]
+        return from_attributes(schemas.AnnualPlanWhole, plan, phases=phases, entries=entries)
 
     @route(
         "POST",
@@ -378,7 +391,7 @@ class AnnualPlanEntrypoints(Service):
         MemberCalendar.delete_all(session, [signed_in_member(session, self.caller).id])
         return OwnCalendar()
 
-    @internal("campaign:mail")
+    @internal(LIST_OWN_ACTIVITIES, "campaign:mail")
     def internal_list_own_activities(self, body: OwnActivitiesRequest) -> OwnActivities:
         """Get the member who owns a calendar token, and the activities they have a seat in."""
         with self.database.read_only() as session:

@@ -428,7 +428,7 @@ def describe_template(
         template,
         title=texts.title,
         material=texts.material,
-        links=texts.links,
+        links=[LinkToMaterial(**link) for link in texts.links],
         version=texts.version,
         **grade,
         **vars(_usage(session, [template.id]).get(template.id, UNUSED)),

@@ -14,7 +14,12 @@ from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes
 from services.campaign.areas.models import Area, AreaAssignment
 from services.campaign.areas.progress import DOORS_LEFT, IS_CURRENT_ROUND, AreaRound, area_status
-from services.campaign.areas.schemas import AreaAssignmentResponse, AreaResponse, AreasQuery
+from services.campaign.areas.schemas import (
+    AreaAssignmentResponse,
+    AreaResponse,
+    AreasQuery,
+    GeoPolygon,
+)
 from services.campaign.campaigns.campaigns import Campaign
 
 
@@ -31,21 +36,31 @@ def list_areas(session: Session, tree: Tree, query: AreasQuery) -> Page[AreaResp
 def describe_areas(session: Session, areas: Sequence[Area]) -> list[AreaResponse]:
     """Build the response for each area, with its status, progress and active assignment."""
     now = clock.now()
-    conversations = func.coalesce(AreaRound.conversations, 0)
+    status, doors_left = area_status(now).label("status"), DOORS_LEFT.label("doors_left")
+    conversations = func.coalesce(AreaRound.conversations, 0).label("conversations")
     query = (
-        select(Area.id, area_status(now), DOORS_LEFT, conversations, AreaAssignment)
+        select(Area.id, status, doors_left, conversations, AreaAssignment)
         .select_from(Area)
         .outerjoin(AreaRound, IS_CURRENT_ROUND)
         .outerjoin(AreaAssignment, (AreaAssignment.area_id == Area.id) & is_active(now))
         .where(Area.id.in_([area.id for area in areas]))
     )
-    names = ("status", "doors_left", "conversations", "assignment")
-    states = {key: dict(zip(names, row, strict=True)) for key, *row in session.execute(query)}
+    states = {row.id: row for row in session.execute(query)}
     return [
-        from_attributes(AreaResponse, area, polygon=area.polygon or None, **states[area.id])
+        from_attributes(
+            AreaResponse,
+            area,
+            polygon=GeoPolygon(**area.polygon) if area.polygon else None,
+            # The stored form leaves out the numbers that an `Entrance` would show as null.
+            entrances=area.entrances,  # type: ignore[arg-type]
+            status=state.status,
+            doors_left=state.doors_left,
+            conversations=state.conversations,
+            assignment=state.AreaAssignment,
+        )
         for area in areas
         # Another request may have deleted the area since it was read.
-        if area.id in states
+        if (state := states.get(area.id))
     ]
 
 

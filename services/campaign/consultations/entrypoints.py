@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.correspondence.recipients import Question, QuestionRequest
+from infra.domain.correspondence.recipients import GET_QUESTION, Question, QuestionRequest
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, NotFound, based_on_copy
 from infra.http import Created, Raw, exports, route
@@ -243,7 +243,7 @@ class ConsultationEntrypoints(Service):
             results_table(show_results(session, tree, consultation, query.unit))
         )
 
-    @internal("campaign:mail")
+    @internal(GET_QUESTION["campaign"], "campaign:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
         """Get the details of a consultation that are needed to mail about it."""
         with self.database.read_only() as session:

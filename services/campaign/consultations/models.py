@@ -10,7 +10,7 @@ from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.domain.tree import Tree
 from infra.errors import Conflict
-from services.campaign.consultations.schemas import BoardAnswer, Kind
+from services.campaign.consultations.schemas import BoardAnswer, Kind, Origin
 
 MAX_DURATION = timedelta(days=366)
 MIN_ANSWERS = 7
@@ -35,7 +35,7 @@ class Statement(Replayable):
     consultation_id: Mapped[UUID] = mapped_column(ForeignKey("consultation.id"))
     position: Mapped[int]
     text: Mapped[str] = mapped_column(String(300))
-    origin: Mapped[str] = mapped_column(String(20))
+    origin: Mapped[Origin] = mapped_column(String(20))
     origin_unit: Mapped[str | None] = mapped_column(String(64))
     origin_on: Mapped[date | None]
 

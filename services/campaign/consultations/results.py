@@ -129,6 +129,7 @@ def show_results(
         _unit_result(node, *results.get(node.code, [0, *suppressed])) for node in nodes
     ]
     stored = consultation.statement_result
+    result = schema_of(StatementResult, ignore_unknown=True).load(stored) if stored else None
     return from_attributes(
         ResultsResponse,
         consultation,
@@ -136,7 +137,7 @@ def show_results(
         is_final=consultation.results is not None,
         consultation_id=consultation.id,
         statements=_describe_statements(tree, consultation),
-        statement_result=stored and schema_of(StatementResult, ignore_unknown=True).load(stored),
+        statement_result=result,
         children=children,
     )
 

@@ -31,6 +31,7 @@ Kind = Literal["options", "statements"]
 QuestionText = Annotated[str, ImpersonalText(high=MAX_QUESTION_LENGTH)]
 StatementText = Annotated[str, ImpersonalText(high=MAX_STATEMENT_LENGTH)]
 AskedUnits = Annotated[list[UnitCode] | None, Length(1, MAX_UNITS), check_distinct]
+Origin = Literal["board", "member", "meeting", "doors"]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -125,7 +126,7 @@ class StatementResponse:
 
     id: UUID
     text: StatementText
-    origin: Literal["board", "member", "meeting", "doors"]
+    origin: Origin
     origin_unit: UnitCode | None
     origin_unit_name: str | None
     origin_on: date | None

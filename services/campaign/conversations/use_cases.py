@@ -18,7 +18,7 @@ from infra.domain.date_checks import check_not_future
 from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.campaign.areas.doors import area_summaries
 from services.campaign.areas.progress import RoundProgress, add_progress
 from services.campaign.campaigns.campaigns import Campaign
@@ -259,7 +259,14 @@ def correct_conversation(
         raise invalid("topics", message)
     _void_locked(session, mistake, "mistake")
     if mistake.area_id is not None and report.arena == "door":
-        report = from_attributes(DoorConversations, mistake, **vars(report))
+        report = from_attributes(
+            DoorConversations,
+            mistake,
+            **vars(report),
+            round=not_none(mistake.round),
+            door_report_id=not_none(mistake.door_report_id),
+            topic_group=not_none(mistake.topic_group),
+        )
     correction, is_new = log_conversation(session, tree, report, conversation_id)
     if not is_new:
         raise Conflict("id_in_use", ID_IN_USE)

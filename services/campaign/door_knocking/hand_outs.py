@@ -230,7 +230,7 @@ def list_held_areas(
                     area,
                     MAX_DOORS if assignment.mode == "tally" else MAX_LISTED_DOORS,
                 ),
-                campaign=campaign and from_attributes(HeldCampaign, campaign),
+                campaign=from_attributes(HeldCampaign, campaign) if campaign else None,
                 topics=[word for word in own_topics if word in known] or party_topics,
             )
         )

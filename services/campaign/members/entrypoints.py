@@ -6,7 +6,13 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
-from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
+from infra.domain.privacy.schemas import (
+    EXPORT_PERSON,
+    GET_HISTORY,
+    History,
+    PersonExport,
+    PersonRequest,
+)
 from infra.domain.privacy.sections import read_sections
 from infra.events.event import Event
 from infra.rpc.internal import internal
@@ -53,7 +59,7 @@ class MemberEntrypoints(TokenRevocations):
             if each.includes_own:
                 MemberCalendar.revoke(session, each.member_id, each.made_before)
 
-    @internal("person:export")
+    @internal(EXPORT_PERSON["campaign"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
@@ -64,7 +70,7 @@ class MemberEntrypoints(TokenRevocations):
                 sections["proposals"] = export_own(session, cipher, body.ids)
             return PersonExport(sections=sections)
 
-    @internal("person:export")
+    @internal(GET_HISTORY["campaign"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
         """Get this service's part of a person's history."""
         with self.database.read_only() as session:

@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra.api.arguments import UNLOCKED
 from infra.database.paging import Page
-from infra.domain.correspondence.recipients import Authors, AuthorsRequest
+from infra.domain.correspondence.recipients import GET_AUTHORS, Authors, AuthorsRequest
 from infra.domain.tree import ROOT, Tree
 from infra.http import Created, route
 from infra.rpc.internal import internal
@@ -150,7 +150,7 @@ class ProposalEntrypoints(Service):
         """Delete proposals before they expire, for example because they name a person."""
         return ProposalCount(count=outcomes.delete_proposals(session, tree, self.caller, body.ids))
 
-    @internal("campaign:mail")
+    @internal(GET_AUTHORS, "campaign:mail")
     def internal_get_authors(self, body: AuthorsRequest) -> Authors:
         """Get the members who wrote proposals, in order to mail them about the outcome."""
         with self.database.read_only() as session:

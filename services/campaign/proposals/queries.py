@@ -82,9 +82,9 @@ def _describe(
             proposal,
             unit_name=tree.check_known(proposal.unit).name,
             to_unit_name=tree.check_known(proposal.to_unit).name,
-            consultation_id=statement and statement.consultation_id,
-            statement_id=statement and statement.id,
-            wording=statement and statement.text,
+            consultation_id=statement.consultation_id if statement else None,
+            statement_id=statement.id if statement else None,
+            wording=statement.text if statement else None,
             duplicates=[
                 from_attributes(ProposalSummary, each, unit_name=tree.check_known(each.unit).name)
                 for each in duplicates

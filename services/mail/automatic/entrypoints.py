@@ -1,7 +1,7 @@
 from sqlalchemy.orm import Session
 
 from infra.database.job_records import take_each
-from infra.domain.correspondence.sign_in import Accepted, SecretMessage
+from infra.domain.correspondence.sign_in import SEND_SECRET, Accepted, SecretMessage
 from infra.domain.tree import ROOT
 from infra.events.event import Event
 from infra.rpc.internal import internal
@@ -29,7 +29,7 @@ from services.mail.messages.kinds import TO_FORMER_ADDRESSES
 
 
 class AutomaticMailEntrypoints(MailBase):
-    @internal("mail:secrets")
+    @internal(SEND_SECRET, "mail:secrets")
     def internal_send_secret(self, body: SecretMessage) -> Accepted:
         """Mail a sign-in code or an invitation to create a passkey, ahead of all other mail."""
         with self.database.transaction() as session:

@@ -8,7 +8,7 @@ from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.languages import LANGUAGES
-from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
+from infra.domain.correspondence.recipients import GET_PAPER_COPY, PaperRequest, PaperResponse
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.tree import Tree
@@ -150,7 +150,7 @@ class MailingEntrypoints(MailBase):
             recipients=missed.resend(self.database, self.lookups(), message)
         )
 
-    @internal("person:export")
+    @internal(GET_PAPER_COPY, "person:export")
     def internal_get_paper_copy(self, body: PaperRequest) -> PaperResponse:
         """List the members who can get a message only as a letter."""
         copy = missed.read_paper_copy(self.database, self.lookups(), body.message_id)

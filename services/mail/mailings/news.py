@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.tree import Tree
 from infra.formats.markdown import format_text
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.mail.messages.models import Message
 
 MAX_MAILINGS = 5
@@ -48,6 +48,7 @@ def list_news(session: Session, tree: Tree, units: Collection[str]) -> list[OwnM
             unit_name=tree.check_known(each.unit or "").name,
             html=format_text(each.text or "").html,
             file_names=[file["name"] for file in each.files or ()],
+            subject=not_none(each.subject),
         )
         for each in session.scalars(query.order_by(Message.due_at.desc()).limit(MAX_MAILINGS))
     ]

@@ -15,7 +15,7 @@ from infra.domain.organisation.units import UnitMergeData
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, Unavailable
 from infra.security.caller import Caller
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.mail.lookups import Lookups
 from services.mail.mailings.audiences import audience_of, check_audience
 from services.mail.mailings.extras import extra_columns
@@ -178,4 +178,5 @@ def _with_result(message: Message, counts: Counts) -> MessageResponse:
         files=[FileResponse(**each) for each in message.files or ()],
         is_finished=is_finished,
         deliveries=sorted(deliveries, key=lambda each: (STATES.index(each.state), -each.count)),
+        unit=not_none(message.unit),
     )

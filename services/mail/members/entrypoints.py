@@ -6,7 +6,13 @@ from sqlalchemy.orm import Session
 from infra.domain.correspondence.occasions import OwnActivitiesRequest
 from infra.domain.organisation.erasures import store_erasures
 from infra.domain.organisation.merges import MergeData
-from infra.domain.privacy.schemas import History, PersonExport, PersonRequest
+from infra.domain.privacy.schemas import (
+    EXPORT_PERSON,
+    GET_HISTORY,
+    History,
+    PersonExport,
+    PersonRequest,
+)
 from infra.domain.privacy.sections import read_sections
 from infra.events.event import Event
 from infra.formats.ical import CONTENT_TYPE
@@ -48,13 +54,13 @@ class MemberEntrypoints(TokenRevocations, MailBase):
         occasions = fetch_own_occasions(self.lookups(), request)
         return Raw.tagged(render_own_calendar(occasions), CONTENT_TYPE)
 
-    @internal("person:export")
+    @internal(EXPORT_PERSON["mail"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
             return PersonExport(sections=read_sections(session, SECTIONS, body))
 
-    @internal("person:export")
+    @internal(GET_HISTORY["mail"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
         """List the messages sent to a person, for the timeline of their history in the party."""
         with self.database.read_only() as session:

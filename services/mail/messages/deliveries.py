@@ -86,6 +86,15 @@ class Delivery(Base):
     secret: Mapped[bytes | None] = mapped_column(LargeBinary)
     expires_at: Mapped[datetime | None] = mapped_column(Instant)
 
+    @property
+    def is_for_secret(self) -> bool:
+        return self.expires_at is not None
+
+    @property
+    def was_refused(self) -> bool:
+        """Whether this waiting delivery has been tried before, without success."""
+        return self.reason is not None
+
 
 @dataclass(frozen=True, kw_only=True)
 class CourseOffered(MailFact, subject="member/{member_id}"):

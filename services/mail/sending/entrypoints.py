@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy.orm import Session
 
 from infra.database.job_records import has_skipped, take_each
-from infra.domain.correspondence.sign_in import MailStatus, MailStatusRequest
+from infra.domain.correspondence.sign_in import GET_CODE_STATUS, MailStatus, MailStatusRequest
 from infra.domain.tree import ROOT
 from infra.errors import NotFound
 from infra.http import route
@@ -82,7 +82,7 @@ class SendingEntrypoints(MailBase):
             pause=find_pause(session, self.settings.mail.quota, BULK),
         )
 
-    @internal("mail:secrets")
+    @internal(GET_CODE_STATUS, "mail:secrets")
     def internal_get_code_status(self, body: MailStatusRequest) -> MailStatus:
         """Say whether sign-in codes are now delayed by a mail outage or a pause in sending."""
         mail = self.settings.mail

@@ -166,7 +166,7 @@ def record_refusal(
     return is_paused
 
 
-def end_run(session: Session, message_id: UUID) -> None:
+def record_acceptance(session: Session, message_id: UUID) -> None:
     """Record that the SMTP relay accepted `message_id`. After a long pause, retry refused mail."""
     if relay := lock_relay(session):
         if relay.paused_until and relay.refusals > LONG_RUN:

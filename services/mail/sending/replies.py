@@ -46,8 +46,9 @@ def _withdrawal_paths(
 ) -> dict[str, str]:
     if "withdraw_link" not in VARIABLES.get(message.kind, ()):
         return {}
-    # Only members have a first name, and only they can sign in.
-    paths = {str(each.person_id): "/me/calendar" for each in recipients if each.first_name}
+    # A member signs in to withdraw. A guest cannot, and gets a personal link instead.
+    members = [each for each in recipients if each.is_addressed_as_member]
+    paths = {str(each.person_id): "/me/calendar" for each in members}
     for occasion_id in message.occasion_ids:
         if message.source and any(str(each.person_id) not in paths for each in recipients):
             with suppress(NotFound):

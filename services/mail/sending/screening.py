@@ -48,13 +48,16 @@ class Screening:
         self.dropped[Outcome("suppressed", reason)].append(person_id)
 
     def suppress_opt_outs(self, message: Message, opted_in_at: Mapping[UUID, datetime]) -> None:
-        """Leave out members whose opt-out membership has recorded, unless they opted in later.
+        """Leave out those who have opted out according to the membership service.
 
         The opt-out's event may not have arrived yet, so this service's own choices can lack it.
         """
         for person_id, (recipient, _) in list(self.letters.items()):
-            at = recipient.opted_out_at
-            if at and KINDS[message.kind].choice and opted_in_at.get(person_id, at) <= at:
+            if recipient.opted_out_at is None or not KINDS[message.kind].choice:
+                continue
+            opted_in = opted_in_at.get(person_id)
+            has_resubscribed = opted_in is not None and opted_in > recipient.opted_out_at
+            if not has_resubscribed:
                 del self.letters[person_id]
                 self.suppress(person_id, "unsubscribed")
 
@@ -71,21 +74,22 @@ def outcome_for_all(message: Message, restored_at: datetime | None) -> Outcome |
 
 
 def screen(
-    reader: ContentReader, message: Message, person_ids: Sequence[UUID], unsubscribed: set[UUID]
+    reader: ContentReader, message: Message, addressee_ids: Sequence[UUID], unsubscribed: set[UUID]
 ) -> Screening:
     """Decide who still gets the message, and fetch their e-mail addresses and contents.
 
+    An addressee is a person or, for some kinds of mail, an application, a signature or a proposal.
     Raises Unavailable if a service is down.
     """
     if message.kind == "address_code" and message.about_id is not None:
-        return _screen_address_code(reader, message.about_id, person_ids)
+        return _screen_address_code(reader, message.about_id, addressee_ids)
     if message.kind in TO_APPLICANTS:
-        return _screen_applicants(reader, person_ids)
+        return _screen_applicants(reader, addressee_ids)
     if message.kind in TO_SIGNERS:
-        return _screen_signers(reader, message.kind, person_ids)
+        return _screen_signers(reader, message.kind, addressee_ids)
     if message.kind == "proposal_outcome":
-        return _screen_authors(reader, person_ids)
-    return _screen_people(reader, message, person_ids, unsubscribed)
+        return _screen_authors(reader, addressee_ids)
+    return _screen_people(reader, message, addressee_ids, unsubscribed)
 
 
 def _screen_people(
@@ -258,7 +262,8 @@ def _find_in_audience(
 ) -> Collection[UUID]:
     """Return the recipients who still belong to the units, role or list that the mail is for."""
     audience, ids = message.audience, {each.person_id for each in recipients}
-    if audience is None or audience.get("in_units_since"):
+    includes_those_who_left = audience and audience.get("in_units_since")
+    if audience is None or includes_those_who_left:
         return ids
     if audience.get("role") or audience.get("member_list") in ("board", "prospects"):
         return reader.lookups.remaining(audience, ids)

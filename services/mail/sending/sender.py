@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from enum import Enum, auto
 from uuid import UUID
 
 import structlog
@@ -31,6 +32,7 @@ from services.mail.sending.composing import Composer
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.screening import EXPIRED, outcome_for_all, screen, screen_secret
 from services.mail.sending.smtp import (
+    RELAYED,
     ConnectionExhausted,
     Outcome,
     ServerDown,
@@ -83,18 +85,30 @@ A batch can thus take twice this time, which must fit in a graceful shutdown.
 """
 
 
+class RelayState(Enum):
+    """What a batch knows about the SMTP relay."""
+
+    ACCEPTING = auto()
+    REFUSING = auto()
+    """It has refused mail since it last accepted any."""
+    PAUSED = auto()
+    """A refusal in this batch has paused sending, so the rest of the batch must wait."""
+
+
 @dataclass
 class Batch:
-    """The progress of one batch of e-mails. `used` is how much of the sending quota it has used.
+    """The progress of one batch of e-mails.
 
     `outcomes` counts the deliveries of the current message by outcome, for the log.
     """
 
-    has_run: bool = False
-    is_paused: bool = False
-    use_id: UUID | None = None
-    used: int = 0
+    relay: RelayState = RelayState.ACCEPTING
+    reservation_id: UUID | None = None
+    quota_used: int = 0
     outcomes: Counter[Outcome] = field(default_factory=Counter)
+
+    def may_continue(self, deadline: float) -> bool:
+        return time.monotonic() < deadline and self.relay is not RelayState.PAUSED
 
 
 @dataclass
@@ -125,55 +139,56 @@ class Sender:
         mail = self.settings.mail
         limit = min(BATCH_SIZE, mail.rate * BATCH_SECONDS)
         with self.database.transaction() as session:
-            state = relay.read_relay(session)
-            if mail.quota or state:
-                state = relay.lock_relay(session)
-            self._batch = Batch(has_run=state is not None)
+            refusals = relay.read_relay(session)
+            if mail.quota or refusals:
+                refusals = relay.lock_relay(session)
+            self._batch = Batch(RelayState.REFUSING if refusals else RelayState.ACCEPTING)
             if mail.quota:
                 priority = relay.next_priority(session, mail.quota, priorities)
                 if priority is None:
                     return {}
                 priorities = [priority]
                 limit = min(limit, quota.count_remaining(session, mail.quota, priority))
-            if state and state.paused_until:
-                claimed = relay.claim_probe(session, state, priorities)
+            if refusals and refusals.paused_until:
+                claimed = relay.claim_probe(session, refusals, priorities)
             else:
                 claimed = deliveries.claim(session, priorities, limit)
             if mail.quota and claimed:
                 count = sum(map(len, claimed.values()))
-                self._batch.use_id = quota.reserve(session, count, min(priorities))
+                self._batch.reservation_id = quota.reserve(session, count, min(priorities))
             return claimed
 
     def _send_claimed(self, transport: Transport, claimed: dict[UUID, list[Delivery]]) -> bool:
         deadline, has_progressed = time.monotonic() + BATCH_SECONDS, False
         try:
-            while claimed and time.monotonic() < deadline and not self._batch.is_paused:
+            while claimed and self._batch.may_continue(deadline):
                 message_id = next(iter(claimed))
+                # Tell the job which message to blame if sending raises.
                 take(Message.id, message_id)
                 # On failure these stay leased, so that other messages are sent first.
                 with suppress(Unavailable):
                     self._send_message(transport, message_id, claimed.pop(message_id))
                     has_progressed = True
         finally:
-            self._release([each.id for batch in claimed.values() for each in batch])
-            if (limit := self.settings.mail.quota) and self._batch.use_id:
+            self._release([each.id for due in claimed.values() for each in due])
+            if (limit := self.settings.mail.quota) and self._batch.reservation_id:
                 with self.database.transaction() as session:
-                    quota.record_use(session, limit, self._batch.use_id, self._batch.used)
+                    quota.record_use(
+                        session, limit, self._batch.reservation_id, self._batch.quota_used
+                    )
         return has_progressed
 
-    def _send_message(self, transport: Transport, message_id: UUID, batch: list[Delivery]) -> None:
+    def _send_message(self, transport: Transport, message_id: UUID, due: list[Delivery]) -> None:
         with self.database.read_only() as session:
             message = session.get_one(Message, message_id)
         try:
-            self._screen_and_send(transport, message, batch)
+            self._screen_and_send(transport, message, due)
         finally:
             _log_outcomes(message, self._batch.outcomes)
             self._batch.outcomes.clear()
 
-    def _screen_and_send(
-        self, transport: Transport, message: Message, batch: list[Delivery]
-    ) -> None:
-        ids = {each.person_id: each.id for each in batch if each.person_id}
+    def _screen_and_send(self, transport: Transport, message: Message, due: list[Delivery]) -> None:
+        ids = {each.person_id: each.id for each in due if each.person_id}
         with self.database.read_only() as session:
             session.add(message)
             outcome = outcome_for_all(message, restored_at(session))
@@ -182,15 +197,15 @@ class Sender:
             composers = {each: self._composer(session, message, each) for each in LANGUAGES}
         # A large mailing can take weeks within a quota, so only its refused deliveries expire.
         if outcome == EXPIRED and self.settings.mail.quota:
-            self._drop([each.id for each in batch if each.reason], outcome)
+            self._drop([each.id for each in due if each.was_refused], outcome)
             outcome = None
         if outcome is not None:
-            self._drop([each.id for each in batch], outcome)
+            self._drop([each.id for each in due], outcome)
             return
-        self._drop([e.id for e in batch if not e.person_id], Outcome("suppressed", "not_member"))
+        self._drop([e.id for e in due if not e.person_id], Outcome("suppressed", "not_member"))
         # A message with a secret has only one delivery.
-        if (person_id := batch[0].person_id) and batch[0].expires_at:
-            cipher, secret = Cipher(self.settings.secrets.data_keys), batch[0].secret or b""
+        if (person_id := due[0].person_id) and due[0].is_for_secret:
+            cipher, secret = Cipher(self.settings.secrets.data_keys), due[0].secret or b""
             screening = screen_secret(self.reader, cipher, message, person_id, secret)
         else:
             screening = screen(self.reader, message, [*ids], opted_out)
@@ -201,7 +216,7 @@ class Sender:
         deadline = time.monotonic() + BATCH_SECONDS
         try:
             for delivery_id, (recipient, content) in [*unsent.items()]:
-                if time.monotonic() < deadline and not self._batch.is_paused:
+                if self._batch.may_continue(deadline):
                     composer = composers[recipient.language]
                     self._deliver(transport, composer, delivery_id, recipient, content)
                     del unsent[delivery_id]
@@ -232,7 +247,7 @@ class Sender:
                 if composer.kind == "mailing" and not claim_copy(session, delivery_id, recipient):
                     return False
                 has_begun = deliveries.begin(session, delivery_id, address_id, digest(token))
-            self._batch.used += has_begun
+            self._batch.quota_used += has_begun
             return has_begun
 
         try:
@@ -242,31 +257,33 @@ class Sender:
             return
         self.limiter.wait()
         outcome = transport.send(envelope, begin)
-        if isinstance(outcome, Refusal):
-            self._batch.used -= has_begun
-        elif outcome and outcome.state == "sent":
-            self._batch.outcomes[outcome] += 1
-            self._record_sent(delivery_id, outcome.reason, content)
-            self._end_run(composer.kind, delivery_id)
+        if outcome is None:
+            # `begin` declined, so nothing was sent.
             return
-        if outcome:
-            states = deliveries.BEGUN if has_begun else ("waiting",)
-            self._record_failure(delivery_id, states, outcome, address_id)
+        if isinstance(outcome, Outcome) and outcome.state == "sent":
+            self._record_sent(delivery_id, outcome, content)
+            self._record_relay_accepts(composer.kind, delivery_id)
+            return
+        if isinstance(outcome, Refusal) and has_begun:
+            self._batch.quota_used -= 1
+        states = deliveries.BEGUN if has_begun else ("waiting",)
+        self._record_failure(delivery_id, states, outcome, address_id)
 
-    def _record_sent(self, delivery_id: UUID, reason: str | None, content: Content) -> None:
-        # A message in the local mailbox has reached nobody.
-        has_left = reason is None or self.settings.plays_demo
+    def _record_sent(self, delivery_id: UUID, outcome: Outcome, content: Content) -> None:
+        self._batch.outcomes[outcome] += 1
+        # A message in the local mailbox has reached nobody, but the demo pretends that it has.
+        counts_as_offer = outcome == RELAYED or self.settings.plays_demo
         with self.database.transaction() as session:
-            was_recorded = deliveries.mark_sent(session, delivery_id, reason)
-            if was_recorded and has_left and content.offered_id:
+            was_recorded = deliveries.mark_sent(session, delivery_id, outcome.reason)
+            if was_recorded and counts_as_offer and content.offered_id:
                 delivery = session.get_one(Delivery, delivery_id)
                 deliveries.record_offer(session, delivery, content.offered_id)
 
-    def _end_run(self, kind: str, delivery_id: UUID) -> None:
-        if self._batch.has_run and KINDS[kind].priority != CODE:
+    def _record_relay_accepts(self, kind: str, delivery_id: UUID) -> None:
+        if self._batch.relay is RelayState.REFUSING and KINDS[kind].priority != CODE:
             with self.database.transaction() as session:
-                relay.end_run(session, session.get_one(Delivery, delivery_id).message_id)
-            self._batch.has_run = False
+                relay.record_acceptance(session, session.get_one(Delivery, delivery_id).message_id)
+            self._batch.relay = RelayState.ACCEPTING
 
     def _record_failure(
         self,
@@ -277,14 +294,14 @@ class Sender:
     ) -> None:
         """Store why an e-mail was not sent, unless a bounce or erasure took it out of `states`."""
         with self.database.transaction() as session:
-            state = relay.lock_relay(session)
+            refusals = relay.lock_relay(session)
             delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
             if delivery.state not in states:
                 return
             delivery.address_id = address_id if delivery.person_id else None
             if isinstance(outcome, Refusal):
-                self._batch.is_paused = relay.record_refusal(session, state, delivery, outcome)
-                self._batch.has_run = True
+                is_paused = relay.record_refusal(session, refusals, delivery, outcome)
+                self._batch.relay = RelayState.PAUSED if is_paused else RelayState.REFUSING
             else:
                 deliveries.settle(session, delivery, *outcome)
         self._batch.outcomes[Outcome(delivery.state, delivery.reason)] += 1

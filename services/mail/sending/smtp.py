@@ -44,6 +44,8 @@ class Outcome(NamedTuple):
     reason: str | None = None
 
 
+RELAYED = Outcome("sent")
+KEPT_LOCALLY = Outcome("sent", "local_mailbox")
 CONNECTION_LOST = Refusal("The connection was lost.")
 
 
@@ -89,7 +91,7 @@ class Maildir:
             self._mailbox.add(envelope.content.replace(b"\r\n", b"\n"))
         except OSError:
             return Refusal("The mailbox cannot be written.")
-        return Outcome("sent", "local_mailbox")
+        return KEPT_LOCALLY
 
 
 class _Client(smtplib.SMTP):
@@ -171,7 +173,7 @@ class Smtp:
             self._client.close()
             return Outcome("unknown", "interrupted") if has_left else CONNECTION_LOST
         if code == 250:
-            return Outcome("sent")
+            return RELAYED
         if code < 400:
             self._client.close()
             return Outcome("unknown", "interrupted")

@@ -244,7 +244,8 @@ class ContentReader:
     ) -> Content:
         """Build a message to somebody who signed up for the activities or courses in `dates`.
 
-        The person has a seat at those in `seats`, and is on the waiting list for the rest.
+        The person has a seat at those in `seats`, and is on the waiting list for the rest. In a
+        "released" message, `seats` are instead the dates at which the person no longer has one.
         """
         if not seats:
             # The link to an online meeting is only for participants with a seat.

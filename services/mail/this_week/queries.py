@@ -4,20 +4,13 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
-import eventlet
-
 from infra import clock
-from infra.domain.correspondence.weeks import (
-    Calendar,
-    Calendars,
-    GoalPaces,
-    NearestSeats,
-    PeopleOfUnits,
-    WeekRequest,
-)
+from infra.domain.correspondence import weeks
+from infra.domain.correspondence.weeks import Calendar, Calendars, WeekRequest
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import Tree
-from infra.errors import Unavailable
+from infra.rpc.call import Call
+from infra.rpc.client import gather
 from services.mail.lookups import Lookups
 from services.mail.this_week.rules import (
     Facts,
@@ -30,11 +23,11 @@ from services.mail.this_week.rules import (
 )
 from services.mail.this_week.year_turn import Chore, list_chores
 
-RESPONSE_TYPES: Mapping[Source, type] = {
-    "membership": PeopleOfUnits,
-    "campaign": Calendars,
-    "training": NearestSeats,
-    "metrics": GoalPaces,
+WEEK_CALLS: Mapping[Source, Call[WeekRequest, Any]] = {
+    "membership": weeks.GET_MEMBERSHIP_WEEK,
+    "campaign": weeks.GET_CAMPAIGN_WEEK,
+    "training": weeks.GET_TRAINING_WEEK,
+    "metrics": weeks.GET_METRICS_WEEK,
 }
 ABOVE_BRANCHES = ("party", "district")
 BRANCH_WORK = ("call_newcomers", "call_prospects", "offer_course", "catch_up")
@@ -50,14 +43,11 @@ def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = 
     if the reader has a role other than a leader's, such as welcome officer.
     """
     is_local = tree.check_known(unit).kind not in ABOVE_BRANCHES
-    sources = [each for each in RESPONSE_TYPES if is_local or each != "training"]
+    sources = [each for each in WEEK_CALLS if is_local or each != "training"]
     request = WeekRequest(unit=unit)
-    if is_local or _specialities(roles):
-        responses = _fetch_all(lookups, request, sources)
-    else:
-        responses = _fetch_all(lookups, replace(request, skip_branch_work=True), sources)
-        # During a rolling upgrade, a replica of version 1.0.0rc1 accepts only the plain request.
-        responses |= _fetch_all(lookups, request, _missing(responses))
+    if not is_local and not _specialities(roles):
+        request = replace(request, skip_branch_work=True)
+    responses = _fetch_all(lookups, request, sources)
     facts = _facts(tree, unit, responses)
     missing = _missing(responses)
     chores: list[Chore] = []
@@ -106,13 +96,8 @@ def _specialities(roles: Collection[str]) -> list[str]:
 
 
 def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Responses:
-    def fetch(source: Source) -> object:
-        try:
-            return lookups.week(source, request, RESPONSE_TYPES[source])
-        except Unavailable:
-            return None
-
-    return dict(zip(sources, eventlet.GreenPool().imap(fetch, sources), strict=True))
+    responses = gather(sources, lambda source: lookups.week(WEEK_CALLS[source], request))
+    return {source: responses.get(source) for source in sources}
 
 
 def _missing(responses: Responses) -> list[Source]:

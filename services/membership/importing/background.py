@@ -17,7 +17,7 @@ from infra.domain.organisation.units import VersionCache
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, Unavailable
 from services.membership.importing.chunks import Chunk
-from services.membership.importing.files.reader import NO_TABLE, Task
+from services.membership.importing.files.reader import NO_TABLE, Describe, Task, Validate
 from services.membership.importing.files.reader_process import run_reader
 from services.membership.importing.memory import recall
 from services.membership.importing.models import Import, ImportPiece, PieceContent
@@ -116,20 +116,26 @@ class ImportRunner:
 
     def _build_task(self, vault: Vault, upload: Import) -> Task:
         details = upload.read_details(vault)
-        task = Task(fields=upload.fields, layout=details.get("layout", {}))
-        task["is_screened"] = details.get("is_screened", False)
         with self.database.read_only() as session:
             tree = self.tree.get(session)
-            task["remembered"] = recall(session, vault, upload.memory_key)["columns"]
+            remembered = recall(session, vault, upload.memory_key)["columns"]
+        step: Describe | Validate = Describe(name="describe", remembered=remembered)
         if choices := details.get("choices"):
-            task["units"] = [asdict(node) for node in tree]
-            task["columns"], task["answers"] = dict(chosen_columns(details)), choices["answers"]
-            task["left_out"] = left_out_columns(details, is_fees_only=upload.is_fees_only)
-            task["may_create"] = (
-                APPOINT_SCOPE in upload.rights["scopes"] and not upload.is_fees_only
+            step = Validate(
+                name="validate",
+                columns=dict(chosen_columns(details)),
+                left_out=left_out_columns(details, is_fees_only=upload.is_fees_only),
+                answers=choices["answers"],
+                may_create=APPOINT_SCOPE in upload.rights["scopes"] and not upload.is_fees_only,
+                unit=None if upload.unit == ROOT else upload.unit,
+                units=[asdict(node) for node in tree],
             )
-            task["unit"] = None if upload.unit == ROOT else upload.unit
-        return task
+        return Task(
+            source="screened_copy" if details.get("is_screened") else "upload",
+            fields=upload.fields,
+            layout=details.get("layout", {}),
+            step=step,
+        )
 
     def _read_pieces(self, vault: Vault, upload: Import) -> Iterator[bytes]:
         pieces = select(ImportPiece).filter_by(import_id=upload.id).order_by(ImportPiece.start)

@@ -28,7 +28,7 @@ from services.membership.importing.files.findings import SKIP, Finding, Rejected
 from services.membership.importing.files.items import PURPOSE
 from services.membership.importing.files.meanings import MEANING_FIELDS
 from services.membership.importing.files.member_rows import restore_row
-from services.membership.importing.findings import add_row, id_of, without_cells
+from services.membership.importing.findings import add_row, id_of, without_personal_data
 from services.membership.importing.member_numbers import MemberNumbers
 from services.membership.importing.models import Details, Import, ImportRow, RowContent, findings_of
 from services.membership.importing.queries import chosen_columns
@@ -46,6 +46,8 @@ from services.membership.roles.holders import APPOINT_SCOPE
 CHUNK_WEIGHT = 400
 WEIGHTS = {"created": 1, "changed": 4, "ended": 4}
 """The relative cost of applying a row, by its status in the preview. Other statuses are skipped."""
+
+WRITING_STATUSES = tuple(WEIGHTS)
 
 CAUSES = {Erased: "removed", Ambiguous: "several_members", Duplicate: "several_members"}
 """The cause to report for a rejected row, by error class, if the error has no `cause` itself."""
@@ -74,10 +76,10 @@ class Result(NamedTuple):
     indexes: Indexes | None = None
     has_unsent_changes: bool = False
 
-    def exceeds(self, row: ImportRow, previewed: RowContent) -> bool:
+    def exceeds_preview(self, row: ImportRow, previewed: RowContent) -> bool:
         is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
         roles = _started_roles(Finding(**each) for each in previewed.get("later_findings", ()))
-        return self.status in WEIGHTS and not (
+        return self.status in WRITING_STATUSES and not (
             is_previewed and _started_roles(self.findings) <= roles
         )
 
@@ -134,7 +136,7 @@ class Chunk:
         for row, result in zip(rows, results, strict=True):
             content = _with_result(row["content"], result)
             add_row(totals, findings_of(content), person=row["person"])
-            if result.status in WEIGHTS:
+            if result.status in WRITING_STATUSES:
                 new_units |= row["new_units"]
             stored.append(
                 {
@@ -142,7 +144,7 @@ class Chunk:
                     "attempt": upload.attempt,
                     "position": upload.rows_done + len(stored) + 1,
                     "number": row["number"],
-                    **self._columns(content, result.status, result.member_id),
+                    **self._stored_values(content, result.status, result.member_id),
                     **index_row(self.vault, row["person"], result.indexes),
                 }
             )
@@ -215,7 +217,9 @@ class Chunk:
             if (result.status, content) != (row.status, before):
                 add_row(totals, findings_of(before), -1)
                 add_row(totals, findings_of(content))
-                changes.append({"id": row.id, **self._columns(content, result.status, member_id)})
+                changes.append(
+                    {"id": row.id, **self._stored_values(content, result.status, member_id)}
+                )
             elif member_id != row.member_id:
                 relinked.append({"id": row.id, "member_id": member_id})
         update_all(self.session, ImportRow, relinked, "member_id")
@@ -223,7 +227,7 @@ class Chunk:
             self.session, ImportRow, changes, "status", "member_id", "content", "finding_ids"
         )
         if changes:
-            upload.update_details(self.vault, findings=without_cells(totals))
+            upload.update_details(self.vault, findings=without_personal_data(totals))
         counts.update(result.status for result in results)
         upload.count(counts)
         upload.rows_done = rows[-1].position
@@ -239,7 +243,9 @@ class Chunk:
                 stored, matched = self._store([contents[n] for n in remaining], preview=False)
                 all_matched |= matched
                 new = dict(zip(remaining, stored, strict=True))
-                if outdated := [n for n in remaining if new[n].exceeds(rows[n], contents[n])]:
+                if outdated := [
+                    n for n in remaining if new[n].exceeds_preview(rows[n], contents[n])
+                ]:
                     savepoint.rollback()
                     new = {n: new[n].as_outdated() for n in outdated}
             results |= new
@@ -311,7 +317,9 @@ class Chunk:
                     )
         return results
 
-    def _columns(self, content: RowContent, status: str, member_id: UUID | None) -> dict[str, Any]:
+    def _stored_values(
+        self, content: RowContent, status: str, member_id: UUID | None
+    ) -> dict[str, Any]:
         keys = {finding.key for finding in findings_of(content)}
         return {
             "status": status,
@@ -333,7 +341,9 @@ def _with_result(content: RowContent, result: Result) -> RowContent:
         findings = [e for e in findings if e["cause"] not in READINGS or e["answer"] == SKIP]
     return RowContent(
         texts=[] if result.is_erased else content["texts"],
-        values=content["values"] if result.status in WEIGHTS or result.has_unsent_changes else {},
+        values=content["values"]
+        if result.status in WRITING_STATUSES or result.has_unsent_changes
+        else {},
         fields=result.fields,
         problem=result.problem,
         findings=findings,
@@ -356,7 +366,7 @@ def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Re
         member_id,
         [],
         findings=register.findings.get(n, ()),
-        indexes=register.people[n] if register.people else None,
+        indexes=register.row_indexes[n] if register.row_indexes else None,
     )
     if outcome.created:
         # The id can be derived from the personal number, so a preview must not show it.
@@ -370,7 +380,7 @@ def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Re
 def next_rows(session: Session, upload: Import) -> list[ImportRow]:
     """Lock and return the rows of the next chunk that applying the import has to write."""
     is_next = upload.has_row() & (ImportRow.position > upload.rows_done)
-    query = select(ImportRow).where(is_next, ImportRow.status.in_(WEIGHTS))
+    query = select(ImportRow).where(is_next, ImportRow.status.in_(WRITING_STATUSES))
     # Lock the rows, so that our update cannot restore a row that is being erased.
     query = query.order_by(ImportRow.position).limit(CHUNK_WEIGHT).with_for_update()
     rows = session.scalars(query).all()

@@ -85,8 +85,8 @@ def add_row(
             total["details"][detail] = total["details"].get(detail, 0) + sign
 
 
-def without_cells(totals: Totals) -> Totals:
-    """Return a copy of `totals` without quoted cell values, which may be personal data."""
+def without_personal_data(totals: Totals) -> Totals:
+    """Return a copy of `totals` without examples, and without the questions that quote a cell."""
     kept = {key: total for key, total in totals.items() if not total["first"]["subject"]}
     return {key: Total(first=t["first"], rows=t["rows"], details={}) for key, t in kept.items()}
 
@@ -107,13 +107,13 @@ def describe_finding(
     total: Total,
     columns: dict[str, str],
     planned: dict[str, str],
-    rows: int,
+    file_rows: int,
     language: str,
 ) -> schemas.ImportFinding:
     """Build the API response for one of an import's warnings, questions or errors.
 
     `columns` maps member fields to the file's headers. `planned` maps the codes of the units that
-    the import will create to their names. `rows` is the number of rows in the import.
+    the import will create to their names.
     """
     finding, catalogue = Finding(**total["first"]), CATALOGUES[language]["import"]
     texts = catalogue.get(f"{finding.cause}_{finding.field}") or catalogue[finding.cause]
@@ -125,7 +125,7 @@ def describe_finding(
         "subject": _subject(finding, texts),
         "column": columns.get(finding.field, ""),
     }
-    is_most = total["rows"] >= MIN_WRONG_ROWS and total["rows"] * 2 > rows
+    is_most = total["rows"] >= MIN_WRONG_ROWS and total["rows"] * 2 > file_rows
     return schemas.ImportFinding(
         id=id_of(vault, finding.key),
         key=finding.key,

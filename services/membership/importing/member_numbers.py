@@ -28,6 +28,9 @@ from services.membership.register.lists.search import may_have_name
 SAMPLE_ROWS = 10
 MAX_NAMESAKES = 50
 
+ERASED = b""
+"""Stands for the details of an erased person, who may be any row's."""
+
 UNMATCHED = ("no_member", "no_current_member", "no_unit")
 """The causes for which a row that matches no member is rejected."""
 
@@ -65,7 +68,7 @@ class MemberNumbers:
                 row["member_number"] = spellings[0]
 
     def _find_holders(self, numbers: list[str]) -> dict[str, list[bytes]]:
-        """Map the numbers that are in use to their holders' encrypted details, empty if erased."""
+        """Map the numbers that are in use to their holders' encrypted details, or to ERASED."""
         by_index = {self.vault.index("member_number", each): each for each in numbers}
         holders = defaultdict(list)
         members = select(Member.member_number_index, Member.personal, Member.unit).where(
@@ -81,7 +84,7 @@ class MemberNumbers:
             is_erased = is_among(self.session, ErasedIndex.blind_index, unused)
             for erased in self.session.scalars(select(ErasedIndex).where(is_erased)):
                 if self._reaches(erased.unit):
-                    holders[by_index[erased.blind_index]].append(b"")
+                    holders[by_index[erased.blind_index]].append(ERASED)
         return holders
 
     def _reaches(self, unit: str) -> bool:

@@ -15,6 +15,7 @@ from infra.security.caller import Caller, Person
 from services.membership.importing.files.findings import Finding
 from services.membership.importing.findings import Totals
 from services.membership.importing.rows.schemas import FEE_FIELDS, FIELD_TYPES
+from services.membership.importing.schemas import Status
 from services.membership.member_details.access_log import Acted, acting_as
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
@@ -95,7 +96,7 @@ class Import(Acted, Replayable):
     rights: Mapped[dict[str, Any]] = mapped_column(JSON)
     size: Mapped[int]
     details: Mapped[bytes] = mapped_column(LargeBinary)
-    status: Mapped[str] = mapped_column(String(10))
+    status: Mapped[Status] = mapped_column(String(10))
     attempt: Mapped[int]
     rows: Mapped[int]
     rows_done: Mapped[int]
@@ -180,7 +181,7 @@ class Import(Acted, Replayable):
             remedy = REMEDIES.get(self.status, "Upload the file again.")
             raise Conflict("wrong_import_status", f"The import's status is {self.status}. {remedy}")
 
-    def restart(self, status: str) -> None:
+    def restart(self, status: Status) -> None:
         """Discard any preview, and start a new attempt with this status."""
         if self.applied_at is not None:
             raise Conflict(

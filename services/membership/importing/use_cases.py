@@ -18,7 +18,7 @@ from infra.spreadsheets.errors import TableError
 from services.membership.importing import schemas
 from services.membership.importing.files.columns import check_columns
 from services.membership.importing.files.reader import NO_TABLE
-from services.membership.importing.findings import without_cells
+from services.membership.importing.findings import without_personal_data
 from services.membership.importing.memory import recall, remember
 from services.membership.importing.models import (
     Details,
@@ -30,7 +30,7 @@ from services.membership.importing.models import (
 )
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.schemas import KEY_COLUMNS
-from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES
+from services.membership.importing.schemas import MAX_FILE_BYTES, PART_BYTES, Status
 from services.membership.member_details.access_log import acting_as
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -251,7 +251,7 @@ def fail_import(
     upload.update_details(vault, problem={"kind": kind, "detail": detail}, is_final=not can_retry)
 
 
-def stop_import(session: Session, upload: Import, status: str) -> None:
+def stop_import(session: Session, upload: Import, status: Status) -> None:
     """Stop the import and give it this status. Rows that were not applied are no longer listed."""
     if upload.applied_at is None:
         upload.restart(status)
@@ -287,7 +287,7 @@ def _delete_examples(vault: Vault, upload: Import) -> None:
     """Delete the cell values quoted in the preview, which erasing a member would not find."""
     details = upload.read_details(vault)
     table = details.get("table")
-    upload.update_details(vault, findings=without_cells(details.get("findings", {})))
+    upload.update_details(vault, findings=without_personal_data(details.get("findings", {})))
     if table and upload.status in ("failed", "cancelled") and upload.applied_at is None:
         # Delete the headers too, since a wrongly chosen header row holds personal data.
         upload.update_details(vault, table=NO_TABLE, choices=None, findings={}, new_units={})

@@ -7,8 +7,12 @@ from sqlalchemy.orm import Session
 from infra import clock, context
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.correspondence.recipients import ApplicantLetter, ApplicantRequest
-from infra.domain.correspondence.sign_in import Joiner, JoinerRequest
+from infra.domain.correspondence.recipients import (
+    GET_APPLICANT_LETTER,
+    ApplicantLetter,
+    ApplicantRequest,
+)
+from infra.domain.correspondence.sign_in import IDENTIFY_JOINER, Joiner, JoinerRequest
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.retention import RETENTION
 from infra.domain.tree import ROOT, Tree
@@ -16,7 +20,7 @@ from infra.http import Created, route
 from infra.rpc.internal import internal
 from infra.service.job import job
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, from_attributes, provided_fields
+from infra.validation.schema import UNSET, from_attributes, not_none, provided_fields
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining import interest_form, personal_links, proofs
 from services.membership.joining.applications import forms, settings
@@ -120,6 +124,8 @@ class JoiningEntrypoints(EntrypointsBase):
                     prospect,
                     contact=contact,
                     wishes=wishes[prospect.id],
+                    # Despite the schema, this is null if the prospect joined and was then erased.
+                    consent_at=prospect.consent_at,  # type: ignore[arg-type]
                 )
             )
         return Page(items, page.next)
@@ -143,7 +149,12 @@ class JoiningEntrypoints(EntrypointsBase):
             same = members_like(session, self.unit_tree(session), prospect)
             log(members=same, what="duplicate")
         revision = prospect_revision(prospect)
-        return from_attributes(schemas.ChangedProspect, prospect, revision=revision)
+        return from_attributes(
+            schemas.ChangedProspect,
+            prospect,
+            revision=revision,
+            consent_at=not_none(prospect.consent_at),
+        )
 
     @route(
         "POST",
@@ -349,7 +360,7 @@ class JoiningEntrypoints(EntrypointsBase):
         forms.decline(session, application)
         return from_attributes(ApplicationStatus, application)
 
-    @internal("membership:mail")
+    @internal(GET_APPLICANT_LETTER, "membership:mail")
     def internal_get_applicant_letter(self, body: ApplicantRequest) -> ApplicantLetter:
         """Get the e-mail address and confirmation code of a person who applied to join."""
         vault = self.open_vault()
@@ -357,7 +368,7 @@ class JoiningEntrypoints(EntrypointsBase):
             tree = self.authorise_unit(session, ROOT)
             return letter_to(session, tree, vault, body.application_id)
 
-    @internal("membership:identify")
+    @internal(IDENTIFY_JOINER, "membership:identify")
     def internal_identify_joiner(self, body: JoinerRequest) -> Joiner:
         """Return the member who has just joined with this joining form's token, for sign-in."""
         with self.database.transaction() as session:

@@ -25,7 +25,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.security.link_tokens import digest
 from infra.validation.fields import NewId, NoticeVersion, Text, UnitCode, Word
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.membership.events import MembershipFact
 from services.membership.joining.personal_links import Via, find_recruiter, lock_invited
 from services.membership.joining.proofs import ConfirmedPerson, Proof, create_proof, is_valid_proof
@@ -311,7 +311,13 @@ def _sign_up(session: Session, request: InterestToken, earlier: list[InterestTok
     }
     request.signup_id = signups.get((request.activity_id, request.series)) or new_id()
     outbox.append(
-        session, from_attributes(ProspectSignedUp, request, series=request.series or None)
+        session,
+        from_attributes(
+            ProspectSignedUp,
+            request,
+            series=request.series or None,
+            activity_id=not_none(request.activity_id),
+        ),
     )
 
 
@@ -402,9 +408,9 @@ def _delete_requests(
         outbox.append(session, event)
         withdraw_prospect(session, prospect.id)
         return
-    kept_signups = {None, *(each.signup_id for each in remaining)}
-    for signup_id, request in {each.signup_id: each for each in deleted}.items():
-        if signup_id not in kept_signups:
+    kept_signups = {each.signup_id for each in remaining}
+    for request in {each.signup_id: each for each in deleted}.values():
+        if request.activity_id and request.signup_id and request.signup_id not in kept_signups:
             outbox.append(session, from_attributes(ProspectSignupWithdrawn, request))
     for request in deleted:
         session.delete(request)

@@ -100,7 +100,7 @@ def read_notice(session: Session, version: int | None = None) -> NoticeResponse:
     """Return a version of the notice, by default the current one. Raises NotFound if unknown."""
     current = current_version(session)
     notice = session.get(PrivacyNotice, version or current or 0)
-    if notice is None:
+    if notice is None or current is None:
         raise NotFound("The privacy notice has no such version. Leave out `version`.")
     return from_attributes(
         NoticeResponse, notice, current_version=current, is_reviewed=bool(notice.edited)

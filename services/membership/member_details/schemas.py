@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from hashlib import sha256
-from typing import Annotated, Any, TypeVar, cast
+from typing import Annotated, Any, cast
 from uuid import UUID
 
 import orjson
@@ -288,11 +288,8 @@ def check_revision(member: Member, revision: str | None) -> None:
         )
 
 
-Response = TypeVar("Response", bound=MemberResponse)
-
-
-def describe_member(cls: type[Response], member: Member, **others: Any) -> Response:
-    if CARING_SCOPES.isdisjoint(context.current().scopes):
-        others["reason"] = None
-    revision = revision_of(member)
-    return from_attributes(cls, member, joined_on=member.joined, revision=revision, **others)
+def describe_member(member: Member) -> MemberResponse:
+    reason = None if CARING_SCOPES.isdisjoint(context.current().scopes) else member.reason
+    return from_attributes(
+        MemberResponse, member, joined_on=member.joined, revision=revision_of(member), reason=reason
+    )

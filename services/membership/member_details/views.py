@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -11,15 +10,14 @@ from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.languages import LANGUAGES
 from infra.domain.tree import Tree
-from infra.validation.fields import Word
+from infra.validation.fields import Moment, Word
 from infra.validation.partial_dates import PartialDate
-from infra.validation.schema import UNSET
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.access_log import Acted, log_access
 from services.membership.member_details.formats import Gender
-from services.membership.member_details.member import SIDE_ORGANISATIONS, Member
+from services.membership.member_details.member import SIDE_ORGANISATIONS, Member, personal_values
 from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.permissions import Reaches
-from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import PersonalData, Vault
 
@@ -42,7 +40,7 @@ class UnionResponse:
     """The trade union's name."""
     official: bool
     """Whether the person holds an office in the union."""
-    consent_at: datetime
+    consent_at: Annotated[str, Moment()]
     """When the person agreed to let the party store their union membership."""
 
 
@@ -88,6 +86,19 @@ class ShownMemberResponse(MemberResponse):
     """Personal data. It needs `X-Purpose` and the scope `membership:personal`."""
 
 
+def describe_personal(vault: Vault, member: Member) -> PersonalResponse:
+    """Return the member's decrypted personal data. This does not log the access."""
+    personal = vault.decrypt(member.personal)
+    values = personal_values(personal)
+    if union := personal.get("union"):
+        values["union"] = UnionResponse(
+            organisation=union["organisation"],
+            official=union["official"],
+            consent_at=union["consent_at"],
+        )
+    return PersonalResponse(**values)
+
+
 def contact_of(personal: PersonalData) -> ContactResponse:
     return ContactResponse(
         name=personal.get("name"), phone=personal.get("phone"), email=personal.get("email")
@@ -118,8 +129,10 @@ class MemberView:
         for member in members:
             personal = UNSET
             if self.vault is not None and self.whole:
-                personal = decrypt_member(self.vault, member)
-            responses.append(describe_member(ShownMemberResponse, member, personal=personal))
+                personal = describe_personal(self.vault, member)
+            responses.append(
+                from_attributes(ShownMemberResponse, describe_member(member), personal=personal)
+            )
         return responses
 
     def contacts(

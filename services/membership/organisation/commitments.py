@@ -87,7 +87,7 @@ class PublishedCommitment(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class CommitmentsQuery(UnitQuery):
-    """Filters for listing a unit's commitments (duties). `year` defaults to the current year."""
+    """Filters for listing a unit's commitments. `year` defaults to the current year."""
 
     year: Annotated[int | None, QueryCount(2000, 2100)] = None
     reform: Annotated[str | None, Word(*REFORMS)] = None
@@ -178,7 +178,7 @@ def fulfil_commitment(session: Session, tree: Tree, unit: str, key: str, day: da
 
 
 def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
-    """Undo a unit's record, if any, that it fulfilled the commitment (duty) `key` on `day`."""
+    """Undo a unit's record, if any, that it fulfilled the commitment `key` on `day`."""
     check_not_future("fulfilled_on", day)
     year = day.year if get_commitment_kind(key).yearly else NOT_YEARLY
     advisory_lock(session, AdvisoryLock.COMMITMENT_FULFILMENTS)
@@ -197,7 +197,7 @@ def void_fulfilment(session: Session, unit: str, key: str, day: date) -> None:
 def list_commitments(
     session: Session, tree: Tree, query: CommitmentsQuery, year: int
 ) -> list[CommitmentResponse]:
-    """Return the commitments (duties) of a unit and its children, with their progress in `year`."""
+    """Return the commitments of a unit and its children, with their progress in `year`."""
     unit = tree.check_known(query.unit)
     below = [node for code in tree.children(unit.code) if (node := tree.get(code)) and node.open]
     fulfilled = _fulfilled_days(session, [unit.code, *(node.code for node in below)], year)
@@ -216,6 +216,7 @@ def list_commitments(
                 fulfilled_on=days.get(unit.code),
                 children=len(children),
                 children_fulfilled=sum(code in days for code in children),
+                levels=list(kind.levels),
             )
             commitments.append(commitment)
     return commitments
@@ -248,7 +249,7 @@ def _check_fulfilment(tree: Tree, kind: CommitmentKind, unit: str, day: date) ->
 def fulfilled_by_facts(
     session: Session, units: Sequence[str], year: int
 ) -> Iterator[tuple[str, str, date]]:
-    """Yield (unit, key, day) for each commitment (duty) that recorded data shows as fulfilled.
+    """Yield (unit, key, day) for each commitment that recorded data shows as fulfilled.
 
     For example, a unit has held an open activity, or has filled a role. The result describes the
     state at the end of `year`, and `day` is the first day of fulfilment.
@@ -270,7 +271,7 @@ def fulfilled_by_facts(
 
 
 def last_end(session: Session, unit: str, key: str) -> date | None:
-    """Return when a role that fulfils the unit's commitment (duty) `key` last ended, or None."""
+    """Return when a role that fulfils the unit's commitment `key` last ended, or None."""
     fact = CATALOGUE[key].fact if key in CATALOGUE else None
     roles = ROLES_OF_FACT.get(fact or "", ())
     query = select(func.max(HeldRole.ended_on)).where(~HeldRole.voided)
@@ -298,7 +299,7 @@ def _held_since(roles: Sequence[str], day: date) -> ScalarSelect[date]:
 
 
 def recheck_commitments(session: Session) -> None:
-    """Queue a recheck of all units' commitments (duties), after their definitions changed."""
+    """Queue a recheck of all units' commitments, after their definitions changed."""
     facts = select(FactCount.unit, extract("year", FactCount.day)).distinct()
     years = {(unit, int(year)) for unit, year in session.execute(facts)}
     units = {*session.scalars(select(HeldRole.unit).distinct()), *(unit for unit, _ in years)}
@@ -306,7 +307,7 @@ def recheck_commitments(session: Session) -> None:
 
 
 def stored_as_yearly(session: Session) -> set[tuple[str, bool]]:
-    """Return (key, was stored as yearly) for each commitment (duty) that a unit has fulfilled."""
+    """Return (key, was stored as yearly) for each commitment that a unit has fulfilled."""
     recorded = select(Commitment.key, Commitment.year != NOT_YEARLY)
     published = select(PublishedCommitment.key, PublishedCommitment.year != EVER)
     return {(key, bool(is_yearly)) for key, is_yearly in session.execute(recorded.union(published))}
@@ -325,12 +326,12 @@ def publish_commitments(session: Session) -> bool:
     queued = (
         select(Bundle[Any]("change", *changed)).order_by(*changed).with_for_update(skip_locked=True)
     )
-    oldest = take_batch(session, queued.limit(MAX_CHANGES), FactChange.unit)
-    if not oldest:
+    batch = take_batch(session, queued.limit(MAX_CHANGES), FactChange.unit)
+    if not batch:
         return False
-    session.execute(delete(FactChange).where(tuple_(*changed).in_([tuple(row) for row in oldest])))
-    for year in sorted({row.year for row in oldest}):
-        _publish_year(session, [row.unit for row in oldest if row.year == year], year)
+    session.execute(delete(FactChange).where(tuple_(*changed).in_([tuple(row) for row in batch])))
+    for year in sorted({row.year for row in batch}):
+        _publish_year(session, [row.unit for row in batch if row.year == year], year)
     return True
 
 
@@ -366,7 +367,7 @@ def _publish_year(session: Session, units: Sequence[str], year: int) -> None:
 
 
 def _reopened_on(session: Session, before: PublishedCommitment, day: date | None) -> date:
-    """Return the date on which a unit's commitment (duty) stopped being fulfilled, for an event.
+    """Return the date on which a unit's commitment stopped being fulfilled, for an event.
 
     If a required role became vacant, this is the role's end date. Otherwise it is the fulfilment
     date published in `before`, which cancels that fulfilment completely. `day` is the new

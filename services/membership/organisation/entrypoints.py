@@ -9,7 +9,7 @@ from infra.database.paging import Page
 from infra.domain.organisation.units import Unit
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture, describe_picture
 from infra.domain.programme.current import PROGRAMME
-from infra.domain.public_pages import PublicDetails, PublicDetailsRequest
+from infra.domain.public_pages import GET_PUBLIC_DETAILS, PublicDetails, PublicDetailsRequest
 from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
 from infra.events.event import Event
@@ -131,7 +131,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Read a unit's contact e-mail address, which may be inherited from a unit above."""
         return find_contact_address(session, tree, vault, get_unit(session, code).code)
 
-    @internal("pages:read")
+    @internal(GET_PUBLIC_DETAILS, "pages:read")
     def internal_get_public_details(self, body: PublicDetailsRequest) -> PublicDetails:
         """Get the details for a public page. The campaign service checks the leaders' consent."""
         vault = self.open_vault()

@@ -6,6 +6,8 @@ from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import (
+    CREATE_ANSWER_LINKS,
+    GET_QUESTION,
     AnswerLinks,
     AnswerLinksRequest,
     Question,
@@ -87,14 +89,14 @@ class PanelEntrypoints(EntrypointsBase):
         use_cases.record_answer(session, vault, body)
         return Created(schemas.PanelTaken(taken=True), new=True)
 
-    @internal("membership:mail")
+    @internal(GET_QUESTION["membership"], "membership:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
         """Return the details of a survey round that the mail service needs for invitations."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return question_of(get_row(session, Wave, body.id))
 
-    @internal("membership:mail")
+    @internal(CREATE_ANSWER_LINKS["membership"], "membership:mail")
     def internal_create_answer_links(self, body: AnswerLinksRequest) -> AnswerLinks:
         """Create the links with which the sampled members answer a round of the survey."""
         vault = self.open_vault()

@@ -9,13 +9,17 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.privacy.schemas import History, HistoryEntry, PersonExport, PersonRequest
+from infra.domain.privacy.schemas import (
+    EXPORT_PERSON,
+    GET_HISTORY,
+    HistoryEntry,
+    PersonRequest,
+)
 from infra.domain.texts import TEXTS
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, Unavailable, invalid
 from infra.events.event import Event
 from infra.http import Created, route
-from infra.security.caller import Person
 from infra.service import subscribe
 from infra.service.job import job
 from infra.validation.partial_dates import first_day
@@ -83,8 +87,6 @@ from services.membership.roles.report_recipients import HarassmentContacts, Hara
 OWN_EXPORT = "Eget registerutdrag"
 """The purpose that is logged when members export their own data."""
 
-
-WITH_HISTORY = ("mail", "campaign", "training")
 
 READING_PURPOSE = TEXTS["purposes"]["harassment_reports"]
 
@@ -216,7 +218,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         reaches = partial(self.caller.reaches, self.unit_tree(session))
         keep_officer_name(session, vault, member)
         erase_member(session, vault, member, reaches)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route(
         "POST",
@@ -465,7 +467,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         )
 
     def _export_from_others(self, request: PersonRequest) -> Mapping[str, object]:
-        replies = self.ask_services(OTHER_SERVICES, "export_person", request, PersonExport)
+        replies = self.rpc.ask_each(EXPORT_PERSON, request)
         if missing := [name for name in OTHER_SERVICES if name not in replies]:
             raise Unavailable(
                 f"The export would be incomplete, because {', '.join(missing)} did not answer. "
@@ -482,12 +484,12 @@ class PrivacyEntrypoints(EntrypointsBase):
     def _complete_history(
         self, tree: Tree, entries: list[HistoryEntry], ids: list[UUID]
     ) -> HistoryResponse:
-        replies = self.ask_services(WITH_HISTORY, "get_history", PersonRequest(ids=ids), History)
+        replies = self.rpc.ask_each(GET_HISTORY, PersonRequest(ids=ids))
         entries = [*entries, *(each for reply in replies.values() for each in reply.entries)]
         shown = [each for each in entries if not each.unit or self.caller.reaches(tree, each.unit)]
         return HistoryResponse(
             entries=sorted(shown, key=lambda entry: first_day(entry.on))[::-1],
-            missing=[name for name in WITH_HISTORY if name not in replies],
+            missing=[name for name in GET_HISTORY if name not in replies],
         )
 
     def _get_reporter(self, session: Session) -> Member:
@@ -500,7 +502,7 @@ class PrivacyEntrypoints(EntrypointsBase):
 
     def _check_recipient(self, session: Session) -> UUID:
         """Return the caller's id. Harassment report readers need a fresh party-wide sign-in."""
-        person: Person = self.caller.require_person()
+        person = self.caller.require_person()
         if report_recipients.is_recipient(session, person.member_id):
             person.require_confirmation()
             if person.reach != ROOT:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Annotated, TypeVar
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy import delete, select, update
@@ -25,7 +25,6 @@ from services.membership.member_details.events import (
     DEPARTURE_REASONS,
     MemberJoined,
     MemberLeft,
-    MemberMerged,
     MembershipVoided,
     MemberTransferred,
     UndoneTransfer,
@@ -64,9 +63,6 @@ COLUMNS = {
     "reason": "departure_reason",
 }
 """Maps each field of a correction request to its `Member` attribute."""
-
-
-Undoing = TypeVar("Undoing", MemberMerged, MembershipVoided)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -360,10 +356,8 @@ def publish_memberships(
         outbox.append(session, *_membership_events(member, each, has_rejoined=has_rejoined))
 
 
-def published_memberships(
-    session: Session, member: Member, event_cls: type[Undoing], **values: object
-) -> list[Undoing]:
-    """Build one `event_cls` event for each of the member's memberships, oldest first.
+def published_memberships(session: Session, member: Member) -> list[MembershipVoided]:
+    """Build one event for each of the member's memberships, oldest first.
 
     Each event tells subscribers to undo that membership. Memberships whose events were never
     published are skipped.
@@ -379,15 +373,15 @@ def published_memberships(
             undone.append(from_attributes(UndoneTransfer, transfers.pop(0)))
         if member.is_published(left_on):
             event = from_attributes(
-                event_cls,
+                MembershipVoided,
                 membership,
                 member_id=member.id,
                 joined_on=membership.joined,
                 imported_on=member.imported_since(membership.joined),
                 transfers=undone,
                 previous_left_on=previous_left_on,
-                revision=member.revision,
-                **values,
+                revision=member.revision or 0,
+                was_prospect=None,
             )
             events.append(event)
         previous_left_on = left_on
@@ -395,7 +389,7 @@ def published_memberships(
 
 
 def _present_memberships(session: Session, member: Member) -> list[MembershipVoided]:
-    memberships = published_memberships(session, member, MembershipVoided, was_prospect=None)
+    memberships = published_memberships(session, member)
     query = select(Prospect.joined_on).where(Prospect.id == member.prospect_id)
     prospect_joined_on = session.scalar(query)
     return [

@@ -32,7 +32,7 @@ from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.validation.fields import QueryFlag, Word
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET
+from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import (
     LIKELY_INDEXES,
@@ -41,10 +41,9 @@ from services.membership.member_details.identities import (
 )
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CheckReach
-from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import ShownMemberResponse
+from services.membership.member_details.views import ShownMemberResponse, describe_personal
 
 INDEXED_REASONS = ("personal_number", "member_number", "email", "phone", "name_and_birth_date")
 INDEX_OF_REASON = dict(zip(INDEXED_REASONS, NUMBER_INDEXES + LIKELY_INDEXES, strict=True))
@@ -158,7 +157,11 @@ def describe_pairs(
             names = [vault.decrypt(each.personal).get("name", "") for each in both]
         if vault and query.first and query.second:
             records = [
-                describe_member(ShownMemberResponse, each, personal=decrypt_member(vault, each))
+                from_attributes(
+                    ShownMemberResponse,
+                    describe_member(each),
+                    personal=describe_personal(vault, each),
+                )
                 for each in both
             ]
         if any(each.status == "member" for each in both):

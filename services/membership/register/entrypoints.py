@@ -15,6 +15,7 @@ from infra.http.batch import Batch, BatchItems, LoadedItems, store_items
 from infra.service.job import job
 from infra.validation.batch_results import BatchResponse
 from infra.validation.query_strings import UnitPageQuery
+from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.audit_log import record
@@ -115,7 +116,7 @@ class RegisterEntrypoints(EntrypointsBase):
             raise Conflict(
                 "member_moved", "The member was registered, and has moved to another unit."
             )
-        return Created(describe_member(MemberResponse, member), new)
+        return Created(describe_member(member), new)
 
     @route("POST", "/members/batch", "membership:write", public=True)
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
@@ -144,14 +145,14 @@ class RegisterEntrypoints(EntrypointsBase):
         """Mark a member who joined through the public form as verified, as paying the fee does."""
         if confirm_member(session, member):
             record(session, "member_confirmed", member.unit, [member.id])
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route("POST", "/members/<uuid:member_id>/leave", "membership:write", public=True)
     def leave(self, session: Session, member: Member, body: DepartureRequest) -> MemberResponse:
         """End a membership."""
         check_revision(member, body.revision)
         end_membership(session, member, body)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route("POST", "/members/<uuid:member_id>/leave/schedule", "membership:write")
     def schedule_departure(
@@ -163,14 +164,14 @@ class RegisterEntrypoints(EntrypointsBase):
         """
         check_revision(member, body.revision)
         scheduled_departures.schedule_departure(session, member, body.left_on, body.reason)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route("POST", "/members/<uuid:member_id>/leave/cancel", "membership:write")
     def cancel_departure(self, session: Session, member: Member, body: Revised) -> MemberResponse:
         """Cancel a scheduled departure that has not taken effect."""
         check_revision(member, body.revision)
         scheduled_departures.cancel_departure(session, member)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @job(60)
     def end_due_memberships(self) -> bool:
@@ -187,7 +188,7 @@ class RegisterEntrypoints(EntrypointsBase):
         must_reach = partial(self.caller.must_reach, tree)
         refusals = corrections.void_departure(session, tree, member, body.left_on, must_reach)
         ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
-        return describe_member(RestoredMemberResponse, member, not_restored=ended)
+        return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
 
     @route("POST", "/members/<uuid:member_id>/correct", "membership:write", public=True)
     def correct_membership(
@@ -197,7 +198,7 @@ class RegisterEntrypoints(EntrypointsBase):
         check_revision(member, body.revision)
         self.caller.must_reach(tree, member.joined_unit)
         corrections.correct_membership(session, tree, member, body)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
     def transfer_member(
@@ -206,7 +207,7 @@ class RegisterEntrypoints(EntrypointsBase):
         """Move a member to another unit. This does not count as joining or leaving the party."""
         check_revision(member, body.revision)
         transfer_member(session, tree, member, body)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route("GET", "/members/<uuid:member_id>/movers", PERSONAL_SCOPE)
     def list_movers(
@@ -231,7 +232,7 @@ class RegisterEntrypoints(EntrypointsBase):
         """Start a new membership for a former member."""
         check_revision(member, body.revision)
         rejoin_member(session, tree, member, body)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route(
         "PATCH",
@@ -269,7 +270,7 @@ class RegisterEntrypoints(EntrypointsBase):
         if purpose is not None:
             who = self.caller.subject
             log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
     def get_member_address(self, session: Session, vault: Vault, member: Member) -> AddressResponse:
@@ -346,7 +347,7 @@ class RegisterEntrypoints(EntrypointsBase):
             member, _ = merges.merge_members(
                 session, vault, member_id, body.into, must_reach, revisions=revisions
             )
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route(
         "POST",
@@ -362,7 +363,7 @@ class RegisterEntrypoints(EntrypointsBase):
         self.refusal_purpose = "Voiding a merge"
         must_reach = partial(self.caller.must_reach, tree)
         member, _ = void_merge(session, tree, vault, member_id, must_reach)
-        return describe_member(MemberResponse, member)
+        return describe_member(member)
 
     @route("GET", "/union-contacts", "membership:union")
     def list_union_contacts(

@@ -18,12 +18,13 @@ from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.validation.fields import Text
 from infra.validation.partial_dates import includes
+from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.use_cases import reassign_prospect
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.contact_flags import merge_bounces
-from services.membership.member_details.events import MemberMerged, MembershipVoided, MergeVoided
+from services.membership.member_details.events import MemberMerged, MergeVoided
 from services.membership.member_details.identities import (
     LIKELY_INDEXES,
     erase_identity_indexes,
@@ -191,7 +192,9 @@ def merge_members(
         check_revision(each, revision)
         each.check_no_code_name()
     keep_officer_name(session, vault, member)
-    outbox.append(session, *published_memberships(session, member, MemberMerged, into_id=into_id))
+    for voided in published_memberships(session, member):
+        merged = from_attributes(MemberMerged, voided, into_id=into_id, revision=member.revision)
+        outbox.append(session, merged)
     store_details(session, vault, member, target, rejoined_after)
     keeps_address = target.email_index is not None or member.email_index is None
     record_merge(session, vault, member, target, "merge", keeps_address=keeps_address)
@@ -346,7 +349,7 @@ def void_merge(
     outbox.append(
         session, MergeVoided(member_id=member_id, into_id=into_id, revision=member.revision)
     )
-    memberships = published_memberships(session, member, MembershipVoided, was_prospect=None)
+    memberships = published_memberships(session, member)
     publish_memberships(session, member, memberships)
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, details)

@@ -12,7 +12,7 @@ from infra.security.caller import Caller
 from infra.service.job import job
 from infra.service.token_revocations import TokenRevocations
 from infra.validation.query_strings import UnitPageQuery, UnitQuery
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes, not_none
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import (
@@ -213,8 +213,8 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         for each in page.items:
             contact = contacts[each.member_id]
             is_shown = each.offices and NOMINATIONS_SCOPE in self.caller.scopes
-            details = {"name": contact and contact.name, "contact": contact if is_shown else UNSET}
-            items.append(from_attributes(willingness.WillingMember, each, **details))
+            name, shown = contact.name if contact else UNSET, contact if is_shown else UNSET
+            items.append(from_attributes(willingness.WillingMember, each, name=name, contact=shown))
         return Page(items, page.next)
 
     @route(
@@ -244,7 +244,12 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         names = view.names(ids, partial(self.caller.reaches, tree))
         return nominations.NominationsResponse(
             items=[
-                from_attributes(nominations.Mandate, each, name=names[each.member_id])
+                from_attributes(
+                    nominations.Mandate,
+                    each,
+                    name=names[each.member_id],
+                    mandate_until=not_none(each.mandate_until),
+                )
                 for each in page.items
             ],
             next=page.next,

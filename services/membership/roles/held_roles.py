@@ -25,7 +25,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes, not_none
 from infra.validation.text_fields import Label
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.member_details.audit_log import record_roles
@@ -392,7 +392,8 @@ def check_role_is_free(session: Session, held_role: HeldRole) -> None:
 
 
 def _ended(held_role: HeldRole) -> RoleEnded:
-    return from_attributes(RoleEnded, held_role, role_id=held_role.id)
+    ended_on = not_none(held_role.ended_on)
+    return from_attributes(RoleEnded, held_role, role_id=held_role.id, ended_on=ended_on)
 
 
 def void_role(session: Session, held_role: HeldRole) -> tuple[HeldRole, bool]:
@@ -476,14 +477,14 @@ def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
     The caller must hold the row lock on the role.
     """
     held_role.revision = (held_role.revision or 0) + 1
-    about = {"role_id": held_role.id}
-    outbox.append(session, from_attributes(RoleVoided, held_role, **about))
+    outbox.append(session, from_attributes(RoleVoided, held_role, role_id=held_role.id))
     yield
     session.flush()
     if not held_role.voided:
-        outbox.append(session, from_attributes(RoleStarted, held_role, uninvited=None, **about))
+        started = from_attributes(RoleStarted, held_role, role_id=held_role.id, uninvited=None)
+        outbox.append(session, started)
         if held_role.ended_on is not None:
-            outbox.append(session, from_attributes(RoleEnded, held_role, **about))
+            outbox.append(session, _ended(held_role))
     note_changes(session, [(held_role.unit, EVER)])
 
 

@@ -18,7 +18,7 @@ from infra.events import outbox
 from infra.ids import new_id
 from infra.validation.fields import NewId, QueryFlag, UnitCode
 from infra.validation.query_strings import UnitPageQuery
-from infra.validation.schema import UNSET, from_attributes
+from infra.validation.schema import UNSET, from_attributes, not_none
 from services.membership.events import MembershipFact
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
@@ -204,7 +204,12 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
         elif _has_mentor(session, mentorship):
             refusals[mentorship.id] = "The mentee has another mentor."
         else:
-            voided = from_attributes(MentorshipVoided, mentorship, mentorship_id=mentorship.id)
+            voided = from_attributes(
+                MentorshipVoided,
+                mentorship,
+                mentorship_id=mentorship.id,
+                ended_on=not_none(mentorship.ended_on),
+            )
             mentorship.ended_on = mentorship.ended_by_departure = None
             outbox.append(session, voided, _started(mentorship))
     return refusals
@@ -294,4 +299,9 @@ def _started(mentorship: Mentorship) -> MentorshipStarted:
 
 
 def _ended(mentorship: Mentorship) -> MentorshipEnded:
-    return from_attributes(MentorshipEnded, mentorship, mentorship_id=mentorship.id)
+    return from_attributes(
+        MentorshipEnded,
+        mentorship,
+        mentorship_id=mentorship.id,
+        ended_on=not_none(mentorship.ended_on),
+    )

@@ -90,7 +90,10 @@ class RetentionResponse:
 
 @dataclass
 class LifeTable:
-    """Per month since joining, how many memberships enter the data, drop out of it, or end."""
+    """Per month since joining, how many memberships enter and exit the data.
+
+    `departures` are those of the `exits` in which the member left the party.
+    """
 
     entries: Counter[int] = field(default_factory=Counter)
     exits: Counter[int] = field(default_factory=Counter)
@@ -144,7 +147,7 @@ def describe_retention(session: Session, tree: Tree, unit: str, by: Grouping) ->
         for key in sorted(groups.keys() - {unit}, key=lambda k: (-groups[k].entries.total(), k)):
             name = tree.check_known(key).name if by == "unit" else key
             curves.append(_curve(by, name, groups[key], points[key]))
-    first_year_end = imported_on and _end_of_year(imported_on, 1)
+    first_year_end = imported_on and _followed_for_years_on(imported_on, 1)
     return RetentionResponse(
         as_of=as_of,
         waits_for_fees=unsettled_on is not None and unsettled_on < clock.today().replace(day=1),
@@ -175,18 +178,18 @@ def _day_of_largest_import(session: Session) -> date | None:
 
 
 def _cut_to_whole_years(imported_on: date, day: date) -> date:
-    """Move `day` back to the end of a whole year since the import, if there has been one.
+    """Move `day` back to the end of a whole year since the import, or to within the first year.
 
     If fees expire at New Year, most members leave on one day, so a part of a year would have too
     many departures or too few. Before the first year has ended, only new members count.
     """
     for years in range(day.year - imported_on.year, 0, -1):
-        if (end := _end_of_year(imported_on, years)) <= day:
+        if (end := _followed_for_years_on(imported_on, years)) <= day:
             return end
     return min(day, clock.add_months(imported_on, 12) - timedelta(days=1))
 
 
-def _end_of_year(imported_on: date, years: int) -> date:
+def _followed_for_years_on(imported_on: date, years: int) -> date:
     """Return the day by which every imported member has been followed for this many years.
 
     It is a month after the anniversary, since only whole months of membership count.
@@ -207,24 +210,26 @@ def _publish(groups: Mapping[str, LifeTable], months: Iterable[int]) -> dict[str
     published: dict[str, dict[int, float]] = {key: {} for key in groups}
     # Groups that are hidden so that a small group cannot be found by subtraction. They stay hidden
     # in later months.
-    covers: set[str] = set()
+    hidden_for_others: set[str] = set()
     for month in months:
         steps = {
             key: table.step(max(published[key], default=0), month) for key, table in groups.items()
         }
-        ready = {key for key in groups.keys() - covers if month in shares[key]}
-        ready = {key for key in ready if _is_publishable(steps[key])}
-        shown = set(ready)
+        large_enough = {key for key in groups.keys() - hidden_for_others if month in shares[key]}
+        large_enough = {key for key in large_enough if _is_publishable(steps[key])}
+        shown = set(large_enough)
         # Check from every earlier point, since its groups can be subtracted from the whole.
         for start in sorted({0}.union(*published.values())):
-            known = {key for key in groups if not start or start in published[key]}
-            whole = total(steps[k] if k in known else groups[k].step(start, month) for k in groups)
-            if not (ready and _is_publishable(whole)):
+            shown_at_start = {key for key in groups if not start or start in published[key]}
+            whole = total(
+                steps[k] if k in shown_at_start else groups[k].step(start, month) for k in groups
+            )
+            if not (large_enough and _is_publishable(whole)):
                 break
-            parts = {key: steps[key] for key in shown & known}
+            parts = {key: steps[key] for key in shown & shown_at_start}
             shown -= parts.keys() - parts_to_show(whole, parts, _is_publishable)
         else:
-            covers |= ready - shown
+            hidden_for_others |= large_enough - shown
             for key in shown:
                 published[key][month] = shares[key][month]
     return published

@@ -9,7 +9,6 @@ from services.metrics.counting import prospects_asked
 from services.metrics.counting.counters import FIRST_TASK, Increment, reversed_increments
 from services.metrics.counting.measures import MeasureFamily, claim_measure
 from services.metrics.counting.schemas import (
-    CourseData,
     LapsesData,
     MentorshipEndedData,
     MentorshipStartedData,
@@ -29,7 +28,6 @@ LAPSED = claim_measure("lapsed")
 LAPSED_IN_YEAR = claim_measure("lapsed_in_year")
 UNRENEWED = claim_measure("unrenewed")
 MENTORSHIPS = claim_measure("mentorships")
-COURSES = MeasureFamily("courses.")
 PROPOSALS = MeasureFamily("proposals.")
 PROPOSAL_ANSWERS = MeasureFamily("proposals_answered.")
 FIRST_TASKS = MeasureFamily(FIRST_TASK)
@@ -71,16 +69,6 @@ def mentorship_voided(event: Event[VoidedMentorshipData]) -> Iterator[Increment]
     yield from reversed_increments([*mentorship_started(event), *mentorship_ended(event)])
 
 
-def course_completed(event: Event[CourseData]) -> Iterator[Increment]:
-    data = event.data
-    yield Increment(data.unit, COURSES.of(data.kind), data.completed_on, 1)
-
-
-def course_completion_voided(event: Event[CourseData]) -> Iterator[Increment]:
-    for completed in course_completed(event):
-        yield completed._replace(amount=-completed.amount)
-
-
 def proposal_received(event: Event[ProposalData]) -> Iterator[Increment]:
     """Count a proposal on the first day of its week in that year, so no figure shows its day."""
     monday = event.day - timedelta(days=event.day.weekday())
@@ -115,8 +103,6 @@ RULES: Rules = {
     "membership.mentorship_started.v1": mentorship_started,
     "membership.mentorship_ended.v1": mentorship_ended,
     "membership.mentorship_voided.v1": mentorship_voided,
-    "training.course_completed.v1": course_completed,
-    "training.course_completion_voided.v1": course_completion_voided,
     "campaign.proposal_received.v1": proposal_received,
     "campaign.proposal_answered.v1": proposal_answered,
 }

@@ -1,4 +1,8 @@
-"""Stateless counting rules for goals."""
+"""Stateless counting rules for goals. Each rule turns one event into increments of counters.
+
+The rules for the three core events come first: a member joined, a conversation was logged, and a
+course was completed.
+"""
 
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -13,6 +17,7 @@ from services.metrics.counting.schemas import (
     BoardAnswerData,
     ConferenceData,
     ConversationData,
+    CourseData,
     JoinedData,
     LeftData,
     MembershipData,
@@ -29,6 +34,7 @@ LEFT = MeasureFamily("left.")
 PROSPECTS_JOINED = claim_measure("prospects_joined")
 CALLS_DUE, CALLS_ON_TIME = DUE.of(WELCOME_CALL), ON_TIME.of(WELCOME_CALL)
 CONVERSATIONS = MeasureFamily("conversations.")
+COURSES = MeasureFamily("courses.")
 CONFERENCE = claim_measure("conference")
 ANSWERED_IN_TIME = claim_measure("answered_in_time")
 
@@ -37,6 +43,14 @@ def member_joined(data: JoinedData) -> Iterator[Increment]:
     yield from _membership_began(data)
     if data.was_prospect and data.joined_on:
         yield Increment(data.unit, PROSPECTS_JOINED, first_day(data.joined_on), 1)
+
+
+def conversation_logged(data: ConversationData) -> Iterator[Increment]:
+    yield Increment(data.unit, CONVERSATIONS.of(data.arena), data.held_on, data.count)
+
+
+def course_completed(data: CourseData) -> Iterator[Increment]:
+    yield Increment(data.unit, COURSES.of(data.kind), data.completed_on, 1)
 
 
 def member_left(data: LeftData) -> Iterator[Increment]:
@@ -74,12 +88,12 @@ def welcome_voided(data: WelcomeData) -> Iterator[Increment]:
     yield from reversed_increments(member_welcomed(data))
 
 
-def conversation_logged(data: ConversationData) -> Iterator[Increment]:
-    yield Increment(data.unit, CONVERSATIONS.of(data.arena), data.held_on, data.count)
-
-
 def conversation_voided(data: ConversationData) -> Iterator[Increment]:
     yield from reversed_increments(conversation_logged(data))
+
+
+def course_completion_voided(data: CourseData) -> Iterator[Increment]:
+    yield from reversed_increments(course_completed(data))
 
 
 def conference_attended(data: ConferenceData) -> Iterator[Increment]:
@@ -93,13 +107,15 @@ def board_answer_published(data: BoardAnswerData) -> Iterator[Increment]:
 
 RULES: dict[str, Callable[[Any], Iterator[Increment]]] = {
     "membership.member_joined.v1": member_joined,
+    "campaign.conversation_logged.v1": conversation_logged,
+    "training.course_completed.v1": course_completed,
     "membership.member_left.v1": member_left,
     "membership.member_transferred.v1": member_transferred,
     "membership.membership_voided.v1": membership_voided,
     "membership.member_welcomed.v1": member_welcomed,
     "membership.welcome_voided.v1": welcome_voided,
-    "campaign.conversation_logged.v1": conversation_logged,
     "campaign.conversation_voided.v1": conversation_voided,
+    "training.course_completion_voided.v1": course_completion_voided,
     "campaign.conference_attended.v1": conference_attended,
     "campaign.board_answer_published.v1": board_answer_published,
 }

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra.events.event import Event
 from infra.events.fast_validation import loader_of
-from services.metrics.counting import figure_rules, goal_rules, schemas
+from services.metrics.counting import goal_rules, schemas
 from services.metrics.counting.counters import DayCounter, Increment, UnitHistory, YearCounter
 
 STREAMED = {"yield_per": 5000}
@@ -47,8 +47,6 @@ def increments_of(event: Event[Any]) -> Iterable[Increment]:
     data = loader_of(CORE_EVENTS[event.type])(event.data)
     if isinstance(data, schemas.MergedData):
         return goal_rules.member_merged(data)
-    if isinstance(data, schemas.CourseData):
-        return figure_rules.increments_of([event._replace(data=data)])
     return goal_rules.RULES[event.type](data)
 
 

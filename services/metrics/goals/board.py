@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from infra.domain.programme.counters import SHARES, Kind
 from infra.domain.tree import Node, Tree
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.metrics.counting.counters import FIRST_TASK, STOCKS
 from services.metrics.counting.figure_rules import LAPSED
 from services.metrics.counting.panel_answers import latest_answers
@@ -117,7 +117,7 @@ class GoalReader:
                     self._describe(goal, node.code, measures[node.code], targets),
                     unit=node.code,
                     name=node.name,
-                    parent=node.parent,
+                    parent=not_none(node.parent),
                     members=members[node.code],
                 )
                 for node in nodes

@@ -8,6 +8,7 @@ from infra.chunks import in_chunks
 from infra.database.job_records import has_skipped, take_each
 from infra.database.paging import Page
 from infra.domain.correspondence.weeks import (
+    GET_METRICS_WEEK,
     WEEKLY_COUNTERS,
     GoalPace,
     GoalPaces,
@@ -272,7 +273,7 @@ class GoalEntrypoints(WithLag):
         year = requested_period(query.year).year
         return queries.list_changes(_year_reader(session, tree, year), query)
 
-    @internal("metrics:mail")
+    @internal(GET_METRICS_WEEK, "metrics:mail")
     def internal_get_week(self, body: WeekRequest) -> GoalPaces:
         """Get a unit's progress on its main goals, for the weekly suggestions to its officers.
 

@@ -76,7 +76,7 @@ class Goal(model.Goal):
         return dict.fromkeys(levels, 1)
 
     @property
-    def unit_target(self) -> float | None:
+    def share_target(self) -> float | None:
         """A percentage goal's target, which is the same for all units. None for other goals."""
         if self.kind not in SHARES:
             return None

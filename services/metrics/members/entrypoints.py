@@ -1,4 +1,4 @@
-from infra.domain.privacy.schemas import PersonExport, PersonRequest
+from infra.domain.privacy.schemas import EXPORT_PERSON, PersonExport, PersonRequest
 from infra.domain.privacy.sections import read_sections
 from infra.rpc.internal import internal
 from infra.service import Service
@@ -6,7 +6,7 @@ from services.metrics.members.privacy import SECTIONS
 
 
 class MemberEntrypoints(Service):
-    @internal("person:export")
+    @internal(EXPORT_PERSON["metrics"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:

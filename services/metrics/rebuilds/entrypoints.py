@@ -16,8 +16,7 @@ class RebuildEntrypoints(Service):
     @route("GET", "/rebuild", "ops", response=RebuildResponse)
     def get_rebuild(self) -> Rebuild:
         """The progress or result of the last rebuild."""
-        latest: Rebuild = self.rebuilds.status()
-        return latest
+        return self.rebuilds.status()
 
     @job(2)
     def rebuild_after_loss(self) -> bool:

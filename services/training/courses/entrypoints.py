@@ -206,7 +206,9 @@ def _session_responses(
             each,
             title=courses[each.course_id].title,
             kind=courses[each.course_id].kind,
-            **{name: counts[each.id, name] for name in ("enrolled", "waiting", "completed")},
+            enrolled=counts[each.id, "enrolled"],
+            waiting=counts[each.id, "waiting"],
+            completed=counts[each.id, "completed"],
             **grade_of_session(each)._asdict(),
         )
         for each in course_sessions

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
+from infra.domain.correspondence.occasions import Mode
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import TRAINING_OBLIGATIONS
 from infra.errors import Conflict
@@ -59,7 +60,6 @@ class Requirement(Base):
     required_id: Mapped[UUID] = mapped_column(ForeignKey("course.id"), primary_key=True)
 
 
-MODES = ("physical", "remote", "hybrid")
 STATUSES = ("planned", "cancelled")
 CANCEL_REASONS = ("too_few", "illness", "weather", "premises", "moved", "other")
 MAX_LENGTH = timedelta(days=400)
@@ -89,7 +89,7 @@ class CourseSession(Replayable):
     starts_on: Mapped[date]
     starts_at: Mapped[datetime | None] = mapped_column(Instant)
     ends_at: Mapped[datetime | None] = mapped_column(Instant)
-    mode: Mapped[str] = mapped_column(String(20))
+    mode: Mapped[Mode] = mapped_column(String(20))
     place: Mapped[str | None] = mapped_column(String(64))
     address: Mapped[str | None] = mapped_column(String(200))
     link: Mapped[str | None] = mapped_column(String(500))

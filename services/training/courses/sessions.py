@@ -14,6 +14,7 @@ from infra.clock import TIME_ZONE
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_within, matches
+from infra.domain.correspondence.occasions import Mode
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
 from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
@@ -27,7 +28,6 @@ from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.training.courses.models import (
     CANCEL_REASONS,
     MAX_LENGTH,
-    MODES,
     MOVING_FIELDS,
     STATUSES,
     Course,
@@ -61,7 +61,7 @@ class SessionRequest:
     """When the session starts, or null if it only has a day."""
     ends_at: SessionTime | None = None
     """When the session ends. Required with `starts_at`."""
-    mode: Annotated[str, Word(*MODES)]
+    mode: Mode
     """Whether members attend in person, online or in either way."""
     place: UnitCode | None = None
     """The code of the municipality where it is held."""

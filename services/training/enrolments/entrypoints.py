@@ -9,6 +9,11 @@ from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.occasions import (
+    GET_OCCASION,
+    GET_WELCOME_OCCASION,
+    LIST_OCCASIONS,
+    LIST_OWN_OCCASIONS,
+    LIST_PARTICIPANTS,
     DayRequest,
     OccasionDetails,
     OccasionIds,
@@ -19,7 +24,7 @@ from infra.domain.correspondence.occasions import (
     WelcomeOccasion,
     WelcomeRequest,
 )
-from infra.domain.correspondence.weeks import NearestSeats, WeekRequest
+from infra.domain.correspondence.weeks import GET_TRAINING_WEEK, NearestSeats, WeekRequest
 from infra.domain.tree import ROOT, Tree
 from infra.errors import unknown_member
 from infra.http import Created, batch, route
@@ -285,34 +290,34 @@ class EnrolmentEntrypoints(Service):
         """List the course sessions that a unit's members can be invited to, earliest first."""
         return invitations.list_upcoming(session, tree, query, self.caller.unit)
 
-    @internal("training:mail")
+    @internal(LIST_OWN_OCCASIONS, "training:mail")
     def internal_list_own_occasions(self, body: OwnOccasionsRequest) -> OwnOccasions:
         """List the course sessions for a member's calendar feed, which the mail service serves."""
         with self.database.read_only() as session:
             return calendars.list_own_occasions(session, self.authorise_unit(session, ROOT), body)
 
-    @internal("training:mail")
+    @internal(GET_OCCASION["training"], "training:mail")
     def internal_get_occasion(self, body: OccasionRequest) -> OccasionDetails:
         """Get a course session's current details, for the mail service."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return invitations.details_of(session, tree, get_row(session, CourseSession, body.id))
 
-    @internal("training:mail")
+    @internal(LIST_PARTICIPANTS["training"], "training:mail")
     def internal_list_participants(self, body: OccasionRequest) -> Participants:
         """List the members who have a seat in a course session or are on its waiting list."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return invitations.participants_of(session, get_row(session, CourseSession, body.id))
 
-    @internal("training:mail")
+    @internal(LIST_OCCASIONS["training"], "training:mail")
     def internal_list_occasions(self, body: DayRequest) -> OccasionIds:
         """List the course sessions planned for a given day that have at least one participant."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return OccasionIds(ids=invitations.ids_with_participants(session, body.day))
 
-    @internal("training:mail")
+    @internal(GET_WELCOME_OCCASION["training"], "training:mail")
     def internal_get_welcome_occasion(self, body: WelcomeRequest) -> WelcomeOccasion:
         """Get the self-paced introductory course to offer in a new member's welcome mail."""
         with self.database.read_only() as session:
@@ -324,7 +329,7 @@ class EnrolmentEntrypoints(Service):
                 else None
             )
 
-    @internal("training:mail")
+    @internal(GET_TRAINING_WEEK, "training:mail")
     def internal_get_week(self, body: WeekRequest) -> NearestSeats:
         """Get the nearest session of the basic course for members that has a free seat."""
         with self.database.read_only() as session:

@@ -12,17 +12,16 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, is_within, rows_by_id
-from infra.domain.correspondence.occasions import OccasionDetails, Participants
+from infra.domain.correspondence.occasions import Mode, OccasionDetails, Participants
 from infra.domain.correspondence.weeks import Seats
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT, Tree
-from infra.validation.fields import Text, UnitCode, Word
+from infra.validation.fields import Text, UnitCode
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.training.courses.coverage import DEFAULT_KM, municipalities_within
 from services.training.courses.models import (
     INTRODUCTION_ID,
-    MODES,
     Course,
     CourseKind,
     CourseSession,
@@ -49,7 +48,7 @@ class UpcomingSession:
     starts_at: datetime | None
     course_id: UUID
     kind: CourseKind
-    mode: Annotated[str, Word(*MODES)]
+    mode: Mode
     unit: UnitCode
     free_seats: int | None
     km: int | None

@@ -13,7 +13,7 @@ from infra.chunks import in_chunks
 from infra.errors import Conflict, NotFound, based_on_copy, invalid
 from infra.events import outbox
 from infra.ids import new_id
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.training.courses.catalogue import required_courses
 from services.training.courses.models import CourseSession
 from services.training.courses.sessions import SessionCancelled
@@ -116,6 +116,7 @@ def _publish_recorded(
             EnrolmentRecorded, each, enrolment_id=each.id, waiting=each.state == "waiting"
         )
         for each in enrolments
+        if each.member_id is not None
     )
     outbox.append(session, *events)
 
@@ -205,7 +206,13 @@ def fill_free_places(
     seated = [each for each in enrolments if each not in restored and each.member_id is not None]
     course_session.seat_changes += len(seated)
     outbox.append(
-        session, *(from_attributes(SeatAssigned, each, enrolment_id=each.id) for each in seated)
+        session,
+        *(
+            from_attributes(
+                SeatAssigned, each, enrolment_id=each.id, member_id=not_none(each.member_id)
+            )
+            for each in seated
+        ),
     )
     _publish_recorded(session, course_session, restored)
 

@@ -3,7 +3,16 @@ from sqlalchemy.orm import Session
 from infra.domain.organisation.departures import LeftData
 from infra.domain.organisation.held_roles import EndedData, RoleData, StartedData, TermData
 from infra.domain.organisation.merges import MergeData
-from infra.domain.privacy.schemas import History, PersonExport, PersonRequest, Seats, SeatsRequest
+from infra.domain.privacy.schemas import (
+    EXPORT_PERSON,
+    FIND_SEATS,
+    GET_HISTORY,
+    History,
+    PersonExport,
+    PersonRequest,
+    Seats,
+    SeatsRequest,
+)
 from infra.domain.privacy.sections import read_sections
 from infra.events.event import Event
 from infra.rpc.internal import internal
@@ -24,19 +33,19 @@ from services.training.obligations.use_cases import open_obligations, recompute_
 
 
 class MemberEntrypoints(TokenRevocations):
-    @internal("person:export")
+    @internal(EXPORT_PERSON["training"], "person:export")
     def internal_export_person(self, body: PersonRequest) -> PersonExport:
         """Get everything that this service stores about a person."""
         with self.database.read_only() as session:
             return PersonExport(sections=read_sections(session, SECTIONS, body))
 
-    @internal("person:export")
+    @internal(GET_HISTORY["training"], "person:export")
     def internal_get_history(self, body: PersonRequest) -> History:
         """Get this service's part of a person's history."""
         with self.database.read_only() as session:
             return History(entries=history_of(session, body.ids))
 
-    @internal("person:export")
+    @internal(FIND_SEATS, "person:export")
     def internal_find_seats(self, body: SeatsRequest) -> Seats:
         """Find the members whose names the organisers of a course session may read."""
         with self.database.read_only() as session:

@@ -27,8 +27,8 @@ from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.webhooks import signing_secrets, use_cases
 from services.access.webhooks.models import Webhook
-from tests.access.connections.test_use_cases import FEES, OPERATOR, SECRET, ask
-from tests.access.webhooks.test_deliverer import CIPHER
+from tests.access.connections.token_requests import FEES, OPERATOR, SECRET, ask
+from tests.access.webhooks.deliverers import CIPHER
 from tests.training.factories import erased
 
 REQUEST = replace(FEES, unit="SE", secret=None)

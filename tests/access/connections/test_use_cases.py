@@ -12,13 +12,10 @@ from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unauthorized
 from infra.events.outbox import OutboxRow
-from infra.secrets import Secrets
-from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.security.scopes import OPERATOR_SCOPES
 from infra.validation.schema import load
 from services.access.connections.models import Connection
-from services.access.connections.oauth import grant_token
 from services.access.connections.schemas import ConnectionPatch, ConnectionRequest
 from services.access.connections.use_cases import (
     change_connection,
@@ -26,21 +23,14 @@ from services.access.connections.use_cases import (
     replace_secret,
     revoke_connection,
 )
-from tests.support.process import TOKEN_KEY
-
-TOKENS = Tokens(Secrets(token_key=TOKEN_KEY))
-MANAGER = Caller("manager", frozenset({"access:settings"}), "SE", 0)
-OPERATOR = replace(MANAGER, scopes=MANAGER.scopes | {"ops"})
-SECRET, OTHER_SECRET = "a" * 32, "b" * 32
-FEES = ConnectionRequest(
-    name="fees", scopes=["membership:read", "membership:write"], unit="1280", secret=SECRET
+from tests.access.connections.token_requests import (
+    FEES,
+    MANAGER,
+    OPERATOR,
+    OTHER_SECRET,
+    TOKENS,
+    ask,
 )
-FORM = {"grant_type": "client_credentials", "client_id": "fees", "client_secret": SECRET}
-
-
-def ask(session: Session, header: str = "", **changes: str) -> dict[str, Any]:
-    response = grant_token(session, TOKENS, header, FORM | changes)
-    return {"status": response.status, **response.body}
 
 
 def caller_of(response: dict[str, Any]) -> Caller:

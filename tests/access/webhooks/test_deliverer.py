@@ -3,9 +3,9 @@
 import json
 import socket
 import ssl
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from ipaddress import ip_network
 from pathlib import Path
 from threading import Barrier, Event, Thread, get_ident
@@ -18,11 +18,7 @@ import eventlet
 import pytest
 import time_machine
 import urllib3
-from cryptography import x509
 from cryptography.fernet import Fernet
-from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.x509.oid import NameOID
 from eventlet.green import socket as green_socket
 from structlog.testing import capture_logs
 
@@ -33,47 +29,21 @@ from infra.events.feed_table import Entry, Page
 from infra.security.encryption import Cipher
 from services.access.connections.models import Connection
 from services.access.webhooks import deliverer as module
-from services.access.webhooks import sender, url_policy, use_cases
+from services.access.webhooks import sender, url_policy
 from services.access.webhooks.deliverer import LEASE, RETRY_DELAYS_SECONDS, Deliverer, Key
 from services.access.webhooks.models import FeedPosition, Webhook
-from services.access.webhooks.schemas import ReplayRequest
 from services.access.webhooks.sender import SendFailed, send, sign
 from services.access.webhooks.url_policy import UrlRefused, parse, resolve
+from tests.access.webhooks.deliverers import CIPHER, FEED, HERE, Feed, deliverer_of, event, replay
 from tests.access.webhooks.sample_site import LOGGED, SECRET, Site, site, with_atlas
-from tests.fixed_clock.sitecustomize import offset_seconds
+from tests.support.certificates import certificate
 from tests.support.process import eventually
 
 __all__ = ["site"]
 """Re-exported so that pytest finds the imported fixture."""
 
 HOST = "127.0.0.1"
-HERE = [ip_network("127.0.0.0/8")]
 HOOKS = urlsplit("https://hooks.example/")
-FEED = Key("atlas", "campaign")
-
-
-def event(position: int, kind: str = LOGGED) -> Entry:
-    event_id = UUID(int=position)
-    body = {"id": str(event_id), "type": kind, "position": position, "epoch": "one", "data": {}}
-    return Entry(position, event_id, routing_key(kind), json.dumps(body).encode(), "one")
-
-
-class Feed(list[Entry]):
-    """An in-memory campaign event feed with three events per page."""
-
-    def read(
-        self, after: int, limit: int, names: Collection[str] | None = None, epoch: str | None = None
-    ) -> Page:
-        assert epoch == "one"
-        entries = [each for each in self if each.position > after][:3]
-        return Page(entries, after + len(entries), len(self), "one", 0)
-
-
-CIPHER = Cipher([Fernet.generate_key().decode()])
-
-
-def deliverer_of(database: Database, *events: Entry, cipher: Cipher = CIPHER) -> Deliverer:
-    return Deliverer(database, cipher, {"campaign": Feed(events)}, HERE)
 
 
 @pytest.fixture
@@ -143,11 +113,6 @@ def test_failed_delivery_is_retried_with_backoff_then_stopped(
     replay(database)
     assert deliverer.deliver(FEED)
     assert (place(database).failures, len(site.events)) == (0, 1)
-
-
-def replay(database: Database, after: int | None = None) -> None:
-    with database.transaction() as session:
-        use_cases.replay(session, session.get_one(Webhook, "atlas"), ReplayRequest(after=after))
 
 
 def test_position_advances_past_unsubscribed_events(site: Site, database: Database) -> None:
@@ -397,30 +362,6 @@ def test_dns_rebinding_cannot_redirect_delivery(
     send(url, [SECRET], event(1), [ip_network("127.0.0.1/32")])
     assert lookups == ["hooks.example", "127.0.0.1"]
     assert site.host == f"hooks.example:{site.server_port}"
-
-
-def certificate(folder: Path, name: str) -> Path:
-    """Write a self-signed certificate and its key for `name`, and return the file's path."""
-    key = ec.generate_private_key(ec.SECP256R1())
-    subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)])
-    # Undo the test clock's offset, because OpenSSL checks validity against the real time.
-    now = datetime.now(UTC) - timedelta(seconds=offset_seconds())
-    signed = (
-        x509.CertificateBuilder()
-        .subject_name(subject)
-        .issuer_name(subject)
-        .public_key(key.public_key())
-        .serial_number(1)
-        .not_valid_before(now - timedelta(days=1))
-        .not_valid_after(now + timedelta(days=1))
-        .add_extension(x509.SubjectAlternativeName([x509.DNSName(name)]), critical=False)
-        .sign(key, hashes.SHA256())
-    )
-    path = folder / f"{name}.pem"
-    pem = serialization.Encoding.PEM
-    plain = serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    path.write_bytes(key.private_bytes(pem, *plain) + signed.public_bytes(pem))
-    return path
 
 
 @pytest.mark.parametrize(("name", "accepted"), [("hooks.example", 1), ("other.example", 0)])

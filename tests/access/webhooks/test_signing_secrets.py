@@ -15,8 +15,8 @@ from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from services.access.webhooks import signing_secrets
 from services.access.webhooks.use_cases import rotate_secret
+from tests.access.webhooks.deliverers import FEED, deliverer_of, event, replay
 from tests.access.webhooks.sample_site import SECRET, Site, site, with_atlas
-from tests.access.webhooks.test_deliverer import FEED, deliverer_of, event, replay
 from tests.samtal import in_process
 from tests.support.databases import copy_empty_file
 from tests.support.process import DATA_KEY

@@ -1,9 +1,7 @@
 """Only a unit's board sees its board meetings."""
 
 from dataclasses import replace
-from datetime import date, timedelta
-from typing import Any
-from uuid import UUID, uuid4
+from datetime import timedelta
 
 import pytest
 from sqlalchemy.orm import Session
@@ -12,12 +10,8 @@ from infra import clock
 from infra.domain.organisation.units import load_tree
 from infra.domain.programme.current import PROGRAMME
 from infra.errors import Invalid, NotFound
-from infra.events.event import Event
 from services.campaign.activities import mail_lookups, signups
 from services.campaign.activities.boards import (
-    EndedSeatData,
-    SeatData,
-    StartedSeatData,
     boards_of_member,
 )
 from services.campaign.activities.kinds import find_faults
@@ -26,28 +20,16 @@ from services.campaign.activities.use_cases import change_activity
 from services.campaign.annual_plans.own_calendars import list_own_activities
 from services.campaign.members.changes import erase_members, merge_members
 from services.campaign.members.privacy import history_of
-from services.campaign.members.signups import follow_boards, release_signups
+from services.campaign.members.signups import release_signups
 from tests.access.client import ok, signed_in
-from tests.campaign.activities.test_own_activities import activities, sign_up
+from tests.campaign.activities.boards import appoint, deliver
+from tests.campaign.activities.participants import activities, sign_up
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_names
 from tests.conftest import System
 
-DAY = date(2020, 3, 1)
 frozen = pytest.mark.frozen(now=NOW)
-
-
-def deliver(session: Session, name: str, data: SeatData) -> None:
-    event_type = f"membership.role_{name}.v1"
-    follow_boards(session, [Event(uuid4(), "membership", event_type, "", data, 1, "one")])
-
-
-def appoint(session: Session, member_id: UUID, role: str, **more: Any) -> EndedSeatData:
-    """Return the data of the event that ends the role."""
-    seat = {"role_id": uuid4(), "member_id": member_id, "unit": "1280", "role": role, **more}
-    deliver(session, "started", StartedSeatData(**seat, started_on=DAY))
-    return EndedSeatData(**seat, ended_on=DAY)
 
 
 @frozen

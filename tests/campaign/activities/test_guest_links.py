@@ -1,13 +1,11 @@
 """A guest withdraws with the link in their mail."""
 
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
-from cryptography.fernet import Fernet
 from sqlalchemy.orm import Session
 
 from infra.errors import Conflict, NotFound
-from infra.security.encryption import Cipher
 from services.campaign.activities.guest_links import (
     create_guest_paths,
     get_guest_signup,
@@ -20,17 +18,11 @@ from services.campaign.activities.signups import (
     sign_up,
     sign_up_prospect,
 )
+from tests.campaign.activities.participants import CIPHER, GUEST, guest_token
 from tests.campaign.factories.activities import NOW, make_activity
 from tests.campaign.factories.organisation import ANNA
 
 pytestmark = pytest.mark.frozen(now=NOW)
-
-CIPHER = Cipher([Fernet.generate_key().decode()])
-GUEST = uuid4()
-
-
-def guest_token(session: Session, activity: Activity, guest: UUID = GUEST) -> str:
-    return create_guest_paths(session, CIPHER, activity)[str(guest)].partition("#s=")[2]
 
 
 def test_withdrawal_passes_the_seat_on(session: Session) -> None:

@@ -24,7 +24,7 @@ from services.campaign.activities.led_activities.use_cases import (
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity
 from services.campaign.members.changes import erase_members, merge_members
-from tests.campaign.activities.test_boards import appoint, deliver
+from tests.campaign.activities.boards import appoint, deliver
 from tests.campaign.factories.activities import (
     NOW,
     apply_change,

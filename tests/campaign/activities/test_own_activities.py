@@ -2,51 +2,24 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
-from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
 from sqlalchemy.orm import Session
 
 from infra.database import Database
-from infra.domain.organisation import units
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
-from infra.security.caller import NO_UNIT, Caller, Person
-from infra.validation.query_strings import Paging
 from services.campaign.activities import own_activities
-from services.campaign.activities.models import Activity, Signup
-from services.campaign.activities.own_activities import OwnActivity, OwnSignupRequest
+from services.campaign.activities.models import Activity
 from services.campaign.annual_plans.own_calendars import MemberCalendar, list_own_activities
-from services.campaign.known_members import CurrentMember, signed_in_member
 from services.campaign.members.changes import erase_members, merge_members
+from tests.campaign.activities.participants import CLOSED, activities, member, sign_up
 from tests.campaign.factories.activities import NOW, make_activity, past_times
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
-CLOSED: dict[str, Any] = {"open": False, "closed_reason": "Bara medlemmar"}
 LINK = "https://mote.example.se/skolan"
-
-
-def member(session: Session, member_id: UUID) -> CurrentMember:
-    person = Person(member_id, uuid4())
-    return signed_in_member(
-        session, Caller(str(member_id), frozenset({"me"}), NO_UNIT, 0, person=person)
-    )
-
-
-def activities(session: Session, member_id: UUID) -> list[OwnActivity]:
-    tree = units.load_tree(session)
-    return list(
-        own_activities.list_activities(session, tree, member(session, member_id), Paging()).items
-    )
-
-
-def sign_up(session: Session, member_id: UUID, activity: Activity) -> Signup:
-    request = OwnSignupRequest(activity_id=activity.id)
-    return own_activities.sign_up(
-        session, units.load_tree(session), member(session, member_id), request
-    )
 
 
 def test_member_sees_activities_of_own_units_and_own_signups(session: Session) -> None:

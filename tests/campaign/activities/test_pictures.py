@@ -17,7 +17,7 @@ from infra.database import Database
 from infra.domain.pictures import Owner, Picture, PictureRequest, store_picture
 from infra.service import pictures
 from services.campaign.activities.pictures.retention import delete_expired_pictures
-from tests.campaign.activities.test_routes import body, create_planned_activity
+from tests.campaign.activities.planning import body, create_planned_activity
 from tests.campaign.client import Client
 from tests.campaign.factories.activities import make_activity
 from tests.support.images import SVG, plain_file, upload_body

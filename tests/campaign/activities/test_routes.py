@@ -1,38 +1,16 @@
 """HTTP tests for the activity routes."""
 
 from datetime import timedelta
-from typing import Any
 from uuid import uuid4
 
 import pytest
 
-from infra import clock
+from tests.campaign.activities.planning import TOMORROW, YESTERDAY, body, create_planned_activity
 from tests.campaign.client import Client
 from tests.campaign.factories.activities import Row
 from tests.campaign.factories.organisation import ANNA, BO
 
-YESTERDAY = clock.today() - timedelta(days=1)
-TOMORROW = clock.today() + timedelta(days=1)
 NOBODYS = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a11"
-
-
-def body(**changes: Any) -> Row:
-    """Build the request body for an activity that runs from yesterday to tomorrow."""
-    payload = {
-        "id": str(uuid4()),
-        "unit": "1280",
-        "kind": "campaign_week",
-        "title": "Kampanjvecka",
-        "mode": "physical",
-        "starts_at": f"{YESTERDAY}T16:00:00Z",
-        "ends_at": f"{TOMORROW}T18:00:00Z",
-    }
-    return {**payload, **changes}
-
-
-def create_planned_activity(campaign: Client, **changes: Any) -> str:
-    """Create an activity and return its URL path."""
-    return "/activities/" + campaign.create("/activities", body(**changes))
 
 
 def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client) -> None:

@@ -29,8 +29,7 @@ from services.campaign.activities.series import (
 from services.campaign.activities.use_cases import cancel_activity, change_activity
 from services.campaign.members.signups import release_signups
 from services.campaign.members.unit_merges import hand_over
-from tests.campaign.activities.test_guest_links import CIPHER, GUEST, guest_token
-from tests.campaign.activities.test_own_activities import CLOSED, member
+from tests.campaign.activities.participants import CIPHER, CLOSED, GUEST, guest_token, member
 from tests.campaign.factories.activities import NOW, activity_request
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_data

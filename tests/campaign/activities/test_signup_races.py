@@ -19,7 +19,7 @@ from services.campaign.members.changes import erase_members, merge_members
 from tests.campaign.factories.activities import NOW, attend, make_activity, past_times, sign_up
 from tests.campaign.factories.organisation import ANNA, BO
 from tests.campaign.factories.outbox import published_names
-from tests.campaign.members.test_departures import LEFT, deliver
+from tests.campaign.members.member_events import LEFT, deliver
 from tests.support.concurrency import during
 
 pytestmark = pytest.mark.frozen(now=NOW)

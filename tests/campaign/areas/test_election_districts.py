@@ -12,15 +12,8 @@ from infra.errors import Invalid
 from services.campaign.areas import election_districts as districts
 from services.campaign.areas.borders import DistrictGeometry, read_borders
 from services.campaign.areas.polygons import read_polygon, square_metres
+from tests.campaign.areas.shapes import EAST, NORTH, square
 from tests.campaign.factories.areas import MINUTE, NOW, freeze_clock, hand_out, submit_area
-
-EAST, NORTH = 500_000, 6_200_000
-"""A point on the central meridian of SWEREF 99 TM, which is 15 degrees east."""
-
-
-def square(east: float = EAST, north: float = NORTH, side: float = 1000) -> list[list[float]]:
-    steps = ((0, 0), (1, 0), (1, 1), (0, 1), (0, 0))
-    return [[east + x * side, north + y * side] for x, y in steps]
 
 
 def circle(points: int, step: int = 1) -> list[list[float]]:

@@ -3,10 +3,9 @@
 The membership events can arrive in any order.
 """
 
-from datetime import date, timedelta
+from datetime import timedelta
 from itertools import permutations
-from typing import Any
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 from sqlalchemy.orm import Session
@@ -19,7 +18,6 @@ from infra.events.event import Event
 from services.campaign.activities.attendance import get_attendees
 from services.campaign.activities.models import Signup
 from services.campaign.members.changes import (
-    JoinedProspectData,
     erase_members,
     follow_memberships,
     merge_members,
@@ -28,22 +26,11 @@ from tests.campaign.factories import areas as areas_factory
 from tests.campaign.factories.activities import NOW, attend, make_activity, sign_up
 from tests.campaign.factories.areas import find_assignment, in_transaction, make_area
 from tests.campaign.factories.organisation import ANNA, BO, CILLA
-
-DAY = date(2026, 5, 1)
+from tests.campaign.members.member_events import DAY, LEFT, deliver, event
 
 pytestmark = pytest.mark.frozen(now=NOW)
 
 
-def event(name: str, member_id: UUID = ANNA, **fields: Any) -> Event[JoinedData | LeftData]:
-    data: JoinedData | LeftData
-    if name == "member_left":
-        data = LeftData(member_id=member_id, **fields)
-    else:
-        data = JoinedProspectData(member_id=member_id, unit="1280", joined_on=DAY, **fields)
-    return Event(uuid4(), "membership", f"membership.{name}.v1", "", data, 1, "one")
-
-
-LEFT = event("member_left", left_on=DAY)
 REJOINED = event("member_joined", previous_left_on=DAY)
 DEPARTURE_VOIDED = event("member_joined", revision=1)
 
@@ -53,11 +40,6 @@ def three_signups(session: Session) -> list[Signup]:
     """Return three sign-ups: Anna has the only place, and Bo and Cilla are waiting."""
     activity = make_activity(session, limit=1)
     return [sign_up(session, activity, member_id=each) for each in (ANNA, BO, CILLA)]
-
-
-def deliver(session: Session, *events: Event[JoinedData | LeftData]) -> None:
-    for each in events:
-        follow_memberships(session, [each])
 
 
 def statuses(signups: list[Signup]) -> list[str]:

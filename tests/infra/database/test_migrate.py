@@ -7,14 +7,13 @@ from typing import Any
 
 import pytest
 from alembic import command
-from alembic.autogenerate import compare_metadata
-from alembic.runtime.migration import MigrationContext
 from sqlalchemy import text
 
 from infra.config import SERVICES
-from infra.database import Base, Database, migrate
+from infra.database import Database, migrate
 from infra.errors import ConfigError
 from infra.secrets import Secrets, embedded_secrets
+from tests.infra.database.schemas import differences
 from tests.servers import PostgresServer
 from tests.support import fork_server
 from tests.support.process import eventually
@@ -32,27 +31,6 @@ def database_url(kind: str, service: str, tmp_path: Path, request: pytest.Fixtur
     made = f"migrated_{service}_{abs(hash(request.node.nodeid)) % 10**9}"
     server.create_databases([made])
     return server.url(made).replace("postgresql://", "postgresql+psycopg2://")
-
-
-def differences(database: Database) -> list[Any]:
-    """List the differences between the database schema and this service's models."""
-    with database.engine.connect() as connection:
-        context = MigrationContext.configure(connection, opts={"compare_type": True})
-        tables = set(connection.dialect.get_table_names(connection))
-        found = compare_metadata(context, Base.metadata)
-    ours = []
-    for difference in found:
-        kind = difference[0] if isinstance(difference, tuple) else difference[0][0]
-        if kind in ("add_table", "add_index"):
-            table = difference[1] if kind == "add_table" else difference[1].table
-            if table.name not in tables:
-                continue
-        if kind == "remove_table" and difference[1].name.startswith(("schema_version_", "feed_1")):
-            continue  # Skip Alembic's version tables and the feed's partition.
-        if kind == "remove_index":
-            continue  # Migrations may add indexes that the models do not declare.
-        ours.append(difference)
-    return ours
 
 
 @pytest.mark.parametrize("service", SERVICES)

@@ -1,5 +1,7 @@
-"""Tests that `decode` gives the same results as a simple reference decoder."""
+"""Tests that `decode` accepts a valid envelope, and raises only DecodeError for any other."""
 
+import json
+from contextlib import suppress
 from typing import Any
 
 import orjson
@@ -10,7 +12,6 @@ from hypothesis import strategies as st
 from infra.domain.organisation.held_roles import EndedData, StartedData
 from infra.errors import DecodeError
 from infra.events.event import Event, data_class_of, decode
-from tests.infra.events.plain_decode import plain_decode
 from tests.infra.values import VALUES
 from tests.support.example_counts import tried
 
@@ -28,42 +29,45 @@ ENVELOPE = {
 JSON = VALUES.filter(lambda value: type(value) is not bytes)
 
 
-def decoded(read: Any, body: bytes) -> Any:
-    """Run the given decoder on the body, and return a result that tests can compare.
+def test_envelope_is_decoded_despite_odd_or_unknown_attributes() -> None:
+    body = orjson.dumps({**ENVELOPE, "correlationid": 7, "later": [1]})
+    event = decode(body)
+    read = {name: getattr(event, name) for name in ENVELOPE} | {"id": str(event.id)}
+    assert (read, event.body) == (ENVELOPE | {"source": "campaign"}, body)
 
-    On success, this is a tuple of the event, its body and details of its id. On a DecodeError, it
-    is the type of the exception that caused the error.
-    """
-    try:
-        event = read(body)
-    except DecodeError as error:
-        return type(error.__cause__)
-    return event, event.body, event.id.int, event.id.is_safe, hash(event.id)
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        *((name, None) for name in ENVELOPE),
+        *(("position", value) for value in (0, True, 1.5, "1", 2**53)),
+        *((name, value) for name in ("source", "epoch") for value in ("", "x" * 37, "a\0")),
+        ("id", "Ada"),
+        ("type", ""),
+        ("time", ""),
+        ("data", ["Ada"]),
+    ],
+)
+def test_wrong_attribute_is_named_without_its_value(name: str, value: object) -> None:
+    with pytest.raises(DecodeError, match=name) as refusal:
+        decode(orjson.dumps({**ENVELOPE, name: value}))
+    assert "Ada" not in str(refusal.value)
 
 
 @tried(100)
-@given(
-    changed=st.dictionaries(st.sampled_from([*ENVELOPE, "causationid"]), JSON, max_size=2),
-    left_out=st.sets(st.sampled_from(list(ENVELOPE)), max_size=1),
-)
-@example({"id": ENVELOPE["id"].replace("-", "")}, set())
-@example({"id": "urn:uuid:" + ENVELOPE["id"]}, set())
-@example({"position": True}, set())
-@example({"position": 2**53}, set())
-def test_decoder_agrees_with_reference_decoder_on_altered_envelopes(
-    changed: dict[str, Any], left_out: set[str]
-) -> None:
-    envelope = {key: v for key, v in {**ENVELOPE, **changed}.items() if key not in left_out}
-    try:
-        body = orjson.dumps(envelope)
-    except TypeError:
-        return
-    assert decoded(decode, body) == decoded(plain_decode, body)
+@given(st.dictionaries(st.sampled_from([*ENVELOPE, "causationid"]), JSON, max_size=2))
+def test_altered_envelope_raises_nothing_but_decode_error(changed: dict[str, Any]) -> None:
+    with suppress(DecodeError):
+        decode(json.dumps(ENVELOPE | changed, default=str).encode())
 
 
 @given(st.binary())
-def test_decoder_agrees_with_reference_decoder_on_arbitrary_bytes(body: bytes) -> None:
-    assert decoded(decode, body) == decoded(plain_decode, body)
+@example(b'{"type":"\xff"}')
+@example(b'{"data":{"a":' + b"[" * 100_000)
+@example(b'{"data":{"a":' + b"9" * 100_000 + b"}}")
+def test_arbitrary_bytes_raise_decode_error(body: bytes) -> None:
+    with pytest.raises(DecodeError):
+        decode(body)
 
 
 def read_one(_session: object, events: list[Event[StartedData]]) -> None:

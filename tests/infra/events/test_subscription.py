@@ -104,7 +104,7 @@ def test_commit_counter_is_incremented_only_by_retries(database: Database, takes
     ("body", "reason"),
     [
         (b"\xff\xfe", "not JSON"),
-        (b"[1]", "not a JSON object"),
+        (b"[1]", "Expected `object`"),
         (b"{}", "the envelope is wrong"),
         (b'{"id":"x"}', "the envelope is wrong"),
     ],

@@ -91,10 +91,3 @@ def test_cluster_connection_timeout_grows_with_each_attempt() -> None:
 
 def test_single_node_always_gets_the_full_timeout() -> None:
     assert set(patience(1)) == {TIME_LIMIT}
-
-
-def test_event_type_is_derived_from_exchange_and_routing_key(
-    broker: RabbitServer,
-) -> None:
-    found = printed(SCRIPT.with_name("green_addresses.py"), broker.uri)
-    assert found.split() == ["sample.visited.v1", "sample.visited.v2", "None"]

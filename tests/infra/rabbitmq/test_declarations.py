@@ -1,14 +1,18 @@
 """Tests for binding a queue without waiting for each reply."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from uuid import uuid4
 
 import amqp
 import pytest
 from kombu import Connection
+from pika.channel import Channel
 
+from infra.rabbitmq.consumer_connection import ConsumerConnection, Refused
 from infra.rabbitmq.declarations import bind_queue
 from tests.servers import RabbitServer
+from tests.support.process import TIMEOUT_SECONDS
 
 EXCHANGE = "amq.topic"
 
@@ -23,25 +27,38 @@ def uri(broker: RabbitServer) -> Iterator[str]:
     broker.ctl("delete_user", "binder")
 
 
-def test_all_bindings_exist_when_bind_queue_returns(uri: str) -> None:
-    keys = [f"allowed.{number}" for number in range(50)]
-    confirmed = {"confirm_publish": True}
-    with Connection(uri) as subscriber, Connection(uri, transport_options=confirmed) as producer:
-        channel, publisher = subscriber.channel(), producer.channel()
-        queue = channel.queue_declare(str(uuid4()), exclusive=True).queue
+@pytest.fixture
+def connection(uri: str) -> Iterator[ConsumerConnection]:
+    with closing(ConsumerConnection(uri, TIMEOUT_SECONDS)) as opened:
+        opened.open_channel()
+        yield opened
 
-        bind_queue(channel, queue, EXCHANGE, keys)
+
+@pytest.fixture
+def queue(connection: ConsumerConnection) -> str:
+    name = str(uuid4())
+    connection.ask(Channel.queue_declare, name, exclusive=True)
+    return name
+
+
+def test_all_bindings_exist_when_bind_queue_returns(
+    uri: str, connection: ConsumerConnection, queue: str
+) -> None:
+    keys = [f"allowed.{number}" for number in range(50)]
+    with Connection(uri, transport_options={"confirm_publish": True}) as producer:
+        publisher = producer.channel()
+
+        bind_queue(connection, queue, EXCHANGE, keys)
 
         for key in reversed(keys):
             publisher.basic_publish(amqp.Message(""), EXCHANGE, key)
-        assert channel.queue_purge(queue) == len(keys)
+    [purged] = connection.ask(Channel.queue_purge, queue)
+    assert purged.method.message_count == len(keys)
 
 
 @pytest.mark.parametrize("keys", [["refused", "allowed.1", "allowed.2"], ["allowed.1", "refused"]])
-def test_bind_queue_raises_for_any_refused_binding(uri: str, keys: list[str]) -> None:
-    with Connection(uri) as connection:
-        channel = connection.channel()
-        queue = channel.queue_declare(str(uuid4()), exclusive=True).queue
-
-        with pytest.raises(amqp.AccessRefused):
-            bind_queue(channel, queue, EXCHANGE, keys)
+def test_bind_queue_raises_for_any_refused_binding(
+    connection: ConsumerConnection, queue: str, keys: list[str]
+) -> None:
+    with pytest.raises(Refused, match="ACCESS_REFUSED"):
+        bind_queue(connection, queue, EXCHANGE, keys)

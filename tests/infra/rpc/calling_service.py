@@ -35,8 +35,7 @@ class Calling:
     hosts_others = False
     find_page = Service.find_page
     caller = CallerProvider()
-    membership = RpcClient("membership", TIMEOUT_SECONDS)
-    training = RpcClient("training", TIMEOUT_SECONDS)
+    rpc = RpcClient(TIMEOUT_SECONDS)
 
     @route("GET", "/health/ready", None)
     def check_ready(self) -> dict[str, Any]:
@@ -45,8 +44,8 @@ class Calling:
     @route("POST", "/calls", None)
     def call(self, body: Call) -> dict[str, Any]:
         try:
-            call = getattr(self, body.service)
-            return {"result": call(body.method, body.token, **json.loads(body.arguments))}
+            arguments = json.loads(body.arguments)
+            return {"result": self.rpc.send(body.service, body.method, body.token, **arguments)}
         except Problem as problem:
             return {
                 "error": type(problem).__name__,

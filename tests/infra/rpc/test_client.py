@@ -10,14 +10,14 @@ from typing import Any
 
 import pytest
 import requests
+from amqp import Message
 
 from infra.config import SERVICES
 from infra.rabbitmq.connections import MAX_IDLE, ChannelPool
 from infra.rabbitmq.topology import RPC_EXCHANGE
-from infra.rpc.server import json_message
 from tests.chaos.proxy import Proxy
 from tests.infra.rpc.conftest import VHOST, Callee
-from tests.infra.rpc.test_entrypoint import joining
+from tests.infra.rpc.sample_requests import joining
 from tests.servers import free_ports
 from tests.support import fork_server, process
 from tests.support.process import Running, eventually
@@ -164,7 +164,7 @@ def test_calls_share_a_queue_that_ends_with_the_connection(
 
 def test_second_reply_to_an_earlier_call_is_ignored(callee: Callee, by_broker: Running) -> None:
     assert "result" in get_unit(by_broker)
-    stale = json_message(b'{"error":null,"result":{"name":"Lund"}}', correlation_id="earlier")
+    stale = Message(b'{"error":null,"result":{"name":"Lund"}}', correlation_id="earlier")
     with closing(ChannelPool(callee.uri("membership"))) as pool, pool.borrow() as channel:
         for key in reply_keys(callee):
             channel.basic_publish_confirm(stale, RPC_EXCHANGE, key, mandatory=True)

@@ -11,21 +11,15 @@ from nameko.exceptions import IncorrectSignature, MethodNotFound, RemoteError
 
 from infra.security.caller import Person
 from tests.infra.rpc.conftest import EXCHANGE, Callee
+from tests.infra.rpc.sample_requests import NAME, joining
 from tests.membership.client import Client
 from tests.support.rpc import stock_proxy
-
-NAME = "Signe Hemlig"
 
 
 @pytest.fixture
 def membership(callee: Callee, token: str) -> Iterator[Any]:
     with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
         yield rpc.membership
-
-
-def joining(**changes: object) -> dict[str, Any]:
-    body = {"id": str(uuid4()), "unit": "1280", "joined_on": "2026-05-04", "source": "digital"}
-    return {**body, "name": NAME, **changes}
 
 
 def refusal(method: Any, **arguments: Any) -> RemoteError:

@@ -11,8 +11,9 @@ import psycopg2
 import pytest
 
 from tests.infra.rpc.conftest import EXCHANGE, Callee
-from tests.infra.rpc.test_entrypoint import NAME, joining
+from tests.infra.rpc.sample_requests import NAME, joining
 from tests.servers import PostgresServer
+from tests.support.poison import RawHeader, nested
 from tests.support.process import eventually
 from tests.support.rpc import PlainCaller, payload
 
@@ -63,24 +64,6 @@ def test_call_in_another_format_is_told_to_use_json(
 ) -> None:
     plain.send(GET_UNIT, b"\x80", content_type=content_type, headers={"nameko.auth_token": token})
     assert "not JSON" in plain.reply()["error"]["value"]
-
-
-class RawHeader(pika.BasicProperties):  # type: ignore[misc]
-    """Properties with one header, whose value is already encoded."""
-
-    def __init__(self, value: bytes) -> None:
-        super().__init__()
-        self._table = b"\x01x" + value
-
-    def encode(self) -> list[bytes]:
-        return [struct.pack(">HI", self.FLAG_HEADERS, len(self._table)), self._table]
-
-
-def nested(depth: int) -> bytes:
-    value = b"V"
-    for _ in range(depth):
-        value = b"A" + struct.pack(">I", len(value)) + value
-    return value
 
 
 @pytest.mark.slow

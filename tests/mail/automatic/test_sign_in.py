@@ -1,9 +1,7 @@
 from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
-from datetime import timedelta
 from pathlib import Path
-from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -12,13 +10,8 @@ from prometheus_client import generate_latest
 from sqlalchemy import select
 from structlog.testing import capture_logs
 
-from infra import clock
 from infra.config import SERVICES
-from infra.domain.correspondence.recipients import Recipient
-from infra.domain.correspondence.sign_in import AddressOwner, SecretMessage
 from infra.domain.organisation.roles import OFFICER_ROLES
-from infra.security.encryption import Cipher
-from services.mail.automatic.sign_in import queue_secret
 from services.mail.members.changes import erase_people
 from services.mail.messages.deliveries import SETTLED, Delivery, claim, measure_queue
 from services.mail.messages.models import Message
@@ -27,6 +20,7 @@ from services.mail.sending.entrypoints import SendingEntrypoints
 from services.mail.texts.phrases import PHRASES
 from tests.access.client import Member, ok
 from tests.conftest import System
+from tests.mail.automatic.sign_in_mail import queue_sign_in_mail
 from tests.mail.office import PRIORITIES, Office
 from tests.servers.smtp import SmtpServer
 from tests.support import fork_server
@@ -40,18 +34,6 @@ INVITATION = {
     "role": "chair",
     "unit": "1281",
 }
-
-
-def queue_sign_in_mail(
-    office: Office, person: Recipient | None, key: bytes = b"", **changes: Any
-) -> None:
-    owner = person and AddressOwner(member_id=person.person_id, address_id=person.address_id)
-    values: dict[str, Any] = {"id": uuid4(), "kind": "sign_in_code", "secret": "48151623"}
-    values |= {"owner": owner} if "role" in changes else {"email": person and person.email}
-    request = SecretMessage(**values | changes, expires_at=clock.now() + timedelta(minutes=10))
-    cipher = Cipher([key.decode()] if key else office.settings.secrets.data_keys)
-    with office.database.transaction() as session:
-        queue_secret(session, cipher, request)
 
 
 def secrets(office: Office) -> list[bytes]:

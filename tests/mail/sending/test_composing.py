@@ -11,14 +11,8 @@ from services.mail.texts.contents import Content, calendar_entry
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import BUILT_IN, Wording
 from tests.mail.office import Office, activity
-from tests.servers.smtp import Received, SmtpServer
-
-TOKEN = "k" * 32
-
-
-def compose(office: Office, kind: str, content: Content, template: Wording | None = None):
-    composer = Composer(office.settings, kind, template or BUILT_IN["sv"][kind])
-    return Received(*composer.compose(uuid4(), "asa@example.se", TOKEN, content))
+from tests.mail.sending.composed_mail import TOKEN, compose
+from tests.servers.smtp import SmtpServer
 
 
 @pytest.mark.parametrize(

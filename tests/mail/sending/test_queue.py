@@ -10,10 +10,13 @@ from nameko.exceptions import RemoteError
 
 from infra import clock
 from infra.errors import Unavailable
+from infra.rpc.call import CallFailed
+from infra.rpc.client import Rpc
 from services.mail.lookups import Lookups
 from services.mail.messages.models import Message, morning_of, new_message
-from services.mail.sending.preparation import prepare_messages
+from services.mail.sending.preparation import find_due_messages, prepare_messages
 from tests.mail.office import Office, activity
+from tests.support.job_runs import run_job
 
 pytestmark = pytest.mark.slow
 
@@ -52,7 +55,10 @@ def test_failing_message_does_not_block_others(office: Office) -> None:
     with office.database.transaction() as session:
         for source in clients:
             session.add(new_message(id=uuid4(), kind="moved", source=source, about_id=uuid4()))
-    assert prepare_messages(office.database, Lookups(clients, "token"))
+    lookups = Lookups(Rpc(lambda service, *_, **__: clients[service](), lambda: "token"))
+    assert run_job(lambda: prepare_messages(office.database, lookups)) == [CallFailed]
+    with office.database.read_only() as session:
+        assert [each.source for each in find_due_messages(session)] == ["training"]
 
 
 def test_lookups_back_off_after_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -63,7 +69,7 @@ def test_lookups_back_off_after_timeout(monkeypatch: pytest.MonkeyPatch) -> None
         raise Unavailable
 
     monkeypatch.setattr("services.mail.lookups.time", Mock(monotonic=lambda: seconds[0]))
-    lookups = Lookups({"training": (client := Mock(side_effect=time_out))}, "token")
+    lookups = Lookups(Rpc(client := Mock(side_effect=time_out), lambda: "token"))
     for pause, calls in ((0, 1), (9, 1), (2, 2)):
         seconds[0] += pause
         with pytest.raises(Unavailable):

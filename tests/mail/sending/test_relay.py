@@ -26,7 +26,7 @@ from services.mail.sending.refusals import redact
 from services.mail.sending.relay import Pause
 from services.mail.sending.sender import RateLimiter
 from services.mail.sending.smtp import ServerDown
-from tests.mail.automatic.test_sign_in import queue_sign_in_mail
+from tests.mail.automatic.sign_in_mail import queue_sign_in_mail
 from tests.mail.office import Office, activity
 from tests.mail.sending.odd_server import Conversation
 from tests.servers import PostgresServer

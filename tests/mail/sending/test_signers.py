@@ -10,7 +10,7 @@ from infra.domain.correspondence.recipients import Recipient, SignerLetter
 from services.mail.sending.screening import _screen_signers
 from services.mail.texts.templates import BUILT_IN
 from tests.mail.office import Office
-from tests.mail.sending.test_composing import compose
+from tests.mail.sending.composed_mail import compose
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import count
-from typing import get_args
+from typing import Any, get_args
 from uuid import uuid4
 
 import pytest
@@ -15,6 +15,7 @@ from infra.domain.correspondence import weeks
 from infra.domain.correspondence.recipients import Recipient
 from infra.domain.programme.current import PROGRAMME
 from infra.errors import Unavailable
+from infra.rpc.call import Call
 from samtal.feeds.begin_epoch import begin_epoch
 from services.mail.automatic.use_cases import is_monday_mail_due, queue_monday_mail
 from services.mail.choices.preferences import save_choices
@@ -41,8 +42,8 @@ class Sources(FakeLookups):
     def officers(self, unit: str) -> list[weeks.Officer]:
         return self.roles
 
-    def week(self, source: str, request: weeks.WeekRequest, result: type) -> object:
-        if source == self.down:
+    def week(self, call: Call[Any, Any], request: weeks.WeekRequest) -> object:
+        if call.service == self.down:
             raise Unavailable
         waiting = None if self.is_done else weeks.Group(count=3, first_on=DAY)
         people = self.facts or weeks.PeopleFacts(unit="1280", newcomers=waiting, vacancies=[])
@@ -52,7 +53,7 @@ class Sources(FakeLookups):
             "campaign": weeks.Calendars(items=[planned] if self.is_done else []),
             "training": weeks.NearestSeats(seats=None),
             "metrics": self.goals,
-        }[source]
+        }[call.service]
 
 
 @pytest.fixture

@@ -8,8 +8,10 @@ from uuid import uuid4
 import pytest
 
 from infra.domain.correspondence import weeks
-from infra.errors import Unavailable
-from infra.validation.schema import dump
+from infra.errors import Invalid
+from infra.rpc.call import CallFailed
+from infra.rpc.client import Rpc
+from services.mail.lookups import Lookups
 from services.mail.this_week.queries import adapt_week, read_week
 from services.mail.this_week.rules import Thing, WeekResponse
 from services.mail.this_week.year_turn import Chore, list_chores
@@ -110,10 +112,10 @@ def test_only_specialists_above_the_branches_see_the_branches_work(
 def test_leader_above_branches_skips_their_work_unless_a_service_refuses(
     unit: str, roles: list[str], options: list[dict[str, bool]]
 ) -> None:
-    refusing = Mock(week=Mock(side_effect=Unavailable))
-    read_week(refusing, TREE, unit, roles)
-    calls = [call.args for call in refusing.week.call_args_list]
-    sent = [dump(weeks.WeekRequest, body) for source, body, _ in calls if source == "membership"]
+    refusing = Mock(side_effect=Invalid)
+    with pytest.raises(CallFailed):
+        read_week(Lookups(Rpc(refusing, lambda: "token")), TREE, unit, roles)
+    sent = [call.kwargs["body"] for call in refusing.call_args_list if call.args[0] == "membership"]
     assert sent == [{"unit": unit, "children": False, **each} for each in options]
 
 

@@ -11,6 +11,7 @@ from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.errors import Invalid
 from services.membership.importing import queries, schemas
+from services.membership.importing.models import ImportRow
 from services.membership.importing.use_cases import export_import_rows
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -98,6 +99,11 @@ def test_real_register_gets_in_with_proposed_answers(database: Database, vault: 
 def test_only_certain_role_gives_rights(database: Database, upload, cell: str, expected) -> None:
     assert upload(HEADER, f"1;Bo Ek;Lund;Dalby;{cell}").preview().apply().statuses == ["created"]
     assert roles(database) == expected
+
+
+@pytest.mark.parametrize("cell", ["Kassör, medlem, f.d.", "Kassör, f.d. ordförande, avgått 2019"])
+def test_role_is_asked_about_if_former_may_mean_another_part(upload, cell: str) -> None:
+    assert "doubtful_roles" in upload(HEADER, f"1;Bo Ek;Lund;Dalby;{cell}").preview().findings
 
 
 def test_auditor_and_district_chair_are_outside_the_board(database: Database, upload) -> None:
@@ -215,6 +221,17 @@ def test_stored_row_has_union_only_with_consent(
     with database.read_only() as session:
         [row] = export_import_rows(session, vault, session.scalars(select(Member.id)).one())
     assert row["cells"] == ["1", "Bo Ek", "Malmö", cell]
+
+
+@pytest.mark.parametrize(("answer", "cell"), [("skip", ""), ("consented", "Kommunal")])
+def test_rejected_row_has_union_only_with_consent(
+    database: Database, vault: Vault, upload, answer: str, cell: str
+) -> None:
+    repeated = "1;Bo Ek;Malmö;Kommunal"
+    upload("Medlemsnr;Namn;Kommun;Fackförbund", repeated, repeated).preview({"union": answer})
+    with database.read_only() as session:
+        row = session.scalars(select(ImportRow).filter_by(status="rejected")).one()
+        assert row.read_content(vault)["texts"] == ["1", "Bo Ek", "Malmö", cell]
 
 
 def test_columns_and_answers_are_remembered_by_unit(upload) -> None:

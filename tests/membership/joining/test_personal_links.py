@@ -14,7 +14,7 @@ from services.membership.joining.personal_links import (
 )
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.member import Member
-from services.membership.member_details.schemas import MemberResponse, describe_member
+from services.membership.member_details.schemas import describe_member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
@@ -161,7 +161,7 @@ def test_link_reveals_neither_owner_nor_follower(
     form.confirm()
     recruit = session.get_one(Member, form.row.id)
     assert recruiter_of(session, recruit) == maja.member.id
-    assert maja.id not in str(describe_member(MemberResponse, recruit))
+    assert maja.id not in str(describe_member(recruit))
     assert maja.id not in str(export_member(session, vault, recruit.id))
     assert export_of_maja() == before
 

@@ -29,6 +29,7 @@ from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.register import admissions
 from services.membership.register.updates import update_member
+from tests.membership.factories.petitions import Drive
 from tests.membership.joining.applicants import (
     ASA,
     Form,
@@ -38,8 +39,7 @@ from tests.membership.joining.applicants import (
     register,
     show_interest,
 )
-from tests.membership.joining.prospects.test_mail_list import listed, recipients
-from tests.membership.joining.test_petitions import Drive
+from tests.membership.joining.prospects.mail_list import listed, recipients
 from tests.support.secret_mail import other_than
 
 EMAIL = ASA["email"]

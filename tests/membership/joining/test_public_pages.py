@@ -19,8 +19,8 @@ from services.membership.joining.public_pages import (
 )
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import close_unit, get_unit, lock_tree
+from tests.membership.factories.petitions import Drive, Travel
 from tests.membership.joining.applicants import leave, register
-from tests.membership.joining.test_petitions import Drive, Travel
 
 
 @pytest.fixture

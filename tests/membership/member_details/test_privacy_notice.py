@@ -32,8 +32,8 @@ from services.membership.register.own_pages.details import MePatch, change_self
 from services.membership.register.updates import update_member
 from tests.access.client import ok, signed_in
 from tests.conftest import System
+from tests.membership.factories.petitions import Drive
 from tests.membership.joining.applicants import Form, leave, register, show_interest
-from tests.membership.joining.test_petitions import Drive
 from tests.support.process import PROJECT
 from tests.support.secret_mail import subscription_token_sent_to
 

@@ -6,33 +6,20 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
-from infra.domain.organisation.units import load_tree
 from infra.errors import Invalid
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import (
     ContactAddress,
     ContactAddressRequest,
-    find_contact_address,
-    set_contact_address,
 )
 from services.membership.organisation.units import close_unit, get_unit
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.export import export_member
 from tests.membership.concurrency import locked
+from tests.membership.factories.contact_addresses import find, store
+from tests.membership.factories.former_members import create_former_member
 from tests.membership.factories.members import join_request
-from tests.membership.privacy.test_erasure import create_former_member
-
-
-def store(database: Database, vault: Vault, unit: str, email: str | None) -> None:
-    with database.transaction() as session:
-        set_contact_address(session, load_tree(session), vault, unit, email)
-
-
-def find(database: Database, vault: Vault, unit: str) -> tuple[str | None, str | None]:
-    with database.read_only() as session:
-        contact = find_contact_address(session, load_tree(session), vault, unit)
-    return contact.email, contact.unit
 
 
 def test_unit_inherits_the_nearest_address(database: Database, vault: Vault) -> None:

@@ -20,7 +20,6 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.memberships import (
-    DepartureRequest,
     TransferRequest,
     end_membership,
     transfer_member,
@@ -28,6 +27,7 @@ from services.membership.register.memberships import (
 from services.membership.register.merges import merge_members
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
+from tests.membership.factories.former_members import LEFT, create_former_member
 from tests.membership.factories.members import (
     join_request,
     published_events,
@@ -39,8 +39,6 @@ from tests.support.concurrency import during
 
 pytestmark = pytest.mark.slow
 
-LEFT = DepartureRequest(left_on=date(2024, 9, 1), reason="own_request")
-
 
 @pytest.fixture
 def request_to_join() -> MemberRequest:
@@ -51,16 +49,6 @@ def request_to_join() -> MemberRequest:
         recruited_by="m-7",
         affiliations=["ssu"],
     )
-
-
-def create_former_member(
-    database: Database, vault: Vault, request: MemberRequest | None = None
-) -> UUID:
-    """Create a former member and return its id."""
-    member_id = register_member(database, vault, request or join_request())[0].id
-    with database.transaction() as session:
-        end_membership(session, locked(session, Member, member_id), LEFT)
-    return member_id
 
 
 def erase(database: Database, vault: Vault, member_id: UUID) -> tuple[Member, bool]:

@@ -23,23 +23,23 @@ from services.membership.privacy.harassment import erase_expired_reports
 from services.membership.privacy.references import ERASED_CALLER, anonymise_expired_calls
 from services.membership.register.lapses import endings
 from services.membership.welcome.calls import MemberCall
+from tests.membership.factories import contact_addresses as contacts
 from tests.membership.factories.calls import call_member, lists
 from tests.membership.factories.changes import LATER, LEFT, Changes
+from tests.membership.factories.harassment import name, readable, report, report_request
 from tests.membership.factories.members import (
     clear_published,
     leave,
     published_events,
     stored_member,
 )
+from tests.membership.factories.nominees import nominate, stored
 from tests.membership.factories.prospects import (
     ask_prospect,
     create_prospect,
     stored_prospect,
 )
 from tests.membership.factories.uploads import Upload, line
-from tests.membership.organisation import test_contact_addresses as contacts
-from tests.membership.privacy.test_harassment import name, readable, report, report_request
-from tests.membership.roles.test_nominees import nominate, stored
 from tests.support.job_runs import run_job
 
 pytestmark = pytest.mark.slow

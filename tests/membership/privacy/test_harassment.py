@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from typing import Literal
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 
@@ -11,17 +11,12 @@ from infra import clock
 from infra.database import Database
 from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Invalid
-from infra.validation.query_strings import Paging
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.privacy.harassment import (
-    HarassmentReportRequest,
     alert_recipients,
     list_contacts,
-    list_reports,
-    name_contacts,
-    report_harassment,
 )
 from services.membership.register.memberships import RejoinRequest, rejoin_member
 from services.membership.roles.report_recipients import (
@@ -31,32 +26,8 @@ from services.membership.roles.report_recipients import (
     reopen_reports,
 )
 from tests.membership.concurrency import locked
+from tests.membership.factories.harassment import ALL, name, readable, report, report_request
 from tests.membership.factories.members import leave, published_events, seed_member
-
-ALL = Paging(limit=100, cursor=None)
-
-
-def name(database: Database, unit: str, *members: UUID) -> None:
-    """Appoint the given members as the unit's harassment contacts."""
-    with database.transaction() as session:
-        name_contacts(session, load_tree(session), unit, members)
-
-
-def report(database: Database, vault: Vault, request: HarassmentReportRequest) -> bool:
-    """Submit a harassment report. Returns False if the same report already exists."""
-    with database.transaction() as session:
-        return report_harassment(session, vault, request)[1]
-
-
-def report_request(unit: str = "SE") -> HarassmentReportRequest:
-    """Build a harassment report request."""
-    return HarassmentReportRequest(id=uuid4(), unit=unit, text="Det som hände.")
-
-
-def readable(database: Database, subject: UUID) -> list[UUID]:
-    """Return the ids of the reports that the user `subject` can read."""
-    with database.read_only() as session:
-        return [each.id for each in list_reports(session, subject, ALL).items]
 
 
 def test_only_original_recipients_can_read_report(database: Database, vault: Vault) -> None:

@@ -14,19 +14,15 @@ from infra.domain.retention import RETENTION
 from infra.errors import NotFound
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.contact_flags import BouncedAddress
-from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.register.addresses import (
     WARNING_PERIOD,
     AddressChange,
-    AddressResponse,
     delete_old_addresses,
-    read_address,
 )
-from services.membership.register.correspondence.recipients import get_former_address
+from tests.membership.factories.addresses import address, former_address, reported
 from tests.membership.factories.changes import Changes
-from tests.membership.factories.members import Row, published_events
 from tests.membership.factories.officers import acting, as_system
 
 pytestmark = pytest.mark.slow
@@ -37,21 +33,6 @@ OLD, NEW = "gammal@example.se", "ny@example.se"
 @pytest.fixture
 def do(database: Database, vault: Vault) -> Changes:
     return Changes(database, vault)
-
-
-def reported(do: Changes) -> list[Row]:
-    return [data for name, data in published_events(do.database) if name == "address_changed"]
-
-
-def former_address(do: Changes, event: Row) -> str:
-    with do.database.transaction() as session:
-        change_id = UUID(event["change_id"])
-        return get_former_address(session, do.vault, change_id, "service:mail").recipient.email
-
-
-def address(do: Changes, member_id: UUID) -> AddressResponse:
-    with do.database.transaction() as session:
-        return read_address(session, do.vault, session.get_one(Member, member_id), "a chair")
 
 
 def exported(do: Changes, member_id: UUID) -> Any:

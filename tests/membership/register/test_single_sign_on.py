@@ -20,12 +20,12 @@ from services.membership.register.single_sign_on import (
     describe_matching,
     find_single_sign_on_member,
 )
+from tests.membership.factories.addresses import address, former_address, reported
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.fee_files import preview_rows
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.officers import acting, officer
 from tests.membership.factories.uploads import appoint
-from tests.membership.register.test_addresses import address, former_address, reported
 
 pytestmark = pytest.mark.slow
 

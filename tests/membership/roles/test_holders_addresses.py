@@ -7,11 +7,11 @@ import pytest
 from infra.database import Database
 from services.membership.member_details.vault import Vault
 from services.membership.roles.holders import find_sharing
+from tests.membership.factories.addresses import address
 from tests.membership.factories.changes import Changes
 from tests.membership.factories.held_roles import create_role, role_request
 from tests.membership.factories.members import published_events
 from tests.membership.factories.officers import acting, officer
-from tests.membership.register.test_addresses import address
 
 HOME = "hemma@example.se"
 

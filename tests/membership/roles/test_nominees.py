@@ -3,7 +3,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
-from sqlalchemy import select, update
+from sqlalchemy import update
 
 from infra import clock
 from infra.database import Database
@@ -14,9 +14,10 @@ from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.export import export_member
 from services.membership.roles import nominees
-from services.membership.roles.nominees import Nomination, NominationRequest
+from services.membership.roles.nominees import Nomination
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
+from tests.membership.factories.nominees import nominate, stored
 from tests.membership.factories.officers import acting
 
 pytestmark = pytest.mark.slow
@@ -29,22 +30,10 @@ def do(database: Database, vault: Vault) -> Changes:
     return Changes(database, vault)
 
 
-def nominate(do: Changes, member_id: UUID, **changes: Any) -> UUID:
-    fields: dict[str, Any] = {"unit": "1280", "name": "Nora Norén", "role": "Revisor", **changes}
-    with do.database.transaction() as session:
-        member, request = locked(session, Member, member_id), NominationRequest(**fields)
-        return nominees.nominate(session, load_tree(session), do.vault, member, request)[0].id
-
-
 def match(do: Changes, nomination_id: UUID, member_id: UUID) -> None:
     with do.database.transaction() as session:
         nomination = locked(session, Nomination, nomination_id)
         nominees.match_nomination(session, load_tree(session), COMMITTEE, nomination, member_id)
-
-
-def stored(do: Changes) -> dict[UUID, UUID | None]:
-    with do.database.read_only() as session:
-        return dict(session.execute(select(Nomination.id, Nomination.nominee_id)).all())
 
 
 def test_only_confirmed_members_nominate_in_their_own_units(do: Changes) -> None:

@@ -16,7 +16,7 @@ from samtal.installation.build import VERSION
 from tests.conftest import System
 from tests.contract.api import Api
 from tests.contract.given import Given, example_of
-from tests.contract.test_answers import ask
+from tests.contract.valid_requests import ask
 from tests.samtal.backup.installation import Installation
 from tests.samtal.backup.stored_backups import FOLDER, read_responses
 from tests.servers import free_ports

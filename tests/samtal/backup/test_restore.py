@@ -1,7 +1,6 @@
 """Takes a backup under load, destroys the installation and restores it, in each mode."""
 
 import json
-import os
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from pathlib import Path
@@ -17,6 +16,7 @@ from samtal.backup import archive
 from tests.access.webhooks.sample_site import Site, site  # noqa: F401
 from tests.conftest import System
 from tests.samtal.backup import mail
+from tests.samtal.backup.conftest import VHOST
 from tests.samtal.backup.installation import (
     BRANCH,
     CIPHER,
@@ -30,14 +30,11 @@ from tests.samtal.backup.installation import (
 )
 from tests.samtal.broker_admin import manage
 from tests.servers import PostgresServer, RabbitServer, free_ports
-from tests.servers.postgres import install_clients
 from tests.servers.smtp import SmtpServer
 from tests.support.process import DATA_KEY, eventually
 from tests.support.ticker import request_token
 
 pytestmark = pytest.mark.slow
-VHOST = "backup"
-DATABASES = [f"backup_{name}" for name in SERVICES]
 LOGGED = "campaign.conversation_logged"
 
 
@@ -131,28 +128,6 @@ def test_embedded_backup_under_load_restores_everything(
         contents = b"".join(file.read(name) for name in file.namelist())
     assert DATA_KEY.encode() not in contents
     assert b"a key for tests alone" not in contents
-
-
-@pytest.fixture
-def real_installation(
-    tmp_path: Path, broker: RabbitServer, databases: PostgresServer
-) -> Iterator[Installation]:
-    """An empty installation, with client programs in the version of the server."""
-    install_clients(tmp_path)
-    databases.create_databases(DATABASES)
-    samtal = Installation(
-        tmp_path / "var",
-        {
-            "SAMTAL_AMQP_URI": f"{broker.uri}{VHOST}",
-            "SAMTAL_BROKER_API": broker.api,
-            "SAMTAL_DATABASE_URL": databases.url("backup_{service}"),
-            "PATH": f"{tmp_path}:{os.environ['PATH']}",
-        },
-    )
-    manage(broker, "PUT", f"vhosts/{VHOST}")
-    yield samtal
-    manage(broker, "DELETE", f"vhosts/{VHOST}")
-    databases.execute(*(f"DROP DATABASE IF EXISTS {name} WITH (FORCE)" for name in DATABASES))
 
 
 def test_embedded_backup_moves_to_postgresql(

@@ -16,10 +16,9 @@ import time_machine
 from infra.config import SERVICES
 from infra.database import Database
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
-from tests.infra.database.test_migrate import differences
+from tests.infra.database.schemas import differences
 from tests.samtal.backup.installation import Installation
 from tests.samtal.backup.stored_backups import FOLDER, read_responses
-from tests.samtal.backup.test_restore import real_installation  # noqa: F401
 from tests.support.process import PROJECT
 
 RELEASES = sorted(record.stem for record in PROJECT.glob("docs/releases/*.txt"))
@@ -64,6 +63,6 @@ def test_stored_backup_keeps_its_data_and_gets_current_schema(version: str, tmp_
 
 def test_stored_backup_keeps_its_data_in_postgresql(
     version: str,
-    real_installation: Installation,  # noqa: F811
+    real_installation: Installation,
 ) -> None:
     restore_and_compare(real_installation, version)

@@ -1,13 +1,14 @@
 """Tests `samtal dead-letters broker`, which manages RabbitMQ's dead-letter queues."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
 import pika
 import pytest
 from pika.adapters.blocking_connection import BlockingChannel
 
-from infra.rabbitmq.connections import connect
+from infra.rabbitmq.consumer_connection import ConsumerConnection
 from infra.rabbitmq.declarations import declare_subscription
 from tests.samtal import in_process
 from tests.samtal.broker_admin import virtual_host
@@ -54,9 +55,9 @@ class Site:
 @pytest.fixture
 def site(broker: RabbitServer, tmp_path: Path) -> Iterator[Site]:
     with virtual_host(broker, VHOST) as uri:
-        transport = connect(uri)
-        declare_subscription(transport.channel(), "training")
-        transport.close()
+        with closing(ConsumerConnection(uri)) as declaring:
+            declaring.open_channel()
+            declare_subscription(declaring, "training")
         connection = pika.BlockingConnection(pika.URLParameters(uri))
         env = {"SAMTAL_AMQP_URI": uri, "SAMTAL_DATABASE_URL": "postgresql://nowhere/{service}"}
         yield Site(tmp_path, env, connection.channel())

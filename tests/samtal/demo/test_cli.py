@@ -21,13 +21,12 @@ from infra import clock
 from infra.config import DEMO_CALLER, DEMO_FILE, SERVICES
 from samtal.demo import voice
 from services.access.sign_in.demo_roles import DEMO_ROLES
+from tests.samtal.demo.plans import SMALL
 from tests.servers import free_ports
 from tests.support import fork_server, process
 from tests.support.process import TIMEOUT_SECONDS, Running, eventually
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]
-
-SMALL = ["demo", "--scale", "0.002"]
 
 
 def free_addresses() -> dict[str, str]:

@@ -14,7 +14,7 @@ from samtal.demo.members import ASSOCIATIONS
 from services.access.sign_in.demo_roles import DEMO_BRANCH
 from services.membership.member_details.member import Member
 from services.membership.welcome.retention import describe_retention
-from tests.samtal.demo.test_story import bodies, first_run, on_any_day, plan_of, requests_of
+from tests.samtal.demo.plans import bodies, first_run, on_any_day, plan_of, requests_of
 from tests.support.databases import new_database
 
 

@@ -13,16 +13,24 @@ import pytest
 from infra import clock
 from samtal.demo import conversations, members, organisation, people, profiles, story
 from samtal.demo.check import Expected
-from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import BUSY_DISTRICTS, Plan, is_holiday
-from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED, PARTY_NAME
+from samtal.demo.state import PARTY_NAME
 from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT, DEMO_ROLES
 from services.metrics.goals.pace import pace_of_goal
 from services.metrics.goals.programme import GOALS
+from tests.samtal.demo.plans import (
+    NEW_YEAR,
+    SUMMER,
+    YEAR_END,
+    bodies,
+    facts_of,
+    first_run,
+    on_any_day,
+    plan_of,
+    requests_of,
+)
 from tests.support.process import PROJECT
 
-NEW_YEAR, SUMMER, YEAR_END = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 31)
-on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, YEAR_END], ids=str)
 TEXT_FIELDS = {
     *("share_texts", "arguments"),
     *("title", "name", "text", "description", "question", "options", "subject", "place"),
@@ -31,30 +39,9 @@ TEXT_FIELDS = {
 PEOPLE = ("/members/batch", "/prospects", "/interest")
 
 
-def plan_of(today: date, scale: float = DEFAULT_SCALE) -> Plan:
-    return Plan(scale, DEFAULT_SEED, today, today)
-
-
-def facts_of(plan: Plan) -> list[Fact]:
-    return [fact for stage in story.stages(plan) for fact in stage.facts]
-
-
-@cache
-def first_run(today: date) -> list[Fact]:
-    return facts_of(plan_of(today))
-
-
 @cache
 def board(today: date) -> Expected:
     return Expected(count for fact in first_run(today) for count in fact.counts)
-
-
-def requests_of(facts: list[Fact]) -> list[Request]:
-    return [step for fact in facts for step in fact.steps if isinstance(step, Request)]
-
-
-def bodies(today: date, path: str) -> list[Any]:
-    return [each.body for each in requests_of(first_run(today)) if each.path == path]
 
 
 def members_of(today: date) -> list[Any]:

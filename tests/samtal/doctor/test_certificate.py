@@ -12,7 +12,8 @@ from infra import clock, config
 from infra.config import Config
 from samtal.doctor.gateway import certificate_findings
 from tests.fixed_clock.sitecustomize import offset_seconds
-from tests.samtal.doctor.test_cli import PAGE, certificate, serve
+from tests.samtal.doctor.web_server import PAGE, serve
+from tests.support.certificates import certificate
 
 
 @pytest.fixture

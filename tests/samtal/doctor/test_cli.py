@@ -2,44 +2,26 @@
 
 import shutil
 import ssl
-import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
-from wsgiref.types import WSGIApplication
 
 import pytest
 from cryptography.fernet import Fernet
-from werkzeug.serving import make_server
 from werkzeug.wrappers import Request, Response
 
 from infra.config import SERVICES
 from infra.formats import json
 from samtal.doctor.finding import NAME_WIDTH
 from samtal.doctor.sign_in import PASSKEY_ORIGIN
-from tests.access.webhooks.test_deliverer import certificate
 from tests.samtal import in_process
+from tests.samtal.doctor.web_server import PAGE, serve
 from tests.servers import free_ports
 from tests.support import process
+from tests.support.certificates import certificate
 from tests.support.gateway import gateway
 from tests.support.process import DATA_KEY, Running
 
 STARTED = ("membership", "access")
-PAGE = Response("<p>Welcome</p>")
-
-
-@contextmanager
-def serve(
-    application: WSGIApplication, context: ssl.SSLContext | None = None, port: int = 0
-) -> Iterator[str]:
-    """Serve the application, and yield its `host:port`."""
-    server = make_server("127.0.0.1", port, application, threaded=True, ssl_context=context)
-    threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-    try:
-        yield f"localhost:{server.server_port}"
-    finally:
-        server.shutdown()
-        server.server_close()
 
 
 @pytest.fixture(scope="module")

@@ -5,17 +5,17 @@ import time
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
 from tests.access.webhooks.sample_site import Site, site
-from tests.access.webhooks.test_deliverer import certificate
 from tests.conftest import System
 from tests.samtal.backup.installation import Installation
 from tests.samtal.broker_admin import virtual_host
+from tests.samtal.integrations.conversations import received, report
 from tests.servers import PostgresServer, RabbitServer, free_ports
 from tests.support import fork_server
+from tests.support.certificates import certificate
 from tests.support.databases import copied_for_all
 from tests.support.process import eventually
 
@@ -29,16 +29,6 @@ REFUSED = {
     "https://10.1.2.3/": "to allow it, add that network to SAMTAL_WEBHOOK_NETWORKS",
     "http://93.184.215.14/": "is a public host",
 }
-
-
-def report(system: System) -> str:
-    body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
-    eventually(lambda: system.call("POST", "campaign", "/conversations", body).ok, "it is logged")
-    return body["id"]
-
-
-def received(site: Site) -> list[str]:
-    return [event["data"]["conversation_id"] for event in site.events]
 
 
 def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None:

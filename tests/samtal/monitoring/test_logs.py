@@ -5,7 +5,6 @@ import socket
 import subprocess
 import sys
 from pathlib import Path
-from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -14,12 +13,8 @@ from infra.config import SERVICES
 from samtal.monitoring.log_events import LOG_EVENTS
 from tests.conftest import System
 from tests.samtal.in_process import samtal
+from tests.samtal.monitoring.log_files import followed, logs
 from tests.support.process import PROJECT, eventually
-
-
-def logs(system: System) -> list[str]:
-    """Return the paths of the services' log files."""
-    return sorted({str(running.log) for running in system.running.values()})
 
 
 def register_club(system: System) -> tuple[str, str]:
@@ -32,12 +27,6 @@ def register_club(system: System) -> tuple[str, str]:
     response = system.call("POST", "membership", "/units", body)
     assert response.status_code == 201, response.text
     return code, response.headers["X-Request-Id"]
-
-
-def followed(system: System, correlation: str) -> list[dict[str, Any]]:
-    """Return the parsed lines that `samtal logs follow` prints for a request."""
-    result = samtal(["logs", "follow", correlation, *logs(system)], Path(), {}, ok=None)
-    return [json.loads(line) for line in result.stdout.splitlines()]
 
 
 def test_request_is_traced_through_all_services(system: System) -> None:

@@ -39,7 +39,7 @@ export default function owed(context) {
   const filter = { unit: unit.code, kind, stage: query.get("stage") === "offered" ? "offered" : "owed" };
   const counts = load(() => readCounts(unit.code));
   const sessions = load(() => readSessions(filter));
-  const list = memberList(filter, unit);
+  const list = new MemberList(filter, unit);
   const actions = button(t("courses.plan_session"), () => planSession(unit, kind), {
     variant: "primary",
     icon: "plus",
@@ -50,9 +50,9 @@ export default function owed(context) {
     page(
       { title: t("courses.title"), actions, more },
       html`<div class="toolbar">${lists(filter, counts.value)}</div>
-        ${card({}, list(counts.value?.get(kind)?.[filter.stage]))}
+        ${card({}, list.view(counts.value?.get(kind)?.[filter.stage]))}
         ${filter.stage === "owed" ? html`<p class="soft">${t("courses.not_imported")}</p>` : nothing}
-        ${card({ title: t("courses.nearest") }, part(sessions, nearest(unit)))}`,
+        ${nearestCard(sessions, unit)}`,
     );
 }
 
@@ -81,8 +81,14 @@ const lists = (filter, counts) =>
     ),
   );
 
-/** @type {(unit: Unit) => (sessions: Upcoming[]) => unknown} */
-const nearest = (unit) => (sessions) => {
+/** @type {(sessions: ReturnType<typeof load<Upcoming[]>>, unit: Unit) => unknown} */
+function nearestCard(sessions, unit) {
+  const content = part(sessions, (loaded) => nearestRows(loaded, unit));
+  return card({ title: t("courses.nearest") }, content);
+}
+
+/** @type {(sessions: Upcoming[], unit: Unit) => unknown} */
+function nearestRows(sessions, unit) {
   const entries = sessions
     .filter((session) => session.free_seats !== 0)
     .slice(0, NEAREST)
@@ -96,7 +102,7 @@ const nearest = (unit) => (sessions) => {
       about: besideDate(session),
     }));
   return entries.length ? rows(entries) : empty(t("courses.none_near"));
-};
+}
 
 /** @param {Owed} owed */
 const deadline = ({ due_on }) =>
@@ -126,39 +132,61 @@ function columns(filter, unit, invited) {
   ];
 }
 
-/**
- * @param {Filter} filter
- * @param {Unit} unit
- * @returns {(total: number | undefined) => unknown}
- */
-function memberList(filter, unit) {
-  const members = loadPages(async (cursor) => {
-    const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
-    return { items: await withNames(items, PURPOSES.owed), next };
-  });
+/** The table of members, with the buttons that offer training to the selected ones. */
+class MemberList {
   /** An invitation counts only when it has been sent, so its rows stay for a while. @type {Set<string>} */
-  const invited = new Set();
-  /** @type {Table<Owed>} */
-  const table = new Table({
-    label: t(`courses.stage.${filter.stage}`),
-    key: (each) => each.id,
-    selectAs: (each) => (invited.has(each.id) ? null : (each.name ?? t("courses.moved_away"))),
-    columns: columns(filter, unit, invited),
-    empty: empty(t(`courses.empty.${filter.stage}`)),
-  });
-  return (total) =>
-    part(members, ({ items, more }) => {
-      const named = items.filter(({ id, name }) => name !== undefined && !invited.has(id));
-      const chosen = named.filter(({ id }) => table.selected.has(id)).map(({ member_id }) => member_id);
-      const chooseAll = () => {
-        for (const { id } of named) table.selected.add(id);
-        redraw();
-      };
-      const onDone = (/** @type {string} */ way) => {
-        if (way === "invite") for (const id of table.selected) invited.add(id);
-        table.selected.clear();
-      };
-      const offer = { ...filter, chosen, sessions: () => readSessions(filter), chooseAll, onDone };
-      return html`${named.length ? offerButtons(offer) : nothing}${table.view(items, { more, total })}`;
+  invited = new Set();
+
+  /**
+   * @param {Filter} filter
+   * @param {Unit} unit
+   */
+  constructor(filter, unit) {
+    this.filter = filter;
+    this.members = loadPages(async (cursor) => {
+      const { items, next } = await get("/training/obligations", { query: { ...filter, cursor, limit: 50 } });
+      return { items: await withNames(items, PURPOSES.owed), next };
     });
+    /** @type {Table<Owed>} */
+    this.table = new Table({
+      label: t(`courses.stage.${filter.stage}`),
+      key: (each) => each.id,
+      selectAs: (each) => (this.invited.has(each.id) ? null : (each.name ?? t("courses.moved_away"))),
+      columns: columns(filter, unit, this.invited),
+      empty: empty(t(`courses.empty.${filter.stage}`)),
+    });
+  }
+
+  /** @param {number | undefined} total */
+  view(total) {
+    return part(
+      this.members,
+      ({ items, more }) => html`${this.buttons(items)}${this.table.view(items, { more, total })}`,
+    );
+  }
+
+  /** @param {Owed[]} shown */
+  buttons(shown) {
+    const invitable = shown.filter(({ id, name }) => name !== undefined && !this.invited.has(id));
+    if (!invitable.length) return nothing;
+    return offerButtons({
+      ...this.filter,
+      chosen: invitable.filter(({ id }) => this.table.selected.has(id)).map(({ member_id }) => member_id),
+      sessions: () => readSessions(this.filter),
+      chooseAll: () => this.select(invitable),
+      onDone: (way) => this.finishOffer(way),
+    });
+  }
+
+  /** @param {Owed[]} members */
+  select(members) {
+    for (const { id } of members) this.table.selected.add(id);
+    redraw();
+  }
+
+  /** @param {string} way How the training was offered. */
+  finishOffer(way) {
+    if (way === "invite") for (const id of this.table.selected) this.invited.add(id);
+    this.table.selected.clear();
+  }
 }

@@ -4,6 +4,9 @@ from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
 from infra.domain.privacy.leaders import (
+    GET_LEADER_SHEET,
+    LIST_LEADER_OFFERS,
+    LIST_LEADERS,
     Leaders,
     LeadersRequest,
     Offers,
@@ -67,21 +70,21 @@ class LeaderEntrypoints(Service):
         activity = use_cases.report_sheet(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
-    @internal("person:export")
+    @internal(LIST_LEADERS, "person:export")
     def internal_list_leaders(self, body: LeadersRequest) -> Leaders:
         """List the activities' leaders, omitting those whom the person asking may not see."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return Leaders(items=leaders.list_leaders(session, tree, body))
 
-    @internal("person:export")
+    @internal(LIST_LEADER_OFFERS, "person:export")
     def internal_list_leader_offers(self, body: OffersRequest) -> Offers:
         """List the members who have volunteered to lead activities about a topic."""
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
             return Offers(items=leaders.list_offers(session, body.topic))
 
-    @internal("person:export")
+    @internal(GET_LEADER_SHEET, "person:export")
     def internal_get_leader_sheet(self, body: SheetRequest) -> Sheet:
         """Get the attendance sheet on which an activity's leader ticks off who came."""
         with self.database.read_only() as session:

@@ -11,14 +11,15 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
+from infra.domain.correspondence.occasions import Mode
 from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.validation.fields import Count, NoticeVersion, Text, Word
 from infra.validation.query_strings import Paging
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.campaign.activities.attendance import get_attendees, record_attendance
-from services.campaign.activities.events import MAX_GUESTS, MODES
+from services.campaign.activities.events import MAX_GUESTS
 from services.campaign.activities.models import LEADER_ANSWERS, STATUSES, Activity, Signup
 from services.campaign.activities.queries import lock_later_dates
 from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
@@ -65,7 +66,7 @@ class LedActivity:
     series_id: UUID | None
     title: str
     description: Annotated[str | None, Text(high=5000)]
-    mode: Annotated[str, Word(*MODES)]
+    mode: Mode
     place: str | None
     link: Annotated[str | None, Text(high=500)]
     starts_at: datetime
@@ -124,6 +125,7 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
         link=activity.link if activity.has_leader else None,
         signed_up=sum(count_signups(session, [activity.id])[activity.id]),
         has_sheet=_has_sheet(activity),
+        leader_answer=not_none(activity.leader_answer),
     )
 
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache
+from typing import Literal, NamedTuple
 
 from infra.domain.country.countries import find_country
 from infra.domain.country.personal_numbers import PERSONAL_NUMBERS
@@ -16,7 +17,12 @@ from services.membership.importing.files.columns import (
     propose_columns,
     with_name_parts,
 )
-from services.membership.importing.files.meanings import MEANING_FIELDS, find_wish, read_header
+from services.membership.importing.files.meanings import (
+    MEANING_FIELDS,
+    Mark,
+    find_wish,
+    read_header,
+)
 from services.membership.importing.files.spellings import (
     LANGUAGES,
     WORDS,
@@ -43,7 +49,9 @@ FITS: dict[str, Test] = {
     "email": lambda text: "@" in text,
     "phone": lambda text: re.search(r"(\d\D{0,3}){5}", text) and not ISO_DAY.match(text),
     "paid_until": lambda text: (
-        DATE_OR_NUMBER.search(text) or WORDS["yes"].fullmatch(text) or WORDS["no"].fullmatch(text)
+        DATE_OR_NUMBER.search(text)
+        or WORDS["fee_paid"].fullmatch(text)
+        or WORDS["fee_not_paid"].fullmatch(text)
     ),
     "gender": lambda text: any(WORDS[each].fullmatch(text) for each in ("woman", "man", "other")),
     "country": find_country,
@@ -59,6 +67,16 @@ TOPICS = ("has_bounced", "paid_until", "refuses_calls", "refuses_mail", "reason"
 """The fields that decide who is a member, has paid or is contacted. The first match counts."""
 
 
+class Topic(NamedTuple):
+    """The field that a column seems to hold, and what the import does about that."""
+
+    field: str
+    action: Literal["propose", "ask_if_left_out", "ignore"]
+
+
+IRRELEVANT = Topic("", "ignore")
+
+
 def judge_columns(
     samples: Samples, fields: Collection[str], remembered: Columns
 ) -> tuple[Columns, Columns]:
@@ -70,13 +88,18 @@ def judge_columns(
     def fits(header: str, field: str, is_known: bool) -> bool:
         # A header that only resembles another field's must not hide a decisive column.
         is_other = not is_known and field not in (*TOPICS, "left_on")
-        if is_other and _guess_topic(header, samples[header], fields)[0]:
+        if is_other and _guess_topic(header, samples[header], fields) != IRRELEVANT:
             return False
         # "No" is a placeholder beside other values, but shows what a column is if it is alone.
         values = [*filter(_is_filled, samples[header])] or [*filter(_is_mark, samples[header])]
-        return _most(values, lambda text: _may_be(field, text)) if values else is_known
+        return _at_least_half(values, lambda text: _may_be(field, text)) if values else is_known
 
-    proposed = dict(propose_columns(list(samples), fields, remembered, fits))
+    still_fitting = {
+        header: field
+        for header, field in remembered.items()
+        if header in samples and (not field or fits(header, field, is_known=True))
+    }
+    proposed = dict(propose_columns(list(samples), fields, still_fitting, fits))
     for field, header_test, value_test in SECOND_GUESSES:
         likely = (
             header
@@ -84,7 +107,7 @@ def judge_columns(
             if header not in proposed
             and values
             and header_test(header)
-            and _most(values, value_test)
+            and _at_least_half(values, value_test)
         )
         is_wanted = field in with_name_parts(fields) and field not in proposed.values()
         if is_wanted and is_free(field, proposed) and (found := next(likely, None)):
@@ -92,43 +115,47 @@ def judge_columns(
     decisive = {}
     for header, values in samples.items():
         if field := proposed.get(header, ""):
-            field, is_sure = "reason" if field == "left_on" else field, True
+            topic = Topic("reason" if field == "left_on" else field, "propose")
         else:
-            field, is_sure = _guess_topic(header, values, fields)
-        if field in TOPICS:
-            decisive[header] = field
-            if is_sure and not OTHER_PERSON.search(header):
-                proposed.setdefault(header, field)
+            topic = _guess_topic(header, values, fields)
+        if topic.field in TOPICS:
+            decisive[header] = topic.field
+            if topic.action == "propose" and not OTHER_PERSON.search(header):
+                proposed.setdefault(header, topic.field)
     return proposed, decisive
 
 
-def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) -> tuple[str, bool]:
-    """Return which of TOPICS a column seems to hold, or "", and whether to propose that field."""
+def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) -> Topic:
+    """Return which of TOPICS a column seems to hold."""
     words = fold_header(header)
     if not values or WORDS["irrelevant"].search(words):
-        return "", False
-    topics = (each for each in TOPICS if each in fields and _is_about(each, header))
-    field = next(topics, "")
-    if field == "paid_until":
-        # Payment dates and marks raise a question anyway, but an end date or an amount would not.
-        is_asked = not (WORDS["until"].search(words) or re.search(r"\d", words))
-        is_sure = is_asked and _most(values, lambda text: not re.fullmatch(r"[\d ,.]{2,7}", text))
-        return (field, is_sure) if any(map(FITS[field], values)) else ("", False)
-    if not field:
+        return IRRELEVANT
+    field = next((each for each in TOPICS if each in fields and _is_about(each, header)), None)
+    if field is None:
         has_payments = any(WORDS["paid"].fullmatch(each) for each in values)
-        return "paid_until" if has_payments else "", False
-    mark = read_header(field, header)[1]
-    if _most(values, WORDS["date"].fullmatch):
-        return field if mark else "", bool(mark)
+        return Topic("paid_until", "ask_if_left_out") if has_payments else IRRELEVANT
+    propose, ask = Topic(field, "propose"), Topic(field, "ask_if_left_out")
+    if field == "paid_until":
+        if not any(map(FITS[field], values)):
+            return IRRELEVANT
+        # Payment dates and marks raise a question anyway, but an end date or an amount would not.
+        names_end = WORDS["until"].search(words) or re.search(r"\d", words)
+        has_amounts = not _at_least_half(
+            values, lambda text: not re.fullmatch(r"[\d ,.]{2,7}", text)
+        )
+        return ask if names_end or has_amounts else propose
+    _, mark = read_header(field, header)
+    if _at_least_half(values, WORDS["date"].fullmatch):
+        return propose if mark is Mark.AFFIRMS else IRRELEVANT
     if all(_is_mark(each) or not _is_filled(each) for each in values):
-        return field, mark is not None
+        return ask if mark is Mark.UNCLEAR else propose
     if any(find_wish(fold_words(each)) for each in values):
-        return field, True
-    return field if mark is not None or WORDS["status"].search(words) else "", False
+        return propose
+    return ask if mark is not Mark.UNCLEAR or WORDS["status"].search(words) else IRRELEVANT
 
 
 def _is_about(field: str, header: str) -> bool:
-    is_marked = field == "reason" and read_header(field, header)[1] is not None
+    is_marked = field == "reason" and read_header(field, header)[1] is not Mark.UNCLEAR
     return is_marked or bool(WORDS[f"about_{field}"].search(fold_header(header)))
 
 
@@ -146,7 +173,7 @@ def _is_filled(text: str) -> bool:
     return bool(WORDS["marked"].fullmatch(text)) or not WORDS["nothing"].fullmatch(text)
 
 
-def _most(values: Sequence[str], test: Test) -> bool:
+def _at_least_half(values: Sequence[str], test: Test) -> bool:
     return sum(bool(test(each)) for each in values) * 2 >= len(values)
 
 

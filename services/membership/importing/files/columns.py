@@ -3,8 +3,10 @@
 import re
 import tomllib
 from collections.abc import Callable, Collection, Mapping, Sequence
+from enum import IntEnum, auto
 from itertools import combinations, pairwise
 from pathlib import Path
+from typing import NamedTuple
 
 from rapidfuzz import fuzz, process
 
@@ -43,6 +45,23 @@ Columns = Mapping[str, str]
 """Maps column headers to field names. An empty field name skips the column."""
 
 
+class Likeness(IntEnum):
+    """How a header matches a field, from the best match to the worst."""
+
+    OWN_WORD_FOR_BRANCH = auto()
+    KNOWN = auto()
+    SIMILAR = auto()
+    PARTIAL = auto()
+
+
+class Guess(NamedTuple):
+    """A field that a header may mean. Better guesses sort first."""
+
+    likeness: Likeness
+    percent_different: int
+    field: str
+
+
 def header_test(fields: Collection[str], chosen: Columns) -> IsHeader:
     """Return a function that tells whether a cell's text is a recognised column header."""
     known = _fields_by_header(fields)
@@ -57,56 +76,52 @@ def propose_columns(
 ) -> Columns:
     """Propose a mapping from column headers to field names.
 
-    The user's own mapping, `chosen`, takes priority. The remaining headers are matched by name. A
+    The columns in `chosen` always keep their fields. The remaining headers are matched by name. A
     field that is already taken is not proposed again.
 
-    `fits` says whether a column's values allow a field. It gets the header, the field, and whether
-    the header is known to mean that field, as opposed to resembling one that does.
+    `fits` says whether a column's values allow a guessed field. It gets the header, the field, and
+    whether the header is known to mean that field, as opposed to resembling one that does.
     """
     known = _fields_by_header(fields)
-    columns = {
-        name: chosen[name]
-        for name in headers
-        if name in chosen and (not chosen[name] or fits(name, chosen[name], True))
-    }
-    guesses = {
-        name: guess
-        for name in headers
-        if (guess := _guess(name, known)) and (not guess[1] or fits(name, guess[1], guess[0] <= 1))
-    }
+    columns = {name: chosen[name] for name in headers if name in chosen}
+    guesses = {}
+    for name in headers:
+        guess = _guess(name, known)
+        if guess and (not guess.field or fits(name, guess.field, guess.likeness <= Likeness.KNOWN)):
+            guesses[name] = guess
     # Match first and last names first, so that a "Member" column is not taken for the full name.
     for name in sorted(
-        guesses, key=lambda name: (guesses[name][1] not in NAME_PARTS, guesses[name])
+        guesses, key=lambda name: (guesses[name].field not in NAME_PARTS, guesses[name])
     ):
-        field = guesses[name][1]
+        field = guesses[name].field
         if is_free(field, columns):
             columns.setdefault(name, field)
     return {name: columns[name] for name in headers if name in columns}
 
 
-def _guess(header: str, known: Mapping[str, str]) -> tuple[int, str] | None:
-    """Guess the header's field, and return (rank, field). A lower rank is a better guess."""
+def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
     text = _normalise(header)
     if text in known:
         # Prefer the party's own word for a branch to a header such as "Municipality".
-        return (0 if text in BRANCH_NAMES else 1), known[text]
+        likeness = Likeness.OWN_WORD_FOR_BRANCH if text in BRANCH_NAMES else Likeness.KNOWN
+        return Guess(likeness, 0, known[text])
     if OTHER_PERSON.search(header):
         return None
     if WORDS["still_member"].fullmatch(fold_words(header)) and "reason" in known:
-        return 2, "reason"
+        return Guess(Likeness.SIMILAR, 0, "reason")
     if re.fullmatch(r"20\d\d", text) and "paiduntil" in known:
-        return 2, "paid_until"
+        return Guess(Likeness.SIMILAR, 0, "paid_until")
     # A header such as "Unpaid" resembles one that means the opposite.
-    if WORDS["opposite"].search(fold_words(header)):
+    if WORDS["unpaid_header"].search(fold_words(header)):
         return None
     # A year or a remark in brackets says nothing about the field.
     bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))
     if match := process.extractOne(bare, list(known), scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS):
-        field = known[match[0]]
-        is_vague = field == "roles" and (match[0] != bare or not bare[4:])
-        return None if is_vague else (102 - round(match[1]), field)
-    guess = (len(text) >= MIN_ABBREVIATION and expand(header, known)) or _field_in(header, known)
-    return (100, guess) if guess else None
+        similar, score, _ = match
+        is_vague = known[similar] == "roles" and (similar != bare or len(bare) <= len("role"))
+        return None if is_vague else Guess(Likeness.SIMILAR, 100 - round(score), known[similar])
+    field = (len(text) >= MIN_ABBREVIATION and expand(header, known)) or _field_in(header, known)
+    return Guess(Likeness.PARTIAL, 0, field) if field else None
 
 
 def _field_in(header: str, known: Mapping[str, str]) -> str | None:

@@ -69,12 +69,17 @@ class Days:
                 self._questions[shape] = question
 
     def read(
-        self, text: str, findings: list[Finding], years_ahead: int = 0, *, is_fee: bool = False
+        self,
+        text: str,
+        findings: list[Finding],
+        years_ahead: int = 0,
+        *,
+        must_be_exact: bool = False,
     ) -> Day:
         """Parse a date, or raise ValueError.
 
         A two-digit year is read as a year that is at most `years_ahead` years in the future. If the
-        order of day and month is unclear in a date that `is_fee`, the uploader must choose it.
+        order of day and month is unclear in a date that `must_be_exact`, the uploader must choose.
         """
         if self._lacks_zeros and re.fullmatch(r"\d{5}", text):
             text = f"0{text}"
@@ -82,7 +87,7 @@ class Days:
             day = Day(date.fromisoformat(text))
         elif readings := _read_in_each_order(text, years_ahead):
             if question := self._questions.get(_shape(text)):
-                is_open = is_fee and question.is_open
+                is_open = must_be_exact and question.is_open
                 findings.append(Finding(**vars(question) | {"detail": text, "is_open": is_open}))
             if (order := self._orders.get(_shape(text), "")) not in readings:
                 raise ValueError("another order")

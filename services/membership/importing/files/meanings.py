@@ -6,6 +6,7 @@ an opt-out under "Do Not Email", and the opposite under "Newsletter". Whatever t
 """
 
 import re
+from enum import Enum, auto
 from functools import lru_cache
 from typing import Literal, NamedTuple
 
@@ -71,29 +72,36 @@ class Reading(NamedTuple):
 HARMLESS = Reading("", NOTHING, "certain")
 
 
-@lru_cache(maxsize=2048)
-def read_header(field: str, header: str) -> tuple[str, bool | None]:
-    """Return the meaning that a column records, and the mark that records it.
+class Mark(Enum):
+    """What a mark in a column says about the column's meaning, such as wanting no mail."""
 
-    The mark is True for "Do Not Email", False for "Newsletter", and None if it is unclear.
-    """
+    AFFIRMS = auto()
+    """As under "Do Not Email"."""
+    DENIES = auto()
+    """As under "Newsletter"."""
+    UNCLEAR = auto()
+
+
+@lru_cache(maxsize=2048)
+def read_header(field: str, header: str) -> tuple[str, Mark]:
+    """Return the meaning that a column records, and what a mark in it says about that."""
     words, meaning = fold_header(header), MEANING_FIELDS[field]
     if WORDS["unclear_header"].search(words):
-        return meaning, None
+        return meaning, Mark.UNCLEAR
     if field == "reason":
         if WORDS["death_header"].search(words):
-            return "death", True
+            return "death", Mark.AFFIRMS
         if WORDS["departure_header"].search(words):
-            return meaning, True
+            return meaning, Mark.AFFIRMS
         is_member = WORDS["still_member"].fullmatch(words) or WORDS["is_member"].fullmatch(words)
-        return meaning, False if is_member else None
+        return meaning, Mark.DENIES if is_member else Mark.UNCLEAR
     if field == "has_bounced":
-        return meaning, True if WORDS["about_has_bounced"].search(words) else None
+        return meaning, Mark.AFFIRMS if WORDS["about_has_bounced"].search(words) else Mark.UNCLEAR
     if WORDS["any_contact"].search(words):
         meaning = "no_contact"
     if WORDS["refusal_header"].search(words):
-        return meaning, True
-    return meaning, False if WORDS["consent_header"].fullmatch(words) else None
+        return meaning, Mark.AFFIRMS
+    return meaning, Mark.DENIES if WORDS["consent_header"].fullmatch(words) else Mark.UNCLEAR
 
 
 @lru_cache(maxsize=4096)
@@ -106,29 +114,31 @@ def interpret(field: str, header: str, text: str) -> Reading:
     is_date = bool(WORDS["date"].fullmatch(text))
     is_set = is_date or bool(WORDS["marked"].fullmatch(text))
     if is_set or WORDS["unmarked"].fullmatch(text):
-        if mark not in (None, is_set):
+        if mark is (Mark.DENIES if is_set else Mark.AFFIRMS):
             return HARMLESS
-        # "Inactive" or "archived" people may well be members, so only a death needs no answer.
-        is_obvious = mark is not None and meaning != "left"
+        # "Inactive" or "archived" people may well be members, so "left" always needs an answer.
+        is_obvious = mark is not Mark.UNCLEAR and meaning != "left"
         value = ANY_DATE if is_date else words or text
-        likeliest = NOTHING if mark is None else meaning
+        likeliest = NOTHING if mark is Mark.UNCLEAR else meaning
         return Reading(value, likeliest, "obvious" if is_obvious else "doubtful")
     if WORDS["nothing"].fullmatch(text):
         # Where a mark means yes, an empty cell may mean either no or unknown.
-        may_deny = mark is False or (mark is None and field in ("refuses_mail", "refuses_calls"))
+        may_deny = mark is Mark.DENIES or (
+            mark is Mark.UNCLEAR and field in ("refuses_mail", "refuses_calls")
+        )
         return Reading(EMPTY, NOTHING, "doubtful") if may_deny else HARMLESS
     is_in_good_standing = WORDS["member"].fullmatch(text) or WORDS["subscribed"].fullmatch(words)
-    if is_in_good_standing and (field == "reason" or not mark):
+    if is_in_good_standing and (field == "reason" or mark is not Mark.AFFIRMS):
         return HARMLESS
     if field == "reason":
-        return _interpret_status(text, words, is_reason=mark is True)
+        return _interpret_status(text, words, is_reason=mark is Mark.AFFIRMS)
     return Reading(words, meaning, "doubtful")
 
 
 def _interpret_status(text: str, words: str, *, is_reason: bool) -> Reading:
     """Interpret a word in a column of statuses or, if `is_reason`, of reasons for leaving."""
     # The status "unpaid" means that the fee is late, and "lapsed" may mean no more than that.
-    if not is_reason and WORDS["no"].fullmatch(text):
+    if not is_reason and WORDS["fee_not_paid"].fullmatch(text):
         return HARMLESS
     if reason := spellings.REASONS.get(words):
         if reason == "unpaid" and not is_reason:

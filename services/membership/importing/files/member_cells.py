@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from datetime import date
+from enum import Enum, auto
 from functools import lru_cache
 from typing import Any
 
@@ -23,6 +24,7 @@ from services.membership.importing.files.meanings import (
     EFFECTS,
     MEANING_FIELDS,
     NOTHING,
+    Mark,
     Reading,
 )
 from services.membership.importing.files.spellings import WORDS, fold_header, fold_words
@@ -60,6 +62,45 @@ def _parse_plain(field: str, text: str) -> object:
     return FIELDS[field].deserialize(convert(text, FIELD_TYPES.get(field, "string"), None))
 
 
+class FeeCell(Enum):
+    """What a cell about a paid fee states."""
+
+    PERIOD_END = auto()
+    """As under "Paid until", or in a cell that has a period's first and last days."""
+    PAYMENT_FOR_YEAR = auto()
+    """As under "Fee 2025", where a date is only the day of that year's payment."""
+    UNSPECIFIED = auto()
+
+
+def _kind_of_fee_cell(text: str, header: str) -> FeeCell:
+    if WORDS["until"].search(fold_header(header)) or end_of_period(text):
+        return FeeCell.PERIOD_END
+    return FeeCell.PAYMENT_FOR_YEAR if YEARS.search(header) else FeeCell.UNSPECIFIED
+
+
+def end_of_period(text: str) -> str | None:
+    """Return the second date of a text such as "2026-07-01 - 2027-06-30", or else None."""
+    parts = WORDS["between_days"].split(text)
+    are_dates = (len(YEARS.findall(part)) == 1 and not part.isdecimal() for part in parts)
+    return parts[1] if len(parts) == 2 and all(are_dates) else None
+
+
+def _latest_in(text: str, kind: FeeCell) -> str:
+    """Shorten a period to its end, and a list of years to the latest."""
+    years: list[str] = YEARS.findall(text)
+    if len(years) <= 1:
+        return text
+    if end := end_of_period(text):
+        return end
+    if kind is FeeCell.PERIOD_END and re.search(r"\d", YEARS.sub("", text)):
+        raise ValueError("several dates, which need not end with a year")
+    return max(years)
+
+
+def _is_short_year(text: str) -> bool:
+    return text.isdecimal() and len(text) == 2 and int(text) <= clock.today().year % 100 + 2
+
+
 class Cells:
     """Parses one imported row's cells into member fields (`values`) and warnings (`findings`)."""
 
@@ -79,7 +120,7 @@ class Cells:
         if field.endswith("name") and WORDS["dead"].search(text):
             self.values["reason"], text = "death", WORDS["dead"].sub("", text).strip()
         if field.endswith("name") and "(" in text:
-            self.read_left_out(None, text.partition("(")[2], header)
+            self.read_free_text(text.partition("(")[2], header)
         if field.endswith("name") and text.isupper() and re.search(r"\w\w", text):
             question = Finding("capitals", "name", text, choices=["mend", "keep"])
             text = text.title() if self._ask(question) == "mend" else text
@@ -99,19 +140,18 @@ class Cells:
                 )
                 self._settle("meaning", "reason", header, reading)
 
-    def read_left_out(self, field: str | None, text: str, header: str) -> None:
-        """Ask about a cell in a column that is left out, if it could change the person's standing.
+    def read_free_text(self, text: str, header: str) -> None:
+        """Ask about each phrase in a note that could change the person's standing."""
+        for remark in meanings.find_remarks(text):
+            self._settle("remark", "reason", header, remark, text)
 
-        `field` is the field that the column seems to hold, or None for free text such as notes.
-        """
-        if field is None:
-            for remark in meanings.find_remarks(text):
-                self._settle("remark", "reason", header, remark, text)
-        elif (
-            text
-            if field == "paid_until"
-            else self._matters(meanings.interpret(field, header, text))
-        ):
+    def read_left_out(self, field: str, text: str, header: str) -> None:
+        """Ask about a cell that matters, in a left-out column that seems to hold `field`."""
+        if field == "paid_until":
+            matters = bool(text)
+        else:
+            matters = self._matters(meanings.interpret(field, header, text))
+        if matters:
             self._ask(Finding("left_out", field, text, header, ["ignore", "read"], is_open=True))
 
     def combine(self) -> None:
@@ -157,7 +197,8 @@ class Cells:
 
     def _read_meaning(self, field: str, text: str, header: str) -> None:
         reading = meanings.interpret(field, header, text)
-        if field == "refuses_mail" and meanings.read_header(field, header)[1] is False:
+        _, mark = meanings.read_header(field, header)
+        if field == "refuses_mail" and mark is Mark.DENIES:
             self._consents[header] = reading
             return
         if reading == meanings.HARMLESS:
@@ -165,7 +206,7 @@ class Cells:
             return
         if field == "reason" and "left_on" in self.values and reading.certainty == "doubtful":
             # The leaving date shows that the person has left, so only the reason is unknown.
-            if meanings.read_header(field, header)[1] and reading.meaning == NOTHING:
+            if mark is Mark.AFFIRMS and reading.meaning == NOTHING:
                 self.findings.append(Finding("unreadable", field, text))
             return
         meaning = self._settle("meaning", field, header, reading)
@@ -189,7 +230,7 @@ class Cells:
         if reading.certainty != "certain":
             choices = [*dict.fromkeys((meaning, NOTHING, MEANING_FIELDS[field], *EFFECTS))]
             subject, is_open = f"{header}: {reading.value}", reading.certainty == "doubtful"
-            meaning = str(self._ask(Finding(cause, field, text, subject, choices, is_open=is_open)))
+            meaning = self._ask(Finding(cause, field, text, subject, choices, is_open=is_open))
         if meaning == "paid":
             self.values.setdefault("paid_until", date(clock.today().year, 12, 31))
         # The first reason for leaving is kept, unless another column says that the person is dead.
@@ -197,9 +238,10 @@ class Cells:
             self.values |= EFFECTS[meaning]
         return meaning
 
-    def _ask(self, question: Finding) -> str | None:
+    def _ask(self, question: Finding) -> str:
+        """Record a question, and return its answer or, until it has one, its first choice."""
         self.findings.append(ask(self._answers, question))
-        return self.findings[-1].answer
+        return self.findings[-1].answer or question.choices[0]
 
     def _store(self, field: str, value: object) -> None:
         self.values[field] = FIELDS[field].deserialize(value)
@@ -269,57 +311,56 @@ class Cells:
 
         A mark or a day of payment is ignored if an earlier cell has said when the period ends.
         """
-        years, this_year = YEARS.findall(header), clock.today().year
-        if WORDS["opposite"].search(fold_header(header)):
-            owes_nothing = WORDS["no"].fullmatch(text) and not WORDS["unpaid"].fullmatch(text)
-            text = "paid" if owes_nothing else "unpaid"
-        if WORDS["no"].fullmatch(text):
-            self._is_unpaid |= not years and any(map(str.isalpha, text))
+        header_year = max(YEARS.findall(header), default="")
+        if WORDS["unpaid_header"].search(fold_header(header)):
+            is_denied = WORDS["fee_not_paid"].fullmatch(text)
+            text = "paid" if is_denied and not WORDS["unpaid"].fullmatch(text) else "unpaid"
+        if WORDS["fee_not_paid"].fullmatch(text):
+            self._is_unpaid |= not header_year and any(map(str.isalpha, text))
             return
-        is_end = bool(WORDS["until"].search(fold_header(header)))
-        if self._has_fee_end and not (is_end or years):
+        kind = _kind_of_fee_cell(text, header)
+        if self._has_fee_end and kind is FeeCell.UNSPECIFIED:
             return
-        if len(listed := YEARS.findall(text)) > 1:
-            text = max(listed)
         # Unless the header names a year, 25 means the year 2025 and not an amount.
-        is_short = (
-            not years
-            and text.isdecimal()
-            and len(text) == len("25")
-            and int(text) <= this_year % 100 + 2
-        )
-        text = f"20{text}" if is_short else text
-        day: date | None
-        if WORDS["yes"].fullmatch(text):
-            choices = [*map(str, (this_year, this_year - 1, this_year + 1)), SKIP]
-            question = Finding("paid_mark", "paid_until", text, choices=choices, is_open=True)
-            year = max(years) if years else self._ask(question)
-            day = None if year == SKIP else date(int(str(year)), 12, 31)
+        if not header_year and _is_short_year(text):
+            day = self._confirm_year(f"20{text}", date(2000 + int(text), 12, 31), is_open=True)
+        elif WORDS["fee_paid"].fullmatch(text):
+            year = header_year or self._ask_for_year(text)
+            day = None if year == SKIP else date(int(year), 12, 31)
         else:
-            read = self._days.read(text, self.findings, MAX_YEARS_PAID, is_fee=not years)
-            # If the header names a year, a date in the cell is the day of that year's payment.
-            day = date(int(max(years)), 12, 31) if years else read.last
-            if read.precision == "year":
-                choices = ["year_end", SKIP]
-                question = Finding(
-                    "paid_year", "paid_until", text, choices=choices, is_open=is_short
-                )
-                day = None if self._ask(question) == SKIP else day
-            elif not (years or is_end):
-                day = self._read_fee_day(read.last, header)
+            day = self._read_fee_date(_latest_in(text, kind), header, kind)
         if day:
-            self._has_fee_end |= is_end
+            self._has_fee_end |= kind is FeeCell.PERIOD_END
             self.values["paid_until"] = max(day, self.values.get("paid_until", day))
 
-    def _read_fee_day(self, day: date, header: str) -> date | None:
+    def _ask_for_year(self, mark: str) -> str:
+        year = clock.today().year
+        choices = [*map(str, (year, year - 1, year + 1)), SKIP]
+        return self._ask(Finding("paid_mark", "paid_until", mark, choices=choices, is_open=True))
+
+    def _confirm_year(self, text: str, end: date, *, is_open: bool) -> date | None:
+        choices = ["year_end", SKIP]
+        question = Finding("paid_year", "paid_until", text, choices=choices, is_open=is_open)
+        return None if self._ask(question) == SKIP else end
+
+    def _read_fee_date(self, text: str, header: str, kind: FeeCell) -> date | None:
+        """Return the last day that is paid, or None if the uploader says to skip the cell."""
+        cell_decides = kind is not FeeCell.PAYMENT_FOR_YEAR
+        day = self._days.read(text, self.findings, MAX_YEARS_PAID, must_be_exact=cell_decides)
+        end = day.last if cell_decides else date(int(max(YEARS.findall(header))), 12, 31)
+        if day.precision == "year":
+            return self._confirm_year(text, end, is_open=False)
+        return self._ask_about_day(end, header) if kind is FeeCell.UNSPECIFIED else end
+
+    def _ask_about_day(self, day: date, header: str) -> date | None:
         """Return the last day that is paid, for a date whose header does not say that it is so."""
         is_payment = WORDS["payment"].search(fold_header(header))
         # Nobody has paid on a future day, and 31 December ends the period in either reading.
         if is_payment and (day > clock.today() or (day.month, day.day) == (12, 31)):
             return day
         choices = [*fee_days.READINGS, SKIP] if is_payment else ["until", "left", SKIP]
-        answer = str(
-            self._ask(Finding("paid_day", "paid_until", str(day), header, choices, is_open=True))
+        answer = self._ask(
+            Finding("paid_day", "paid_until", str(day), header, choices, is_open=True)
         )
         if answer == "left":
             self.values.setdefault("left_on", day)

@@ -17,7 +17,7 @@ from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.files.meanings import MEANING_FIELDS
-from services.membership.importing.files.member_cells import Cells
+from services.membership.importing.files.member_cells import Cells, end_of_period
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.protected_rows import DROPPED
 from services.membership.importing.files.roles import read_roles
@@ -38,7 +38,9 @@ MAX_DITTO_CHARACTERS = 6
 PLACE_FIELDS = ("unit", "association", "roles", "role_unit")
 
 PARSERS: dict[str, Callable[[Any], Any]] = {
-    **dict.fromkeys(DATE_FIELDS, lambda text: date.fromisoformat(text) if text[7:] else text),
+    **dict.fromkeys(
+        DATE_FIELDS, lambda text: date.fromisoformat(text) if len(text) > len("YYYY-MM") else text
+    ),
     "id": UUID,
     "prospect_id": UUID,
     "union": partial(load, UnionRequest),
@@ -74,11 +76,11 @@ class MemberRows:
             n for n, each in enumerate(table.columns) if columns.get(each) == "union.organisation"
         }
         self._people = People()
-        self._claims: dict[tuple[str, str | None], set[str]] = defaultdict(set)
+        self._holders_by_role: dict[tuple[str, str | None], set[str]] = defaultdict(set)
         self._last_rows: dict[str, tuple[int, str]] = {}
         """Maps each national id number to the row number and joining date of its last row."""
         self._days, holders = self._survey()
-        self._count_claims(holders)
+        self._collect_holders(holders)
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
         """Validate each row, and yield a dict of its values, warnings and any unit to create."""
@@ -87,8 +89,7 @@ class MemberRows:
             try:
                 cells = self._read(row)
                 values, findings = cells.values, cells.findings
-                if "union" not in values:
-                    content["texts"] = self._without_union(row)
+                may_store_union = "union" in values
             except Rejected as rejection:
                 values, fields = {}, [] if row.problem else list(rejection.errors)
                 problem = row.problem or describe_errors("", rejection.errors)
@@ -97,6 +98,9 @@ class MemberRows:
                     *rejection.questions,
                 ]
                 content |= {"fields": fields, "problem": problem}
+                may_store_union = not row.problem and "union" in self._read_cells(row).values
+            if not may_store_union:
+                content["texts"] = self._without_union(row)
             content |= {"values": values, "findings": findings}
             unit = values.get("unit", "")
             new = {unit: self._places.new[unit]} if unit in self._places.new else {}
@@ -130,9 +134,9 @@ class MemberRows:
                 if self._text(row, "roles"):
                     holders.append(row)
         self._places.plan(pairs)
-        return Days(sorted(days), self._answers), holders
+        return Days(sorted(end_of_period(day) or day for day in days), self._answers), holders
 
-    def _count_claims(self, holders: list[Row]) -> None:
+    def _collect_holders(self, holders: list[Row]) -> None:
         for row in holders:
             values = self._read_cells(row).values
             if not values.keys().isdisjoint(DEPARTURE_FIELDS):
@@ -143,7 +147,7 @@ class MemberRows:
                 continue
             name = fold_name(values.get("name", str(row.number)))
             for role in self._read_roles(row, place, []):
-                self._claims[self._claim(role, place)].add(name)
+                self._holders_by_role[self._role_and_unit(role, place)].add(name)
 
     def _text(self, row: Row, field: str) -> str:
         return ", ".join(filter(None, (row.cells[header] for header in self._headers[field])))
@@ -161,9 +165,11 @@ class MemberRows:
         for header, field in self._plain:
             if (text := row.cells[header]) or field in MEANING_FIELDS:
                 cells.read(field, text, header)
-        for header, seems in self._left_out.items():
-            if (text := row.cells[header]) or seems:
-                cells.read_left_out(seems, text, header)
+        for header, likely_field in self._left_out.items():
+            if likely_field:
+                cells.read_left_out(likely_field, row.cells[header], header)
+            elif row.cells[header]:
+                cells.read_free_text(row.cells[header], header)
         # In a file that has countries, a town without one is in the party's own country.
         if "city" in cells.values and any(field == "country" for _, field in self._plain):
             cells.values.setdefault("country", HOME_COUNTRY)
@@ -192,7 +198,7 @@ class MemberRows:
         is_person = "name" in values and (details or any(self._unit_cells(row)))
         if "left_on" in values:
             self._check_not_returned(row, values["left_on"])
-        self._people.check(row.number, cells)
+        self._people.add(row.number, cells)
         if not is_person and values.keys().isdisjoint(MEMBER_KEYS):
             raise Rejected("no_person", "name", "The row does not say who it is. Add a name.")
         cells.findings += place.findings
@@ -200,8 +206,8 @@ class MemberRows:
             values["unit"] = place.unit
         if roles := self._read_roles(row, place, cells.findings):
             for each in roles:
-                role, unit = claim = self._claim(each, place)
-                if unit and is_for_one(role, unit) and len(self._claims[claim]) > 1:
+                role, unit = self._role_and_unit(each, place)
+                if unit and is_for_one(role, unit) and len(self._holders_by_role[role, unit]) > 1:
                     each["is_doubtful"] = True
             values["roles"] = roles
         return cells
@@ -222,7 +228,7 @@ class MemberRows:
             return []
         return roles
 
-    def _claim(self, role: Mapping[str, Any], place: Place) -> tuple[str, str | None]:
+    def _role_and_unit(self, role: Mapping[str, Any], place: Place) -> tuple[str, str | None]:
         home = self._places.branch_of(place.unit) if role.get("level") == "branch" else place.unit
         return role["role"], role.get("unit", home)
 
@@ -260,7 +266,8 @@ class People:
     def __init__(self) -> None:
         self._first: dict[tuple[str, str], Person] = {}
 
-    def check(self, number: int, cells: Cells) -> None:
+    def add(self, number: int, cells: Cells) -> None:
+        """Reject a repeated person's row, and drop the values that identify an earlier person."""
         values = cells.values
         name = fold_name(values.get("name", ""))
         person = Person(

@@ -9,13 +9,14 @@ import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import islice
-from typing import Any, NotRequired, TypedDict
+from typing import Any, Literal, TypedDict
 
 import orjson
 
 from infra.spreadsheets.errors import TableError
 from infra.spreadsheets.files import MemoryFile
 from infra.spreadsheets.lists import name_rows
+from infra.spreadsheets.sheets import Sheet
 from infra.spreadsheets.tables import IS_HEADER, IS_TOTAL, Layout, Table, find_table, read_sheets
 from services.membership.importing.files import bank_files
 from services.membership.importing.files.column_values import judge_columns
@@ -48,56 +49,102 @@ NO_TABLE: dict[str, Any] = {
 }
 
 
-class Task(TypedDict):
-    """A job for the file-reading process: describe a file, or validate it if `columns` is set."""
+class Describe(TypedDict):
+    """An import's first step: find the table, and propose a field for each column."""
 
+    name: Literal["describe"]
+    remembered: Columns
+
+
+class Validate(TypedDict):
+    """The step for a preview: validate the rows, with the uploader's columns and answers."""
+
+    name: Literal["validate"]
+    columns: Columns
+    left_out: dict[str, str | None]
+    answers: dict[str, str]
+    may_create: bool
+    unit: str | None
+    units: list[dict[str, Any]]
+
+
+class Task(TypedDict):
+    """A job for the process. A screened copy lacks the people whose identity is protected."""
+
+    source: Literal["upload", "screened_copy"]
     fields: list[str]
     layout: dict[str, Any]
-    is_screened: NotRequired[bool]
-    columns: NotRequired[Columns]
-    left_out: NotRequired[dict[str, str | None]]
-    remembered: NotRequired[Columns]
-    answers: NotRequired[dict[str, str]]
-    may_create: NotRequired[bool]
-    unit: NotRequired[str | None]
-    units: NotRequired[list[dict[str, Any]]]
+    step: Describe | Validate
 
 
 def run_task(task: Task, content: bytes) -> Iterator[dict[str, Any]]:
     """Read the file, and yield either a description of its table or batches of validated rows."""
-    file, layout = MemoryFile("The file", content), Layout(**task["layout"])
-    is_header = header_test(task["fields"], {})
-    empty = NO_TABLE | {"sheet": layout.sheet}
-    copy, sheets = None, []
-    try:
-        if task.get("is_screened"):
-            sheets = read_copy(content, layout.encoding)
-        else:
-            bank_files.check_not_bank_format(content)
-            sheets = read_sheets(file, is_header, layout)
-            bank_files.check_not_bank_statement(sheets)
-            # Remove protected people's rows at the first reading. A preview need not repeat that.
-            if "columns" not in task and (
-                copy := screened_copy(sheets, is_header, layout.encoding)
-            ):
-                sheets = read_copy(copy, layout.encoding)
-        empty["sheets"] = [sheet.name for sheet in sheets if sheet.name]
-        table = find_table(file, sheets, is_header, layout)
-        if "columns" not in task:
-            yield {"table": empty | _describe(table, task), "copy": copy}
+    reader, step = FileReader(task, content), task["step"]
+    if step["name"] == "describe":
+        yield reader.describe(step)
+    else:
+        yield from reader.validate(step)
+
+
+class FileReader:
+    """Reads one file, and keeps what it has learnt so far for the message about a failure."""
+
+    def __init__(self, task: Task, content: bytes) -> None:
+        self._task, self._content = task, content
+        self._file, self._layout = MemoryFile("The file", content), Layout(**task["layout"])
+        self._is_header = header_test(task["fields"], {})
+        self._outline = NO_TABLE | {"sheet": self._layout.sheet}
+        self._sheets: list[Sheet] = []
+        self._copy: str | None = None
+
+    def describe(self, step: Describe) -> dict[str, Any]:
+        try:
+            self._read_sheets()
+            if self._task["source"] == "upload":
+                self._remove_protected_rows()
+            description = _describe(self._find_table(), self._task["fields"], step["remembered"])
+        except TableError as error:
+            return self._failure(error)
+        return {"table": self._outline | description, "copy": self._copy}
+
+    def validate(self, step: Validate) -> Iterator[dict[str, Any]]:
+        try:
+            self._read_sheets()
+            table = self._find_table()
+        except TableError as error:
+            yield self._failure(error)
             return
-    except TableError as error:
-        can_retry = (bool(sheets) and error.kind != "bank_file") or error.kind == "encoding"
+        # Free the memory of the other sheets.
+        self._sheets = []
+        rows = _validated_rows(step, table)
+        while chunk := list(islice(rows, CHUNK_ROWS)):
+            yield {"rows": chunk}
+
+    def _read_sheets(self) -> None:
+        if self._task["source"] == "screened_copy":
+            self._sheets = read_copy(self._content, self._layout.encoding)
+        else:
+            bank_files.check_not_bank_format(self._content)
+            self._sheets = read_sheets(self._file, self._is_header, self._layout)
+            bank_files.check_not_bank_statement(self._sheets)
+
+    def _remove_protected_rows(self) -> None:
+        """Make the copy that replaces the upload, if the file has any such rows."""
+        self._copy = screened_copy(self._sheets, self._is_header, self._layout.encoding)
+        if self._copy:
+            self._sheets = read_copy(self._copy, self._layout.encoding)
+
+    def _find_table(self) -> Table:
+        self._outline["sheets"] = [sheet.name for sheet in self._sheets if sheet.name]
+        return find_table(self._file, self._sheets, self._is_header, self._layout)
+
+    def _failure(self, error: TableError) -> dict[str, Any]:
+        can_retry = (bool(self._sheets) and error.kind != "bank_file") or error.kind == "encoding"
         problem = {"kind": error.kind, "detail": error.message, "can_retry": can_retry}
-        yield {"table": empty, "problem": problem, "copy": copy}
-        return
-    del sheets
-    rows = _validated_rows(task, table)
-    while chunk := list(islice(rows, CHUNK_ROWS)):
-        yield {"rows": chunk}
+        return {"table": self._outline, "problem": problem, "copy": self._copy}
 
 
-def _describe(table: Table, task: Task) -> dict[str, Any]:
+def _describe(table: Table, fields: list[str], remembered: Columns) -> dict[str, Any]:
     count, totals = 0, []
     values: dict[str, dict[str, None]] = {name: {} for name in table.columns if name}
     for row in table.rows():
@@ -117,7 +164,7 @@ def _describe(table: Table, task: Task) -> dict[str, Any]:
     if len(table.columns) > MAX_COLUMNS or max(map(len, table.columns)) > MAX_CELL_CHARACTERS:
         raise TableError("not_a_table", "The header has too many or too long cells. Remove some.")
     samples = {name: list(texts) for name, texts in values.items()}
-    proposed, decisive = judge_columns(samples, task["fields"], task.get("remembered", {}))
+    proposed, decisive = judge_columns(samples, fields, remembered)
     columns = [
         {
             "name": name,
@@ -140,13 +187,13 @@ def _describe(table: Table, task: Task) -> dict[str, Any]:
     }
 
 
-def _validated_rows(task: Task, table: Table) -> Iterator[dict[str, Any]]:
+def _validated_rows(step: Validate, table: Table) -> Iterator[dict[str, Any]]:
     # Import late, because these modules are slow to load and use memory that a workbook needs.
     from services.membership.importing.files.member_rows import MemberRows  # noqa: PLC0415
     from services.membership.importing.files.places import Places  # noqa: PLC0415
 
-    places = Places(task["units"], task["unit"], task["answers"], may_create=task["may_create"])
-    return iter(MemberRows(table, task["columns"], places, task["answers"], task["left_out"]))
+    places = Places(step["units"], step["unit"], step["answers"], may_create=step["may_create"])
+    return iter(MemberRows(table, step["columns"], places, step["answers"], step["left_out"]))
 
 
 def main() -> None:

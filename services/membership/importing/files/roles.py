@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from contextlib import suppress
+from itertools import filterfalse
 from typing import Any
 
 from rapidfuzz import fuzz, process
@@ -13,7 +14,7 @@ from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.spellings import ROLES, WORDS, fold_words
 from services.membership.importing.files.unit_names import is_misspelling
 
-TITLE = "elected_office"
+OTHER_ROLE = "elected_office"
 """The role used for an unrecognised title in an imported file. It grants no permissions."""
 
 MAX_TITLE_CHARACTERS = 60
@@ -33,31 +34,44 @@ def read_roles(
 ) -> list[dict[str, Any]]:
     """Parse a cell that lists a member's roles, and return a dict for each current role."""
     roles: list[dict[str, Any]] = []
-    is_former = False
+    follows_former = False
     parts = [part.strip() for part in WORDS["between_roles"].split(text)[:MAX_ROLES]]
     qualifiers = set()
-    for part in parts:
-        if WORDS["nothing"].fullmatch(part) or WORDS["member"].fullmatch(part):
-            continue
-        if WORDS["former_role"].search(part):
+    # The number of roles that a lone "former" cannot end, because another part stands in between.
+    settled = 0
+    for part in filterfalse(WORDS["nothing"].fullmatch, parts):
+        if WORDS["member"].fullmatch(part):
+            settled = len(roles)
+        elif WORDS["former_role"].search(part):
             findings.append(Finding("former_role", "roles", part))
             # In "chair, former", the word "former" applies to the preceding role.
             if not fold_words(re.sub(r"\d", "", WORDS["former_role"].sub("", part))):
-                roles = roles[:-1]
-            is_former = True
+                _end_last(roles, settled)
+            settled, follows_former = len(roles), True
         elif len(part) > MAX_TITLE_CHARACTERS or not re.search(r"[^\W\d]{2}", part):
             findings.append(Finding("unreadable", "roles", part))
         elif roles and (where := _read_where(fold_words(part), place, places)):
             roles[-1] |= where
-        elif held_role := _read_role(part, place, places, answers, findings):
-            # In "former chair and treasurer", both may have ended.
-            roles.append(held_role | {"is_doubtful": is_former or place.is_guess or "?" in part})
-            if not held_role.keys() & {"unit", "level"} and _is_qualifier(part, places):
-                qualifiers.add(len(roles) - 1)
+        else:
+            settled = len(roles)
+            if held_role := _read_role(part, place, places, answers, findings):
+                # In "former chair and treasurer", both may have ended.
+                is_doubtful = follows_former or place.is_guess or "?" in part
+                roles.append(held_role | {"is_doubtful": is_doubtful})
+                if not held_role.keys() & {"unit", "level"} and _is_qualifier(part, places):
+                    qualifiers.add(len(roles) - 1)
     # In "chair, nominating committee", the chair may be that of the committee.
     for index, held_role in enumerate(roles):
-        held_role["is_doubtful"] |= bool(qualifiers - {index})
+        held_role["is_doubtful"] |= any(other != index for other in qualifiers)
     return roles
+
+
+def _end_last(roles: list[dict[str, Any]], settled: int) -> None:
+    if len(roles) > settled:
+        roles.pop()
+    elif roles:
+        # In "treasurer, member, former", the role may or may not have ended.
+        roles[-1]["is_doubtful"] = True
 
 
 def _is_qualifier(text: str, places: Places) -> bool:
@@ -77,18 +91,20 @@ def _read_role(
         for name, rest in ((start, end), (end, start)):
             if name in ROLES and (where := _read_where(rest, place, places)):
                 return {"role": ROLES[name], **where}
-    title = {"role": TITLE, "title": text[0].upper() + text[1:]}
+    title = {"role": OTHER_ROLE, "title": text[0].upper() + text[1:]}
     if WORDS["branch"].fullmatch(words[-1]):
         title["level"] = "branch"
-    likeness = process.extractOne(" ".join(words), list(ROLES), scorer=fuzz.ratio)
-    if likeness is None or likeness[1] < MIN_LIKENESS:
+    likeness = process.extractOne(
+        " ".join(words), list(ROLES), scorer=fuzz.ratio, score_cutoff=MIN_LIKENESS
+    )
+    if likeness is None:
         return title
-    choices = [TITLE, ROLES[likeness[0]], SKIP]
+    choices = [OTHER_ROLE, ROLES[likeness[0]], SKIP]
     question = ask(answers, Finding("similar_role", "roles", "", text.casefold(), choices))
     findings.append(question)
     if question.answer == SKIP:
         return None
-    return title if question.answer == TITLE else {"role": question.answer}
+    return title if question.answer == OTHER_ROLE else {"role": question.answer}
 
 
 def _read_where(words: str, place: Place, places: Places) -> dict[str, str] | None:
@@ -102,6 +118,8 @@ def _read_where(words: str, place: Place, places: Places) -> dict[str, str] | No
     if branch := places.branch_of(place.unit):
         with suppress(ValueError):
             return {"unit": places.names.code_of(words, branch)}
-        if place.unit in places.new and is_misspelling(words, places.new[place.unit]["name"], 0):
+        if place.unit in places.new and is_misspelling(
+            words, places.new[place.unit]["name"], edits=0
+        ):
             return {"unit": place.unit}
     return None

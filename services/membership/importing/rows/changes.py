@@ -38,7 +38,7 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
     fields = []
     for name, value in row.fields_as_stored(personal).items():
         stored = personal.get(name) if name in PERSONAL_FIELDS else _stored(member, name)
-        if not _is_same(name, value, stored) and not (name == "name" and row.is_name_partial):
+        if not _adds_nothing(name, value, stored) and not (name == "name" and row.is_name_partial):
             fields.append(name)
     if member.left_on and not (row.left_on or row.reason):
         fields.append("left_on")
@@ -49,7 +49,7 @@ def _stored(member: Member, name: str) -> Any:
     return member.joined if name == "joined_on" else getattr(member, name)
 
 
-def _is_same(name: str, value: Any, stored: Any) -> bool:
+def _adds_nothing(name: str, value: Any, stored: Any) -> bool:
     if name in ("joined_on", "birth_date", "paid_until"):
         return includes(value, stored)
     if name == "name" and stored and not (stored.isupper() or stored.islower()):
@@ -152,10 +152,10 @@ def apply_row(
         request = RejoinRequest(unit=unit, joined_on=row.joined_on, source=source)
         rejoin_member(session, tree, member, request, imported=True)
     else:
-        is_first = is_first_row(vault, member, row)
-        if is_first:
+        is_first_chair = is_first_row(vault, member, row)
+        if is_first_chair:
             member.recruited_by = None
-        _correct(session, tree, reaches, member, row, is_first=is_first)
+        _correct(session, tree, reaches, member, row, is_first_chair=is_first_chair)
     if member.status == "member":
         _move_and_leave(session, tree, member, row)
     fields = differences(member, vault.decrypt(member.personal), row)
@@ -175,10 +175,10 @@ def _correct(
     member: Member,
     row: RegisterRow,
     *,
-    is_first: bool,
+    is_first_chair: bool,
 ) -> None:
     names = ["joined_on", "source"]
-    if is_first and not member.moved_on:
+    if is_first_chair and not member.moved_on:
         names.append("unit")
     if member.status == "left":
         # A correction changes the member's original unit, so correct `unit` only if the member was
@@ -187,7 +187,7 @@ def _correct(
     wrong = {
         name: value
         for name, value in row.member_fields.items()
-        if name in names and not _is_same(name, value, _stored(member, name))
+        if name in names and not _adds_nothing(name, value, _stored(member, name))
     }
     if not wrong:
         return

@@ -47,8 +47,8 @@ class Lookup:
     """Caches the keyed hashes of imported rows' identifying details, and the matching members."""
 
     def __init__(self, session: Session, vault: Vault, rows: Sequence[RegisterRow]) -> None:
-        self.people = [identity_indexes_of(vault, personal_part(row)) for row in rows]
-        self.matches = Matches(session, self.people)
+        self.row_indexes = [identity_indexes_of(vault, personal_part(row)) for row in rows]
+        self.matches = Matches(session, self.row_indexes)
 
 
 def find_members(
@@ -59,22 +59,22 @@ def find_members(
     rows: Sequence[RegisterRow],
     lookup: Lookup | None = None,
 ) -> list[Member | Ambiguous | None]:
-    """Return the matching member for each row, among the members visible to the caller."""
+    """Return the matching member for each row, or None if the caller can see none."""
     lookup = lookup or Lookup(session, vault, rows)
-    people, matches = lookup.people, lookup.matches
-    renamed = _find_renamed(session, people)
+    row_indexes, matches = lookup.row_indexes, lookup.matches
+    renamed = _find_renamed(session, row_indexes)
     by_id = rows_by_id(session, Member, {row.id for row in rows if row.id})
     members: list[Member | Ambiguous | None] = []
-    for row, indexes in zip(rows, people, strict=True):
+    for row, indexes in zip(rows, row_indexes, strict=True):
         member = by_id.get(row.id) if row.id else None
         if member and reaches(member.unit):
             members.append(member)
         else:
             candidates = matches.of(indexes) or renamed.get(indexes[FORMER_IDENTITY], [])
-            visible = [(name, m) for name, m in candidates if reaches(m.unit)]
+            visible = [(index, m) for index, m in candidates if reaches(m.unit)]
             members.append(_choose(tree, row, visible))
     unmatched = [n for n, each in enumerate(members) if each is None]
-    for first in find_awaiting(session, [people[n] for n in unmatched]):
+    for first in find_awaiting(session, [row_indexes[n] for n in unmatched]):
         for n in unmatched:
             if members[n] is None and reaches(first.unit) and is_first_row(vault, first, rows[n]):
                 members[n] = first
@@ -117,40 +117,38 @@ def _choose(tree: Tree, row: RegisterRow, matches: list[Match]) -> Member | Ambi
 
     Trusted member records are preferred, such as those created with a party-wide token. Among
     equally trusted records, a match on personal number or member number is preferred to a match on
-    name.
+    name. A record that was merged into another can be returned, so that the row is rejected.
     """
-    if not matches:
-        return None
-    unmerged = [(name, member) for name, member in matches if member.status != "merged"]
-    # An untrusted record matches only if the join date is the same. A different date means a new
-    # membership.
-    same_start = [each for each in matches if agree(row.joined_on, each[1].joined)]
-    trusted = [each for each in matches if _is_trusted(tree, each[1], row.unit)]
-    for name, member in trusted + same_start:
-        is_only_holder = all(name != other for other, _ in unmerged)
-        if (
-            member.status == "merged"
-            and is_only_holder
-            and (name in NUMBER_INDEXES or not unmerged)
-        ):
+    # Each match is the name of the index that matched, such as the member number's, and a member.
+    unmerged = [(index, member) for index, member in matches if member.status != "merged"]
+    trusted = [(index, member) for index, member in matches if _is_trusted(tree, member, row.unit)]
+    # An untrusted record matches unless the row has another joining date, which means a new
+    # membership. A row without a date contradicts nothing.
+    uncontradicted = [(index, m) for index, m in matches if agree(row.joined_on, m.joined)]
+    unmerged_indexes = {index for index, _ in unmerged}
+    for index, member in trusted + uncontradicted:
+        is_retired_number = index in NUMBER_INDEXES and index not in unmerged_indexes
+        if member.status == "merged" and (is_retired_number or not unmerged):
             return member
     candidates = [each for each in unmerged if each in trusted]
-    candidates = candidates or [each for each in unmerged if each in same_start]
-    candidates = [each for each in candidates if each[0] in NUMBER_INDEXES] or candidates
-    if len({member.id for _, member in candidates}) > 1:
-        fields = [ERROR_TEXTS[name][0] for name, _ in candidates]
-        return Ambiguous(fields, {member.id for _, member in candidates})
-    return candidates[0][1] if candidates else None
+    candidates = candidates or [each for each in unmerged if each in uncontradicted]
+    candidates = [(index, m) for index, m in candidates if index in NUMBER_INDEXES] or candidates
+    members = {member.id: member for _, member in candidates}
+    if len(members) > 1:
+        return Ambiguous([ERROR_TEXTS[index][0] for index, _ in candidates], set(members))
+    return next(iter(members.values()), None)
 
 
 def _is_trusted(tree: Tree, member: Member, unit: str | None) -> bool:
     return member.identified_by is None if unit is None else blocks(tree, member, unit)
 
 
-def _find_renamed(session: Session, people: Sequence[Indexes]) -> dict[bytes | None, list[Match]]:
+def _find_renamed(
+    session: Session, row_indexes: Sequence[Indexes]
+) -> dict[bytes | None, list[Match]]:
     """Match rows to members' former name and e-mail address, if they lack a member number."""
     blind_indexes = [
-        blind_index.hex() for indexes in people if (blind_index := indexes[FORMER_IDENTITY])
+        blind_index.hex() for indexes in row_indexes if (blind_index := indexes[FORMER_IDENTITY])
     ]
     query = (
         select(UnsentChange.former, Member)

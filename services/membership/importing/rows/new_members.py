@@ -61,11 +61,11 @@ class NewMembers:
         """Preview rows that cannot be duplicates as new members. This shortcut writes nothing."""
         if self.lookup is None:
             return {}
-        people, ids = self.lookup.people, {}
-        erased = ErasedPeople(self.session, [people[n] for n in requests])
+        indexes, ids = self.lookup.row_indexes, {}
+        erased = ErasedPeople(self.session, [indexes[n] for n in requests])
         for n, request in requests.items():
             refers = request.id or request.prospect_id or request.interests or request.competences
-            if not (refers or self.lookup.matches.of(people[n]) or erased.may_include(people[n])):
+            if not (refers or self.lookup.matches.of(indexes[n]) or erased.may_include(indexes[n])):
                 with suppress(Invalid):
                     check_days_and_unit(self.tree, request)
                     ids[n] = id_of_new_member(self.vault, request)
@@ -81,9 +81,9 @@ class NewMembers:
 
     def _judge(self, requests: Requests) -> tuple[NewMembershipRules, Outcomes]:
         lookup, today = self.lookup, clock.today()
-        people = [lookup.people[n] for n in requests] if lookup else []
+        indexes = [lookup.row_indexes[n] for n in requests] if lookup else []
         memberships = prepare_new_memberships(
-            self.session, self.vault, list(requests.values()), people
+            self.session, self.vault, list(requests.values()), indexes
         )
         for _, member in memberships:
             member.imported_on = today

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from datetime import date
 from itertools import count
 
 from sqlalchemy import exists, select
@@ -45,12 +46,13 @@ class RowRoles:
             ends = [
                 each.ended_on for each in earlier if each.unit in units and _is_it(each, row_role)
             ]
-            if None in ends:
+            is_still_held = None in ends
+            if is_still_held:
                 continue
             detail = (
                 f"{row_role.title or _name_of(row_role.role)}, {self.tree.check_known(unit).name}"
             )
-            about = context.current()
+            caller = context.current()
             if member.status != "member":
                 yield Finding("former_role", "roles", detail)
             elif (
@@ -59,9 +61,9 @@ class RowRoles:
             ):
                 yield Finding("role_without_unit", "roles", detail)
             # An outdated file must not restore a role that has ended.
-            elif any(end and (row.role_started_on or end) <= end for end in ends):
+            elif ends and not _starts_after(row, max(filter(None, ends))):
                 yield Finding("role_ended", "roles", detail)
-            elif about.unit and not (APPOINT_SCOPE in about.scopes and self.reaches(unit)):
+            elif caller.unit and not (APPOINT_SCOPE in caller.scopes and self.reaches(unit)):
                 yield Finding("role_rights", "roles", detail)
             else:
                 may_have_passkey = any(each.role in OFFICER_ROLES for each in earlier)
@@ -126,6 +128,10 @@ class RowRoles:
         titles = (title if number == 1 else f"{title} {number}" for number in count(1))
         requests = (replace(request, title=each, sphere=sphere) for each in titles)
         return next(each for each in requests if single_role_of(each) not in taken)
+
+
+def _starts_after(row: RegisterRow, day: date) -> bool:
+    return row.role_started_on is not None and row.role_started_on > day
 
 
 def _name_of(role: str) -> str:

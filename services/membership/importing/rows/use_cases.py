@@ -71,7 +71,7 @@ class RegisterImport:
     reaches: Reaches
     preview: bool = False
     answers: Mapping[str, str] = field(default_factory=dict)
-    doubt: Finding | None = None
+    newcomer_question: Finding | None = None
     """A question that the uploader is asked about each person who would be added."""
     findings: dict[int, list[Finding]] = field(default_factory=lambda: defaultdict(list))
     """The questions and warnings about each imported row, by the row's index."""
@@ -80,7 +80,7 @@ class RegisterImport:
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended, or scheduled to end."""
 
-    people: list[Indexes] = field(default_factory=list)
+    row_indexes: list[Indexes] = field(default_factory=list)
     """The blind indexes of each row that was passed to `store`, in order."""
 
     @cached_property
@@ -93,7 +93,7 @@ class RegisterImport:
         rows = [row.without(*DEPARTURE_FIELDS) if n in later else row for n, row in enumerate(rows)]
         lock_identities(self.session)
         lookup = Lookup(self.session, self.vault, rows)
-        self.people[:] = lookup.people
+        self.row_indexes[:] = lookup.row_indexes
         members = dict(enumerate(self._find(rows, lookup)))
         outcomes = self._join(
             {n: rows[n] for n, member in members.items() if member is None}, lookup
@@ -140,14 +140,14 @@ class RegisterImport:
         self, rows: Sequence[RegisterRow], lookup: Lookup | None = None
     ) -> list[Member | Ambiguous | None]:
         arguments = (self.session, self.tree, self.vault, self.reaches)
-        members = find_members(*arguments, [self._with_token(row) for row in rows], lookup)
+        members = find_members(*arguments, [self._with_derived_id(row) for row in rows], lookup)
         for n, row in enumerate(rows):
             is_new_name = members[n] is None and row.name and not row.has_key
             if is_new_name and (namesakes := find_namesakes(*arguments, row)):
                 members[n] = Ambiguous(["name"], namesakes)
         return members
 
-    def _with_token(self, row: RegisterRow) -> RegisterRow:
+    def _with_derived_id(self, row: RegisterRow) -> RegisterRow:
         if row.has_key:
             return row
         derive = partial(derive_id, self.tree)
@@ -161,10 +161,14 @@ class RegisterImport:
         requests = {}
         for n, row in rows.items():
             try:
-                if self.doubt and row.name and self._ask(n, self.doubt) == SKIP:
+                if (
+                    self.newcomer_question
+                    and row.name
+                    and self._ask(n, self.newcomer_question) == SKIP
+                ):
                     raise Rejected.as_no_member(self.findings[n])
                 requests[n] = self._with_departure(
-                    n, self._with_token(row), None
+                    n, self._with_derived_id(row), None
                 ).as_member_request()
             except Rejected as problem:
                 outcomes[n] = Outcome(new_id(), problem=problem)
@@ -236,7 +240,7 @@ class RegisterImport:
         trimmed: RegisterRow | None = self._with_departure(n, row, member)
         while trimmed:
             try:
-                is_changed = bool(self._differences(member, trimmed)) and self._apply(
+                is_changed = bool(self._checked_differences(member, trimmed)) and self._apply(
                     member, trimmed
                 )
                 break
@@ -303,7 +307,7 @@ class RegisterImport:
             unit is not None and unit.kind == "branch" and self.tree.within(member.unit, unit.code)
         )
 
-    def _differences(self, member: Member, row: RegisterRow) -> list[str]:
+    def _checked_differences(self, member: Member, row: RegisterRow) -> list[str]:
         """Return the fields that the row would change. Raises a Problem for a forbidden change."""
         if member.status == "erased":
             text = "This member was erased. Remove the row. A new join needs a new id."
@@ -336,7 +340,7 @@ class RegisterImport:
         with self.session.begin_nested():
             # Another request may have changed the member since the comparison.
             self.session.refresh(member, with_for_update=True)
-            if not (fields := self._differences(member, row)):
+            if not (fields := self._checked_differences(member, row)):
                 return False
             was_member = member.status == "member"
             apply_row(self.session, self.tree, self.vault, self.reaches, member, row)

@@ -1,6 +1,7 @@
 """Stores and rate-limits joining forms, verifies their mailed codes, and deletes expired forms."""
 
 from datetime import timedelta
+from enum import Enum, auto
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, delete, false, func, select, update
@@ -224,6 +225,26 @@ def _count_recent_forms(session: Session, where: ColumnElement[bool]) -> int:
     return session.scalars(select(func.count()).where(where, is_recent)).one()
 
 
+class BrowserForm(Enum):
+    """The state of the form that was sent from the browser in which a code is entered."""
+
+    AWAITS_CODE = auto()
+    ALREADY_CONFIRMED = auto()
+    CANNOT_BE_CONFIRMED = auto()
+
+
+def _state_of(form: Application, linked_id: UUID | None, email_index: bytes) -> BrowserForm:
+    is_link_to_other_form = linked_id is not None and linked_id != form.id
+    # The status of a form that used a proof would reveal whether the applicant was a member.
+    if form.used_proof or is_link_to_other_form:
+        return BrowserForm.CANNOT_BE_CONFIRMED
+    if form.status != "unconfirmed":
+        return BrowserForm.ALREADY_CONFIRMED
+    if form.email_index != email_index:
+        return BrowserForm.CANNOT_BE_CONFIRMED
+    return BrowserForm.AWAITS_CODE
+
+
 def try_joining_code(
     session: Session, vault: Vault, request: ConfirmationRequest
 ) -> AcceptedCode | None:
@@ -233,25 +254,24 @@ def try_joining_code(
     form. For a typed code, the form that this browser sent is preferred, because a stranger could
     have sent another with the same e-mail address.
     """
-    is_own = Application.token_digest == digest(request.token)
-    own = session.scalar(select(Application).where(is_own))
-    # The status of a form that used a proof would reveal whether the applicant was a member.
-    if own and (own.used_proof or request.form_id not in (None, own.id)):
+    email_index = vault.index("email", request.email.casefold())
+    is_from_browser = Application.token_digest == digest(request.token)
+    if browser_form := session.scalar(select(Application).where(is_from_browser)):
+        state = _state_of(browser_form, request.form_id, email_index)
+        if state is BrowserForm.CANNOT_BE_CONFIRMED:
+            return None
+        if state is BrowserForm.ALREADY_CONFIRMED:
+            return AcceptedCode(browser_form.id, confirmed=None)
+    where, code = AWAITS_CODE & (Application.email_index == email_index), request.code
+    form_with_code = (
+        try_link(session, Application, request.form_id, code, vault.index, where=where)
+        if request.form_id
+        else try_code(session, Application, code, vault.index, where=where, is_own=is_from_browser)
+    )
+    if form_with_code is None:
         return None
-    if own and own.status != "unconfirmed":
-        return AcceptedCode(own.id, None)
-    blind_index = vault.index("email", request.email.casefold())
-    if own and own.email_index != blind_index:
-        return None
-    where, code = AWAITS_CODE & (Application.email_index == blind_index), request.code
-    if request.form_id:
-        mailed = try_link(session, Application, request.form_id, code, vault.index, where=where)
-    else:
-        mailed = try_code(session, Application, code, vault.index, where=where, is_own=is_own)
-    if mailed is None:
-        return None
-    form = own or mailed
-    name, email = details_of(vault, form)["name"], details_of(vault, mailed)["email"]
+    form = browser_form or form_with_code
+    name, email = details_of(vault, form)["name"], details_of(vault, form_with_code)["email"]
     return AcceptedCode(form.id, create_proof(vault, name, email))
 
 

@@ -1,6 +1,6 @@
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TypedDict
+from typing import Literal, TypedDict
 from uuid import UUID
 
 from sqlalchemy import LargeBinary, String
@@ -24,6 +24,7 @@ RETENTION_BY_STATUS = {
     "declined": RETENTION.declined_applications,
 }
 """How long an application is kept, by status. At least a day, as daily rate limits count them."""
+Status = Literal["unconfirmed", "waiting", "joined", "declined"]
 
 
 class Details(TypedDict):
@@ -63,7 +64,7 @@ class Application(MailedCode):
 
     token_digest: Mapped[bytes] = mapped_column(LargeBinary, unique=True, index=True)
     unit: Mapped[str] = mapped_column(String(64), index=True)
-    status: Mapped[str] = mapped_column(String(12))
+    status: Mapped[Status] = mapped_column(String(12))
     personal: Mapped[bytes | None] = mapped_column(LargeBinary)
     email_index: Mapped[bytes | None] = mapped_column(LargeBinary, index=True)
     first_name_index: Mapped[bytes | None] = mapped_column(LargeBinary)
@@ -78,7 +79,7 @@ class Application(MailedCode):
     def before_lock(cls, session: Session) -> None:
         lock_identities(session)
 
-    def set_status(self, status: str) -> None:
+    def set_status(self, status: Status) -> None:
         self.status, self.expires_at = status, clock.now() + RETENTION_BY_STATUS[status]
         if status == "joined" and not self.used_proof:
             self.personal = self.email_index = self.first_name_index = None

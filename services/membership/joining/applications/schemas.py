@@ -9,7 +9,7 @@ from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, Language
 from infra.domain.mailed_codes import TypedCode
 from infra.domain.programme.current import PROGRAMME
-from infra.validation.fields import NoticeVersion, Text, UnitCode
+from infra.validation.fields import NoticeVersion, Text, UnitCode, Word
 from services.membership.joining.interest_form import LinkToken
 from services.membership.joining.personal_links import Via
 from services.membership.joining.proofs import ConfirmedPerson, FormResponse, Proof
@@ -114,7 +114,7 @@ class DecisionRequest:
 class ApplicationStatus:
     """The status of an application to join. `waiting` means that a registrar must decide."""
 
-    status: Literal["waiting", "joined", "declined"]
+    status: Annotated[str, Word("waiting", "joined", "declined")]
     unit: UnitCode
 
 

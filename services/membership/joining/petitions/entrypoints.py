@@ -6,7 +6,7 @@ from sqlalchemy.orm import Session
 from infra import context
 from infra.database.paging import Page, page
 from infra.database.queries import get_row, is_within
-from infra.domain.correspondence.recipients import SignerLetters, SignersRequest
+from infra.domain.correspondence.recipients import GET_SIGNER_LETTERS, SignerLetters, SignersRequest
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
 from infra.domain.tree import ROOT, Tree
@@ -214,7 +214,7 @@ class PetitionEntrypoints(EntrypointsBase):
             signers.withdraw_signature(session, signature)
         return NoContent()
 
-    @internal("membership:mail")
+    @internal(GET_SIGNER_LETTERS, "membership:mail")
     def internal_get_signer_letters(self, body: SignersRequest) -> SignerLetters:
         """Get the e-mail addresses, codes and links that are needed to mail signers."""
         vault = self.open_vault()

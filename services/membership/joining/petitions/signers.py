@@ -18,7 +18,7 @@ from infra.domain.tree import ROOT
 from infra.errors import NotFound
 from infra.security.link_tokens import digest
 from infra.validation.query_strings import Paging
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.membership.joining.applications.forms import has_sender
 from services.membership.joining.petitions.models import (
     IS_SIGNED,
@@ -45,7 +45,10 @@ def list_signers(
     rows = page(session, signed, (Signature.id,), query, ascending=True)
     items = [
         from_attributes(
-            ListedSignature, each, name=vault.decrypt_as(SignerData, each.personal)["name"]
+            ListedSignature,
+            each,
+            name=vault.decrypt_as(SignerData, each.personal)["name"],
+            signed_on=not_none(each.signed_on),
         )
         for each in rows.items
     ]
@@ -63,9 +66,16 @@ def describe_own(session: Session, vault: Vault, signature: Signature | None) ->
         raise NotFound("There is no such signature. It is unconfirmed, withdrawn or deleted.")
     readings = session.scalars(select(Access.at).filter_by(member_id=signature.id))
     read_on = sorted({clock.day_of(each) for each in readings})
-    details = dict(vault.decrypt_as(SignerData, signature.personal))
-    del details["link_token"]
-    return from_attributes(OwnSignature, signature, **details, read_on=read_on)
+    details = vault.decrypt_as(SignerData, signature.personal)
+    return OwnSignature(
+        name=details["name"],
+        email=details["email"],
+        language=details["language"],
+        may_contact=details["may_contact"],
+        notice_version=details["notice_version"],
+        signed_on=not_none(signature.signed_on),
+        read_on=read_on,
+    )
 
 
 def withdraw_signature(session: Session, signature: Signature) -> None:

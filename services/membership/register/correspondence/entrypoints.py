@@ -4,6 +4,11 @@ from typing import Annotated
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.recipients import (
+    COUNT_AUDIENCE,
+    GET_FORMER_ADDRESS,
+    GET_RECIPIENTS,
+    LIST_AUDIENCE,
+    LIST_SENDERS,
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
@@ -15,6 +20,9 @@ from infra.domain.correspondence.recipients import (
     SendersRequest,
 )
 from infra.domain.correspondence.sign_in import (
+    FIND_ADDRESS_OWNERS,
+    FIND_SINGLE_SIGN_ON_MEMBER,
+    GET_IDENTITIES,
     AddressOwners,
     AddressRequest,
     Identities,
@@ -22,7 +30,14 @@ from infra.domain.correspondence.sign_in import (
     SingleSignOnMember,
     SingleSignOnMemberRequest,
 )
-from infra.domain.correspondence.weeks import Officers, OfficersRequest, PeopleOfUnits, WeekRequest
+from infra.domain.correspondence.weeks import (
+    GET_MEMBERSHIP_WEEK,
+    LIST_OFFICERS,
+    Officers,
+    OfficersRequest,
+    PeopleOfUnits,
+    WeekRequest,
+)
 from infra.domain.tree import ROOT
 from infra.events.event import Event
 from infra.http import route
@@ -66,27 +81,27 @@ from services.membership.register.single_sign_on import (
 
 
 class CorrespondenceEntrypoints(EntrypointsBase):
-    @internal("membership:mail")
+    @internal(LIST_AUDIENCE, "membership:mail")
     def internal_list_audience(self, body: AudienceRequest) -> AudiencePage:
         """List the ids of the members whom a message is for. This reads no personal data."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return list_audience(session, tree, body)
 
-    @internal("membership:mail")
+    @internal(COUNT_AUDIENCE, "membership:mail")
     def internal_count_audience(self, body: AudienceRequest) -> AudienceCounts:
         """Count the members whom a message is for. This reads no personal data."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return count_audience(session, tree, body)
 
-    @internal("membership:mail")
+    @internal(LIST_SENDERS, "membership:mail")
     def internal_list_senders(self, body: SendersRequest) -> Senders:
         """List a member's unit and its ancestors, whose mailings to all members they may read."""
         with self.database.read_only() as session:
             return list_senders(session, self.authorise_unit(session, ROOT), body.member_id)
 
-    @internal("membership:mail")
+    @internal(GET_RECIPIENTS, "membership:mail")
     def internal_get_recipients(self, body: RecipientsRequest) -> RecipientsResponse:
         """Read members' and prospects' e-mail addresses, and record it in the access log."""
         vault = self.open_vault()
@@ -95,7 +110,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             response = get_recipients(session, vault, body, self.caller.subject)
             return add_reply_addresses(session, tree, vault, response, body.sending_unit)
 
-    @internal("membership:mail")
+    @internal(GET_FORMER_ADDRESS, "membership:mail")
     def internal_get_former_address(self, body: FormerAddressRequest) -> FormerAddress:
         """Read a member's previous e-mail address, to notify it that the address was changed."""
         vault = self.open_vault()
@@ -105,21 +120,21 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             contact = find_contact_address(session, tree, vault, former.recipient.unit)
             return replace(former, recipient=replace(former.recipient, reply_to=contact.email))
 
-    @internal("membership:mail")
+    @internal(GET_MEMBERSHIP_WEEK, "membership:mail")
     def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
         """Count each unit's vacant roles, and people awaiting a call, course or volunteer task."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return count_people(session, tree, body)
 
-    @internal("membership:mail")
+    @internal(LIST_OFFICERS, "membership:mail")
     def internal_list_officers(self, body: OfficersRequest) -> Officers:
         """List the ids of the officers who may get the weekly mail, with their roles."""
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             return list_officers(session, tree, body.unit)
 
-    @internal("membership:identify")
+    @internal(FIND_ADDRESS_OWNERS, "membership:identify")
     def internal_find_address_owners(self, body: AddressRequest) -> AddressOwners:
         """Find the members whose e-mail address is the given one. This decrypts nothing."""
         vault = self.open_vault()
@@ -127,7 +142,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return find_owners(session, vault, body.email)
 
-    @internal("membership:identify")
+    @internal(GET_IDENTITIES, "membership:identify")
     def internal_get_identities(self, body: IdentitiesRequest) -> Identities:
         """Return which of the ids belong to current members, with their names if requested."""
         vault = self.open_vault()
@@ -135,7 +150,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             self.authorise_unit(session, ROOT)
             return get_identities(session, vault, body)
 
-    @internal("membership:identify")
+    @internal(FIND_SINGLE_SIGN_ON_MEMBER, "membership:identify")
     def internal_find_single_sign_on_member(
         self, body: SingleSignOnMemberRequest
     ) -> SingleSignOnMember:

@@ -58,7 +58,7 @@ class LapseEnding(Replayable):
     unit: Mapped[str] = mapped_column(String(64))
     count: Mapped[int]
     started_at: Mapped[datetime] = mapped_column(Instant)
-    status: Mapped[str] = mapped_column(String(10))
+    status: Mapped[Status] = mapped_column(String(10))
     ended: Mapped[int]
     restored: Mapped[int]
 

@@ -7,11 +7,11 @@ from sqlalchemy.orm import Session
 
 from infra.chunks import in_chunks
 from infra.database.paging import Page
-from infra.domain.correspondence.recipients import PaperRequest, PaperResponse
+from infra.domain.correspondence.recipients import GET_PAPER_COPY, PaperRequest
 from infra.domain.organisation.roles import boards_of_caller
-from infra.domain.privacy.schemas import Seats, SeatsRequest
+from infra.domain.privacy.schemas import FIND_SEATS, SeatsRequest
 from infra.domain.tree import Tree
-from infra.errors import NotFound, Unavailable, invalid
+from infra.errors import NotFound, invalid
 from infra.http import Raw, exports, route
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
@@ -145,10 +145,7 @@ class ListEntrypoints(EntrypointsBase):
         notified.
         """
         caller, request = self.caller, PaperRequest(message_id=message_id)
-        reply = self.ask_services(["mail"], "get_paper_copy", request, PaperResponse).get("mail")
-        if reply is None:
-            raise Unavailable("Mail does not answer. Try again in a moment.")
-        copy = reply.copy
+        copy = self.rpc.ask(GET_PAPER_COPY, request).copy
         if copy is None or (copy.board_only and copy.unit not in boards_of_caller(caller)):
             raise NotFound("There is no such message, or its occasion is over or cancelled.")
         caller.must_reach(tree, copy.unit)
@@ -307,9 +304,7 @@ class ListEntrypoints(EntrypointsBase):
         """Ask the training service which of the members have a seat in the course session."""
         self.caller.require("training:read")
         request = SeatsRequest(session_id=session_id, members=members)
-        seats = self.ask_services(["training"], "find_seats", request, Seats).get("training")
-        if seats is None:
-            raise Unavailable("Training does not answer. Try again in a moment.")
+        seats = self.rpc.ask(FIND_SEATS, request)
         if seats.unit is None:
             raise invalid("session_id", "There is no such course session. Check the id.")
         with self.database.read_only() as session:

@@ -25,10 +25,9 @@ from services.membership.member_details.contact_flags import mail_opt_out_times
 from services.membership.member_details.events import DEPARTURE_REASONS, Source
 from services.membership.member_details.member import STATUSES, Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches
-from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import MemberView, PersonalResponse
+from services.membership.member_details.views import MemberView, PersonalResponse, describe_personal
 from services.membership.roles.events import Role
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.call_lists import PersonToCall, describe_people
@@ -135,7 +134,7 @@ def describe_member_profile(
     view: MemberView, vault: Vault, tree: Tree, caller: Caller, member: Member
 ) -> MemberProfile:
     """Return the profile of a member in the caller's units, and record it in the access log."""
-    details = decrypt_member(vault, member)
+    details = describe_personal(vault, member)
     has_contacts = CONTACTS_SCOPE in caller.scopes
     mentor = select(Mentorship.mentor_id).filter_by(mentee_id=member.id, ended_on=None)
     may_see_opt_out = has_contacts and not member.has_code_name
@@ -150,7 +149,7 @@ def describe_member_profile(
         member,
         revision=revision_of(member),
         joined_on=member.joined,
-        name=details["name"],
+        name=details.name,
         held_roles=held_roles,
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
@@ -177,6 +176,8 @@ def describe_prospect_profile(
         name=decrypt_prospect(vault, prospect)["name"],
         member_id=prospect.member_id if is_seen else None,
         to_call=_read_contacts(view, tree, caller, prospect),
+        # Despite the schema, this is null if the prospect joined and was then erased.
+        consent_at=prospect.consent_at,  # type: ignore[arg-type]
     )
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from typing import Annotated, Final
+from typing import Annotated
 from uuid import UUID
 
 from sqlalchemy.orm import Session
@@ -34,13 +34,8 @@ from services.membership.member_details.schemas import (
     check_any_field,
 )
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import UnionResponse
+from services.membership.member_details.views import UnionResponse, describe_personal
 from services.membership.register.updates import update_member
-
-OWN_FIELDS: Final = (
-    *("name", "email", "phone", "street", "postal_code", "city", "country", "language"),
-    *("birth_date", "gender", "union"),
-)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -126,10 +121,16 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
 
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:
-    personal = vault.decrypt(member.personal)
-    details: dict[str, object] = {name: personal.get(name) for name in OWN_FIELDS}
-    details["email_bounced"] = is_flagged(session, member)
-    unit_name = tree.check_known(member.unit).name
     return from_attributes(
-        MeResponse, member, joined_on=member.joined, unit_name=unit_name, **details
+        MeResponse,
+        describe_personal(vault, member),
+        id=member.id,
+        interests=member.interests,
+        competences=member.competences,
+        confirmed_at=member.confirmed_at,
+        paid_until=member.paid_until,
+        unit=member.unit,
+        unit_name=tree.check_known(member.unit).name,
+        joined_on=member.joined,
+        email_bounced=is_flagged(session, member),
     )

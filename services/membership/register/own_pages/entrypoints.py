@@ -5,24 +5,25 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page
-from infra.domain.correspondence.recipients import AddressCode, AddressCodeRequest
+from infra.domain.correspondence.recipients import GET_ADDRESS_CODE, AddressCode, AddressCodeRequest
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.privacy.leaders import (
+    GET_BYLINE,
+    GET_LEADER_SHEET,
+    LIST_LEADER_OFFERS,
+    LIST_LEADERS,
     Byline,
     BylineRequest,
-    Leaders,
     LeadersRequest,
-    Offers,
     OffersRequest,
-    Sheet,
     SheetRequest,
 )
 from infra.domain.texts import TEXTS
 from infra.domain.tree import ROOT, Tree
-from infra.errors import Conflict, NotFound, Unavailable
+from infra.errors import Conflict, NotFound
 from infra.http import route
 from infra.rpc.internal import internal
-from services.membership.dependencies import EntrypointsBase, Reply
+from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.permissions import NAMES_SCOPE
 from services.membership.member_details.privacy_notice import current_version
@@ -177,7 +178,7 @@ class OwnPageEntrypoints(EntrypointsBase):
             end_membership(session, member, request)
         return details.LeftResponse(left_on=request.left_on)
 
-    @internal("membership:mail")
+    @internal(GET_ADDRESS_CODE, "membership:mail")
     def internal_get_address_code(self, body: AddressCodeRequest) -> AddressCode:
         """Get a member's requested e-mail address, and the code that must be mailed to it."""
         vault = self.open_vault()
@@ -187,7 +188,7 @@ class OwnPageEntrypoints(EntrypointsBase):
 
 
 class LeaderEntrypoints(EntrypointsBase):
-    @internal("membership:mail")
+    @internal(GET_BYLINE, "membership:mail")
     def internal_get_byline(self, body: BylineRequest) -> Byline:
         """Get an activity leader's name and titles. The calling service checks their consent."""
         vault = self.open_vault()
@@ -205,7 +206,7 @@ class LeaderEntrypoints(EntrypointsBase):
             reader_id=self._own_id(),
             officer_unit=self.caller.unit if "campaign:calendar" in self.caller.scopes else None,
         )
-        items = self._ask_campaign("list_leaders", request, Leaders).items
+        items = self.rpc.ask(LIST_LEADERS, request).items
         is_logged = not all(each.has_accepted for each in items)
         with (self.database.transaction if is_logged else self.database.read_only)() as session:
             view, reaches = (
@@ -220,7 +221,7 @@ class LeaderEntrypoints(EntrypointsBase):
     ) -> Page[leaders.NamedOffer]:
         """List the elected representatives of any unit who offer to lead activities."""
         tree.check_known(query.district, "district")
-        offers = self._ask_campaign("list_leader_offers", OffersRequest(topic=query.topic), Offers)
+        offers = self.rpc.ask(LIST_LEADER_OFFERS, OffersRequest(topic=query.topic))
         with self.database.transaction() as session:
             view = self._view(session, vault, leaders.FINDING)
             return leaders.name_offers(view, tree, offers.items, query)
@@ -234,7 +235,7 @@ class LeaderEntrypoints(EntrypointsBase):
         The access log records each name.
         """
         request = SheetRequest(activity_id=activity_id, leader_id=self._own_id())
-        sheet = self._ask_campaign("get_leader_sheet", request, Sheet)
+        sheet = self.rpc.ask(GET_LEADER_SHEET, request)
         if sheet.unit is None:
             raise NotFound("You lead no such activity within a week. Choose one from your list.")
         with self.database.transaction() as session:
@@ -247,9 +248,3 @@ class LeaderEntrypoints(EntrypointsBase):
 
     def _view(self, session: Session, vault: Vault, purpose: str) -> MemberView:
         return MemberView(session, self.caller.subject, purpose, vault, whole=False)
-
-    def _ask_campaign(self, method: str, request: object, cls: type[Reply]) -> Reply:
-        reply = self.ask_services(["campaign"], method, request, cls).get("campaign")
-        if reply is None:
-            raise Unavailable("Campaign does not answer. Try again in a moment.")
-        return reply

@@ -17,7 +17,7 @@ from infra.domain.texts import TEXTS
 from infra.domain.tree import ROOT, Tree
 from infra.validation.fields import UnitCode
 from infra.validation.query_strings import Paging
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.membership.joining.interest_form import reused_prospects
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import Reaches, reaches_all
@@ -144,7 +144,7 @@ def name_offers(
         from_attributes(
             NamedOffer,
             by_member[member.id],
-            name=names[member.id],
+            name=not_none(names[member.id]),
             titles=_titles(session, member.id),
             unit_name=tree.check_known(member.unit).name,
         )

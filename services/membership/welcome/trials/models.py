@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 
+Outcome = Literal["did_introduction", "attended", "took_task", "paid", "stayed"]
 Status = Literal["enrolling", "waiting", "finished", "stopped"]
 RUNNING: tuple[Status, ...] = ("enrolling", "waiting")
 
@@ -23,12 +24,12 @@ class Trial(Replayable):
     id: Mapped[UUID] = mapped_column(primary_key=True)
     name: Mapped[str] = mapped_column(String(200))
     arms: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
-    outcome: Mapped[str] = mapped_column(String(20))
+    outcome: Mapped[Outcome] = mapped_column(String(20))
     days: Mapped[int]
     size: Mapped[int]
     hoped_points: Mapped[int]
     started_at: Mapped[datetime] = mapped_column(Instant)
-    status: Mapped[str] = mapped_column(String(10))
+    status: Mapped[Status] = mapped_column(String(10))
     enrolled: Mapped[int]
     ends_on: Mapped[date | None]
     groups: Mapped[list[dict[str, Any]]] = mapped_column(JSON)

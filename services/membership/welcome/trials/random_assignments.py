@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Select, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.validation.schema import from_attributes
+from infra.validation.schema import from_attributes, not_none
 from services.membership.member_details.member import Member
 from services.membership.welcome.trials.models import RandomAssignment, Trial
 from services.membership.welcome.trials.schemas import JoiningRate, OwnTrial, TrialArm
@@ -102,6 +102,8 @@ def list_own_trials(session: Session, member_id: UUID) -> list[OwnTrial]:
             name=trial.name,
             arm=trial.arms[assignment.arm]["name"],
             outcome=trial.outcome,
+            enrolled_on=not_none(assignment.enrolled_on),
+            last_day=not_none(assignment.last_day),
         )
         for _, assignment, trial in _counted_assignments(session, [member_id])
     ]

@@ -1,6 +1,6 @@
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Annotated, Literal
+from typing import Annotated
 from uuid import UUID
 
 from marshmallow import ValidationError
@@ -9,9 +9,7 @@ from marshmallow.validate import Length
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, Text
 from services.membership.welcome.trials.comparison import Difference
-from services.membership.welcome.trials.models import Status
-
-Outcome = Literal["did_introduction", "attended", "took_task", "paid", "stayed"]
+from services.membership.welcome.trials.models import Outcome, Status
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -21,7 +21,7 @@ from services.membership.member_details.identities import lock_identities
 from services.membership.welcome.calls import WELCOME_WITHIN
 from services.membership.welcome.trials.comparison import compare_shares
 from services.membership.welcome.trials.counting import count_groups, note_payments
-from services.membership.welcome.trials.models import RUNNING, RandomAssignment, Trial
+from services.membership.welcome.trials.models import RUNNING, RandomAssignment, Status, Trial
 from services.membership.welcome.trials.schemas import Group, TrialArm, TrialRequest, TrialResponse
 
 
@@ -76,7 +76,7 @@ def advance_trials(session: Session) -> None:
         _freeze(session, trial, "finished", groups)
 
 
-def _freeze(session: Session, trial: Trial, status: str, groups: list[Group]) -> None:
+def _freeze(session: Session, trial: Trial, status: Status, groups: list[Group]) -> None:
     trial.status, trial.groups = status, [asdict(group) for group in groups]
     session.execute(delete(RandomAssignment).filter_by(trial_id=trial.id))
 

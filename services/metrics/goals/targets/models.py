@@ -86,8 +86,18 @@ class StoredTarget(NamedTuple):
     set_at: datetime
 
 
+class Resolved(NamedTuple):
+    """The target that applies to a unit, and which of ORIGINS it has."""
+
+    value: float
+    origin: str
+
+
+ASSIGNED, LOCAL = False, True
+"""The values of `Target.local`."""
+
 StoredTargets = dict[tuple[str, str, bool], StoredTarget]
-"""Maps (goal key, unit, whether the target is local) to the target that applies."""
+"""Maps (goal key, unit, ASSIGNED or LOCAL) to the target that applies."""
 
 
 class EffectiveTargets:
@@ -121,7 +131,7 @@ class EffectiveTargets:
 
     def assigned(self, goal: Goal, unit: str) -> float | None:
         """Return the target that was assigned to the unit for this year, or that carried over."""
-        stored = self._targets.get((goal.key, unit, False))
+        stored = self._targets.get((goal.key, unit, ASSIGNED))
         return stored.value if stored else None
 
     def carried_from(self, goal: Goal, unit: str, *, local: bool = False) -> int | None:
@@ -134,39 +144,46 @@ class EffectiveTargets:
 
         This local target is separate from the target assigned to the unit.
         """
-        stored = self._targets.get((goal.key, unit, True))
+        stored = self._targets.get((goal.key, unit, LOCAL))
         return stored.value if stored else None
 
     def target(self, goal: Goal, unit: str) -> float | None:
         """Return the unit's assigned target, or the goal's default if none is assigned."""
-        return self._target(goal, unit)[0]
+        resolved = self._resolve(goal, unit)
+        return resolved.value if resolved else None
 
     def origin(self, goal: Goal, unit: str) -> str | None:
         """Return the target's origin (one of ORIGINS), or None if there is no target."""
-        target, origin = self._target(goal, unit)
-        return None if target is None else origin
+        resolved = self._resolve(goal, unit)
+        return resolved.origin if resolved else None
 
-    def _target(self, goal: Goal, unit: str) -> tuple[float | None, str]:
+    def _resolve(self, goal: Goal, unit: str) -> Resolved | None:
         if not goal.applies_in(self._year):
-            return None, PROGRAMME
-        assigned = self.assigned(goal, unit)
-        if assigned is not None or self._year in goal.years_without_target:
-            return assigned, "carried_over" if self.carried_from(goal, unit) else "set"
-        if _is_closed(self._tree, unit, date(self._year, 12, 31)):
-            return None, PROGRAMME
-        decided = goal.target if unit == ROOT and goal.kind not in SHARES else goal.unit_target
-        if decided is not None:
-            return as_number(decided), PROGRAMME
+            return None
+        if (assigned := self.assigned(goal, unit)) is not None:
+            return Resolved(assigned, "carried_over" if self.carried_from(goal, unit) else "set")
+        is_exempt = self._year in goal.years_without_target
+        if is_exempt or _is_closed(self._tree, unit, date(self._year, 12, 31)):
+            return None
+        return self._default(goal, unit)
+
+    def _default(self, goal: Goal, unit: str) -> Resolved | None:
+        # A percentage in the programme applies to every unit, but a count only to the whole party.
+        if goal.share_target is not None:
+            return Resolved(as_number(goal.share_target), PROGRAMME)
+        if unit == ROOT and goal.target is not None:
+            return Resolved(as_number(goal.target), PROGRAMME)
         if goal.kind in FROM_BASELINE:
-            baseline = self.baseline(goal, unit)
-            if baseline is None or goal.kind is Kind.PANEL:
-                return baseline, "baseline"
-            return leaving_ceiling(baseline), "baseline"
+            if (baseline := self.baseline(goal, unit)) is None:
+                return None
+            value = baseline if goal.kind is Kind.PANEL else leaving_ceiling(baseline)
+            return Resolved(value, "baseline")
         if goal.per_unit:
             started = (code for code in self._tree.subtree(unit) if code in self._started)
-            kinds = (self._tree.check_known(code).kind for code in started)
-            return sum(goal.per_unit.get(kind, 0) for kind in kinds) or None, "units"
-        return self._year_before.get(goal.key, {}).get(unit) or None, "year_before"
+            total = sum(goal.per_unit.get(self._tree.check_known(code).kind, 0) for code in started)
+            return Resolved(total, "units") if total else None
+        last_result = self._year_before.get(goal.key, {}).get(unit)
+        return Resolved(last_result, "year_before") if last_result else None
 
     def baseline(self, goal: Goal, unit: str) -> float | None:
         """Return the goal's baseline: its value before the party began to work on the goal.
@@ -193,12 +210,12 @@ class EffectiveTargets:
 
         A target that is the first wave's result has a margin of error too.
         """
-        (target, origin), result = self._target(goal, unit), share_interval(good, answers)
-        if origin == "baseline" and (goal.key, unit) not in self._baselines:
+        target, result = self._resolve(goal, unit), share_interval(good, answers)
+        if target and target.origin == "baseline" and (goal.key, unit) not in self._baselines:
             first = self._first_waves.get((unit, goal.part))
             if first and (unit != ROOT or goal.baseline is None):
                 return not is_more_than_noise(share_interval(*first), result)
-        return target is not None and result.low <= target <= result.high
+        return target is not None and result.low <= target.value <= result.high
 
     def remainder(self, goal: Goal, unit: str, below: Iterable[str]) -> float | None:
         """Return the unit's target minus the targets of the given sub-units.
@@ -230,7 +247,7 @@ def effective_targets(
             _hand_over(targets, goal, earlier_merges)
         elif goal.must_grow:
             _drop_outgrown(targets, goal, earlier_merges)
-        for key in product([goal.key], units, (False, True)):
+        for key in product([goal.key], units, (ASSIGNED, LOCAL)):
             if key in targets and targets[key].year < year and _is_closed(tree, key[1], day):
                 del targets[key]
     baselines = session.execute(
@@ -284,9 +301,9 @@ def latest_targets(
 def _hand_over(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit]) -> None:
     """Add each merged unit's target to its successor's, unless that was set after the merge."""
     for merge in merges:
-        part = targets.pop((goal.key, merge.unit, False), None)
+        part = targets.pop((goal.key, merge.unit, ASSIGNED), None)
         if part and part.value:
-            key = (goal.key, merge.successor, False)
+            key = (goal.key, merge.successor, ASSIGNED)
             own = targets.get(key, part._replace(value=0))
             if own.set_at <= merge.merged_at:
                 total = (own.value or 0) + part.value
@@ -296,13 +313,14 @@ def _hand_over(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit])
 def _drop_outgrown(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit]) -> None:
     """Drop a successor's target from before a merge, so that both units' results set the target."""
     for merge in merges:
-        key = (goal.key, merge.successor, False)
+        key = (goal.key, merge.successor, ASSIGNED)
         if key in targets and targets[key].set_at <= merge.merged_at:
             del targets[key]
 
 
 def _is_closed(tree: Tree, unit: str, day: date) -> bool:
     node = tree.get(unit)
+    # A closed unit's latest version is valid from the day on which it closed.
     return node is not None and not node.open and node.valid_from <= day
 
 

@@ -92,6 +92,7 @@ def test_date_order_is_asked_only_if_unclear(other: str, day: int, is_asked: boo
         ("Avgift 2024", "x", 2024, []),
         ("Avgift 2024", "300 kr", 2024, []),
         ("Avgift 2024", "2024-02-03", 2024, []),
+        ("Paid until", "2026-06-30, 2027-06-30", None, ["unreadable"]),
         ("Betalt", "nej", None, []),
         ("Betalt", "kanske", None, ["unreadable"]),
     ],
@@ -100,6 +101,20 @@ def test_fee_is_paid_until_year_end(header: str, text: str, year: int, causes: l
     cells = read(header, paid_until=text)
     assert cells.values.get("paid_until") == (year and date(year, 12, 31))
     assert [each.cause for each in cells.findings] == causes
+
+
+@pytest.mark.parametrize(
+    ("header", "text"),
+    [
+        ("Paid until 2027", "2027-06-30"),
+        ("Paid until", "2026-07-01 - 2027-06-30"),
+        ("Avgift 2026", "2026-07-01–2027-06-30"),
+        ("Betalt", "juli 2026 till juni 2027"),
+    ],
+)
+def test_stated_end_of_fee_is_not_moved_to_year_end(header: str, text: str) -> None:
+    cells = read(header, paid_until=text)
+    assert (cells.values, cells.findings) == ({"paid_until": date(2027, 6, 30)}, [])
 
 
 @pytest.mark.parametrize(

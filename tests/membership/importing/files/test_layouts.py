@@ -5,7 +5,7 @@ import pytest
 from services.membership.importing.files.column_values import judge_columns
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.member_cells import Cells
-from services.membership.importing.files.reader import run_task
+from services.membership.importing.files.reader import Describe, Task, run_task
 from services.membership.importing.rows.schemas import FIELD_TYPES
 
 DAY = "2024-05-06 10:11:12"
@@ -17,8 +17,10 @@ def outcome(header: str, text: str, *others: str) -> str:
     cells = Cells(Days([text], {}), {})
     if field := proposed.get(header):
         cells.read(field, text, header)
+    elif header in decisive:
+        cells.read_left_out(decisive[header], text, header)
     else:
-        cells.read_left_out(decisive.get(header), text, header)
+        cells.read_free_text(text, header)
     cells.combine()
     return "asked" if any(each.is_open for each in cells.findings) else " ".join(cells.values)
 
@@ -125,7 +127,9 @@ def test_remembered_field_must_fit_the_new_values() -> None:
     ],
 )
 def test_bank_file_is_sent_to_the_fee_system(text: str, is_bank: bool) -> None:
-    (message,) = run_task({"fields": list(FIELD_TYPES), "layout": {}}, text.encode())
+    step = Describe(name="describe", remembered={})
+    task = Task(source="upload", fields=list(FIELD_TYPES), layout={}, step=step)
+    (message,) = run_task(task, text.encode())
     problem = message.get("problem", {})
     assert (problem.get("kind"), problem.get("can_retry")) == (
         ("bank_file", False) if is_bank else (None, None)

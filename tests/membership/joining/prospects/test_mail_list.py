@@ -2,15 +2,13 @@
 
 from contextlib import suppress
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import pytest
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
-from infra.domain.correspondence.recipients import AudienceRequest, Recipient, RecipientsRequest
-from infra.domain.tree import ROOT
 from infra.errors import NotFound
 from services.membership.joining.interest_form import (
     MAX_DAILY_SIGNUPS_PER_MAILBOX,
@@ -25,35 +23,22 @@ from services.membership.joining.prospects.use_cases import change_prospect, reg
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.privacy.erasure import erase_prospect
-from services.membership.register.correspondence.audience import count_audience, list_audience
 from services.membership.register.correspondence.recipients import (
     WithdrawalData,
     address_id,
     apply_withdrawals,
-    get_recipients,
 )
 from tests.membership.factories.prospects import prospect_request
 from tests.membership.joining.applicants import ASA, Form, published, register, show_interest
+from tests.membership.joining.prospects.mail_list import listed, recipients
 
 pytestmark = pytest.mark.slow
-
-
-def listed(session: Session, unit: str = ROOT, **changes: Any) -> list[UUID]:
-    request = AudienceRequest(units=[unit], member_list="prospects", **changes)
-    ids = list_audience(session, lock_tree(session), request).reachable
-    assert count_audience(session, lock_tree(session), request).reachable == len(ids)
-    return ids
 
 
 def enter(session: Session, vault: Vault, **changes: Any) -> Prospect:
     request = prospect_request(**ASA | changes)
     register_prospect(session, lock_tree(session), request, vault)
     return session.get_one(Prospect, request.id)
-
-
-def recipients(session: Session, vault: Vault) -> list[Recipient]:
-    request = RecipientsRequest(person_ids=[*session.scalars(select(Prospect.id))], purpose="Test")
-    return get_recipients(session, vault, request, "mail").recipients
 
 
 def confirm(session: Session, vault: Vault, token: str | None) -> None:

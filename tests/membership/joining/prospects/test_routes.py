@@ -10,6 +10,7 @@ import pytest
 from infra import clock
 from tests.membership.client import Client
 from tests.membership.factories.members import Row
+from tests.membership.joining.prospects.registration import CONSENT, post_prospect, prospect_body
 from tests.support.process import eventually
 
 TODAY = clock.today()
@@ -17,20 +18,6 @@ TOMORROW = (TODAY + timedelta(days=1)).isoformat()
 LONG = "x" * 10_000
 EXCLUDED = "1c9d1f6e-41a0-4a55-8f0b-6f2f6a3e7d11"
 NOBODY = "6f1d0f0e-8a37-4d0a-9f39-0d2b2c0c4a12"
-CONSENT = "2024-03-01T10:00:00Z"
-
-
-def prospect_body(**changes: Any) -> Row:
-    """Return a request body for registering a prospect."""
-    body = {"unit": "1280", "consent_at": CONSENT, "source": "conversation"}
-    return {**body, **changes}
-
-
-def post_prospect(running: Client, **changes: Any) -> Row:
-    """Register a new prospect."""
-    status, prospect = running.post("/prospects", prospect_body(**changes))
-    assert status == 201
-    return prospect
 
 
 def union(**changes: Any) -> Row:

@@ -10,7 +10,7 @@ from infra.clock import today
 from services.access.roles.scopes import scopes_of
 from tests.membership.client import PURPOSE, Client, token_of, token_of_role
 from tests.membership.factories.members import Row
-from tests.membership.joining.prospects.test_routes import post_prospect
+from tests.membership.joining.prospects.registration import post_prospect
 
 
 def change(membership: Client, prospect: Row, **changes: Any) -> requests.Response:

@@ -1,0 +1,39 @@
+# Types for nameko's extensions. nameko has none, and mypy accepts any attribute of a class whose
+# base is untyped.
+
+from collections.abc import Callable, Hashable
+from typing import Any, Protocol, Self, TypeVar
+
+_Dependency_co = TypeVar("_Dependency_co", covariant=True)
+
+ENTRYPOINT_EXTENSIONS_ATTR: str
+
+class Extension:
+    container: Any
+    def setup(self) -> None: ...
+    def start(self) -> None: ...
+    def stop(self) -> None: ...
+    def kill(self) -> None: ...
+
+class SharedExtension(Extension):
+    @property
+    def sharing_key(self) -> Hashable: ...
+    def bind(self, container: Any) -> Self: ...
+
+class _Provides(Protocol[_Dependency_co]):
+    def get_dependency(self, worker_ctx: Any, /) -> _Dependency_co: ...
+
+class DependencyProvider(Extension):
+    # In each worker, nameko replaces a provider with the result of its `get_dependency`. There is
+    # no `__get__` at run time, but this one tells mypy the same.
+    def __get__(self: _Provides[_Dependency_co], worker: object, owner: type) -> _Dependency_co: ...
+
+class Entrypoint(Extension):
+    method_name: str
+    sensitive_arguments: tuple[str, ...]
+    def __init__(self, **options: Any) -> None: ...
+    def bind(self, container: Any, method_name: str) -> Self: ...
+    @classmethod
+    def decorator(cls, *args: Any, **kwargs: Any) -> Any: ...
+
+def register_entrypoint(fn: Callable[..., Any], entrypoint: Entrypoint) -> None: ...

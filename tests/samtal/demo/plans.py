@@ -1,0 +1,37 @@
+"""Small demos, and the requests that they would send."""
+
+from datetime import date
+from functools import cache
+from typing import Any
+
+import pytest
+
+from samtal.demo import story
+from samtal.demo.facts import Fact, Request
+from samtal.demo.plan import Plan
+from samtal.demo.state import DEFAULT_SCALE, DEFAULT_SEED
+
+SMALL = ["demo", "--scale", "0.002"]
+NEW_YEAR, SUMMER, YEAR_END = date(2027, 1, 2), date(2026, 7, 1), date(2026, 12, 31)
+on_any_day = pytest.mark.parametrize("today", [NEW_YEAR, SUMMER, YEAR_END], ids=str)
+
+
+def plan_of(today: date, scale: float = DEFAULT_SCALE) -> Plan:
+    return Plan(scale, DEFAULT_SEED, today, today)
+
+
+def facts_of(plan: Plan) -> list[Fact]:
+    return [fact for stage in story.stages(plan) for fact in stage.facts]
+
+
+@cache
+def first_run(today: date) -> list[Fact]:
+    return facts_of(plan_of(today))
+
+
+def requests_of(facts: list[Fact]) -> list[Request]:
+    return [step for fact in facts for step in fact.steps if isinstance(step, Request)]
+
+
+def bodies(today: date, path: str) -> list[Any]:
+    return [each.body for each in requests_of(first_run(today)) if each.path == path]

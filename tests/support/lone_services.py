@@ -1,0 +1,92 @@
+"""Installs one service with only its own files and packages, as its image has them.
+
+The packages are links into the tests' own environment, so nothing is downloaded.
+"""
+
+import shutil
+import subprocess
+import sysconfig
+import venv
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache
+from importlib import metadata
+from pathlib import Path
+
+from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
+
+from tests.support.process import PROJECT, TIMEOUT_SECONDS, Running, environment
+
+SITE_PACKAGES = Path(sysconfig.get_path("purelib"))
+
+
+@cache
+def packages_of(package: str, extra: str = "") -> set[str]:
+    """Return the packages that pip would install for `package[extra]`, including itself."""
+    packages = {str(canonicalize_name(package))}
+    for needed in map(Requirement, metadata.requires(package) or ()):
+        if not needed.marker or needed.marker.evaluate({"extra": extra}):
+            packages.update(*(packages_of(needed.name, each) for each in needed.extras or [""]))
+    return packages
+
+
+@cache
+def entries_of(package: str) -> set[str]:
+    """Return the names of a package's files and folders in site-packages."""
+    record = metadata.distribution(package).read_text("RECORD") or ""
+    entries = {line.partition(",")[0].partition("/")[0] for line in record.splitlines()}
+    # samtal.pth would make the whole project importable.
+    return entries - {"..", "__pycache__", "samtal.pth"}
+
+
+@dataclass(frozen=True)
+class LoneService:
+    """A folder with one service's source files, and a virtual environment for them."""
+
+    name: str
+    folder: Path
+
+    @classmethod
+    def install(cls, name: str, folder: Path) -> "LoneService":
+        # The source is copied, because the code would follow a link back to the whole project.
+        for part in ("infra", "programmes", "samtal", f"services/{name}"):
+            shutil.copytree(PROJECT / part, folder / part)
+        shutil.copy(PROJECT / "services/__init__.py", folder / "services")
+        if name == "access":
+            shutil.copytree(PROJECT / "web", folder / "web")
+        venv.create(folder / "venv", symlinks=True)
+        [site_packages] = folder.glob("venv/lib/*/site-packages")
+        # time-machine gives the process the tests' clock.
+        packages = packages_of("samtal", name) | packages_of("time-machine")
+        for entry in set().union(*map(entries_of, packages)):
+            (site_packages / entry).symlink_to(SITE_PACKAGES / entry)
+        return cls(name, folder)
+
+    def samtal(self, *arguments: str, env: Mapping[str, str]) -> subprocess.CompletedProcess[str]:
+        """Run a `samtal` command to its end."""
+        return subprocess.run(
+            self._command(*arguments),
+            env=environment(self.folder / "var", {}, env),
+            cwd=self.folder,
+            capture_output=True,
+            text=True,
+            timeout=TIMEOUT_SECONDS,
+            check=False,
+        )
+
+    def launch(self, env: Mapping[str, str], ports: Mapping[str, int]) -> Running:
+        """Start the service without waiting for it to be ready."""
+        variables, log = environment(self.folder / "var", ports, env), self.folder / "service.log"
+        with log.open("ab") as output:
+            process = subprocess.Popen(
+                self._command("run", self.name),
+                env=variables,
+                cwd=self.folder,
+                stdout=output,
+                stderr=subprocess.STDOUT,
+            )
+        return Running(process, [self.name], ports, variables, log)
+
+    def _command(self, *arguments: str) -> list[str]:
+        return [str(self.folder / "venv/bin/python"), "-m", "samtal", *arguments]

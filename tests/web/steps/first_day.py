@@ -1,0 +1,21 @@
+"""Follows the checklist of a new installation."""
+
+from playwright.sync_api import Page, expect
+
+from tests.conftest import System
+from tests.web.controls import click, follow
+
+
+def expect_steps_done(page: Page, system: System, count: int, *, total: int = 8) -> None:
+    system.settle()
+    follow(page, "Översikt")
+    expect(page.locator(".first-day")).to_contain_text(f"{count} av {total} steg klara")
+
+
+def set_contact_address(page: Page, before: str = "Kontaktadress saknas") -> None:
+    follow(page, "Ange kontaktadress")
+    expect(page.get_by_text(before)).to_be_visible()
+    click(page, "Ange adress")
+    page.get_by_label("E-postadress").fill("hej@example.org")
+    click(page, "Spara")
+    expect(page.get_by_text("Svar går till hej@example.org")).to_be_visible()

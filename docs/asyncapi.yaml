@@ -4330,7 +4330,7 @@ operations:
     tags:
     - name: membership
     description: Reads `unit`, `kind`, `completed_on`, `member_id`.
-  metrics.count_others.training.course_completed.v1:
+  metrics.count.training.course_completed.v1:
     action: receive
     channel:
       $ref: '#/channels/training.course_completed.v1'
@@ -4348,7 +4348,7 @@ operations:
     tags:
     - name: membership
     description: Reads `unit`, `kind`, `completed_on`, `member_id`.
-  metrics.count_others.training.course_completion_voided.v1:
+  metrics.count.training.course_completion_voided.v1:
     action: receive
     channel:
       $ref: '#/channels/training.course_completion_voided.v1'

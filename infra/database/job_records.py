@@ -1,8 +1,8 @@
 """Keeps one bad record from stopping a background job for all the other records.
 
-A job gets its records from `take_batch` or `take_each`, which note what it has in hand. If the job
-then raises, its transaction is rolled back as usual, and it is called again with half as many
-records. A record that fails alone is skipped for a while. Outside a job, nothing is skipped.
+A job gets its records from `take_batch` or `take_unless_failed`, which note what it has in hand. If
+the job then raises, its transaction is rolled back as usual, and it is called again with half as
+many records. A record that fails alone is skipped for a while. Outside a job, nothing is skipped.
 """
 
 import time
@@ -87,7 +87,7 @@ def take_first(session: Session, query: Select[Record], key: Column) -> Record |
     return next(iter(take_batch(session, query.limit(1), key)), None)
 
 
-def take_each(
+def take_unless_failed(
     items: Iterable[Record],
     kind: Column | str,
     id_of: Callable[[Record], Hashable] = lambda item: item,
@@ -111,7 +111,7 @@ def is_not_skipped(key: Column) -> ColumnElement[bool]:
     return key.not_in(values) if values else true()
 
 
-def has_skipped() -> bool:
+def job_has_failed_records() -> bool:
     """Return whether the job skips any record, so that it must not consider its work done."""
     return bool(_current().skipped)
 

@@ -1,6 +1,7 @@
 """Logs each outage of a service's dependency: its start, a line every minute, and its end."""
 
 import math
+import re
 import time
 from collections.abc import Hashable, Sequence
 from functools import cache
@@ -234,4 +235,5 @@ def _describe(error: Exception) -> str:
     cause = getattr(error, "orig", None) or error
     is_safe = isinstance(error, (OSError, AMQPError, *DATABASE_ERRORS))
     text = getattr(cause, "sqlite_errorname", None) or (str(cause) if is_safe else "")
+    text = re.sub(r"\?\S+", "", text)  # The query of a feed's URL would crowd out the cause.
     return text.strip().partition("\n")[0][:300] or type(cause).__name__

@@ -52,7 +52,7 @@ class JobStatus:
 
     name: str
     state: JobState = "well"
-    error: str = ""
+    error: str | None = None
 
 
 @dataclass(frozen=True)
@@ -93,7 +93,7 @@ class JobMonitor(Provider):
             if any(job.is_stalled for job in jobs):
                 statuses.append(JobStatus(name, "stalled"))
             elif (row := stored.get(name)) and row.failed_at - row.since >= PERSISTENT:
-                statuses.append(JobStatus(name, row.state, row.error))
+                statuses.append(JobStatus(name, row.state, row.error or None))
             else:
                 statuses.append(JobStatus(name))
         return JobsReport(statuses)

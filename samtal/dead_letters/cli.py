@@ -136,6 +136,9 @@ def discard(
 ) -> None:
     """Discard dead letters permanently. Their events will have no effect.
 
+    Never discard a true event about a role, a departure or an erasure: the service would keep the
+    permissions or the data for good. Correct the cause, and retry it instead.
+
     The command asks first. Without a terminal it needs --yes, except for up to ten IDs.
     """
     selections = _selections(ids, subscription, event_type, every)

@@ -13,4 +13,5 @@ def confirm_discard(what: str) -> None:
         raise click.ClickException(
             f"Nothing was discarded: there is no terminal to ask on. To discard {what}, add --yes."
         )
+    click.echo("If an event ends a role or erases a member, retry it instead of discarding it.")
     click.confirm(f"Discard {what} for good?", abort=True)

@@ -50,7 +50,8 @@ class Finding(NamedTuple):
     def kind(self) -> str:
         """The kind of check: the finding's name without any service name in front."""
         first, _, rest = self.name.partition(" ")
-        return rest if first in SERVICES else self.name
+        # Each service's losses are acknowledged separately, so each must be shown.
+        return rest if first in SERVICES and rest != "lost events" else self.name
 
     def print(self, width: int = NAME_WIDTH) -> None:
         mark = click.style("ok    ", fg="green") if self.ok else click.style("not ok", fg="red")

@@ -35,4 +35,4 @@ def findings(settings: Config, service: str) -> Iterator[Finding]:
             f"samtal acknowledge-loss {service}"
         )
     text = f"{service} has handled {', and '.join(map(Loss.describe, lost))}. {remedy}"
-    yield Finding(False, f"{service} lost events", text)
+    yield Finding(False, f"{service} lost events", text, summary="has handled lost events")

@@ -9,7 +9,7 @@ import heapq
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager
-from datetime import timedelta
+from datetime import date, timedelta
 from operator import attrgetter
 from typing import Any
 
@@ -21,6 +21,8 @@ from sqlalchemy.orm import Session
 from infra import clock, config
 from infra.config import Config
 from infra.database import migrate, upsert_all
+from infra.domain.organisation.units import Unit
+from infra.domain.tree import ROOT
 from infra.events import feed_table, inbox
 from infra.events.cursor import Cursor
 from infra.events.event import Event, decode, routing_key
@@ -109,7 +111,11 @@ def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Ite
     versions = sessions["membership"].execute(
         select(UnitVersion.unit, UnitVersion.version, UnitVersion.parent, UnitVersion.valid_from)
     )
-    history = UnitHistory(row for row in versions if (row.unit, row.version) not in coming)
+    arrived = [row for row in versions if (row.unit, row.version) not in coming]
+    # Records in a unit that membership has lost in a failover still belong to the party's total.
+    codes = {service: set(sessions[service].scalars(select(Unit.code))) for service in RECORDS}
+    lost = (codes["campaign"] | codes["training"]) - codes["membership"]
+    history = UnitHistory([*arrived, *((code, 1, ROOT, date.min) for code in lost)])
     by_day = attrgetter("day")
     ahead = sorted((each for e in uncounted for each in verification.increments_of(e)), key=by_day)
     for service, (prefix, select_records) in RECORDS.items():

@@ -25,6 +25,7 @@ from infra.domain.correspondence.sign_in import (
     SingleSignOnMemberRequest,
 )
 from infra.errors import Unavailable
+from infra.events import losses
 from infra.events.dead_letters import DeadLetter
 from infra.rpc.client import RpcClient
 from infra.service import Service
@@ -58,9 +59,10 @@ class AccessBase(Service):
         self.event_wait.require_current("membership", even_if_down=True)
         has_failed = exists().where(DeadLetter.type.in_(ROLE_AND_DEPARTURE_EVENTS))
         with self.database.read_only() as session:
-            if session.scalar(select(has_failed)):
+            is_lost = any(loss.source == "membership" for loss in losses.unacknowledged(session))
+            if is_lost or session.scalar(select(has_failed)):
                 raise Unavailable(
-                    "A change of roles or members has not taken effect, so no new access can be "
+                    "A change of roles or members has failed or was lost, so no new access can be "
                     "given. Ask the operator to run samtal doctor."
                 )
 

@@ -1,7 +1,7 @@
 """Mail's RPC calls to the other services."""
 
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
@@ -35,8 +35,10 @@ from infra.domain.correspondence.recipients import (
 from infra.domain.privacy.leaders import GET_BYLINE, BylineRequest
 from infra.errors import Unavailable
 from infra.rpc.call import Call, CallFailed, Request, Response
-from infra.rpc.client import Rpc
+from infra.rpc.client import Name, Rpc, gather
 from infra.validation.schema import UNSET
+
+WeekCall = Call[weeks.WeekRequest, Any]
 
 
 @dataclass(frozen=True)
@@ -172,6 +174,12 @@ class Lookups:
     def own_courses(self, member_id: UUID, since: date) -> list[occasions.OccasionDetails]:
         request = occasions.OwnOccasionsRequest(member_id=member_id, since=since)
         return self._ask(occasions.LIST_OWN_OCCASIONS, request).items
+
+    def week_parts(
+        self, calls: Mapping[Name, WeekCall], request: weeks.WeekRequest
+    ) -> dict[Name, Any]:
+        """Make each service's call in parallel, and leave out the services that are down."""
+        return gather(list(calls), lambda service: self.week(calls[service], request))
 
     def week(self, call: Call[weeks.WeekRequest, Response], request: weeks.WeekRequest) -> Response:
         """Fetch the data that one service contributes to a unit's weekly mail."""

@@ -168,7 +168,8 @@ def copy(session: Session, events: Iterable[Event[UnitData]]) -> list[tuple[Unit
     changes: list[tuple[Unit | None, Unit]] = []
     for unit in received:
         before = latest.get(unit.code)
-        if before is None or before.version < unit.version:
+        # A version comes twice only if a failover lost the first, which the second then replaces.
+        if before is None or before.version <= unit.version:
             latest[unit.code] = unit
             changes.append((before, unit))
     changed_units = [latest[code] for code in {unit.code for _, unit in changes}]

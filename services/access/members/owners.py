@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock
-from infra.database.job_records import take_each
+from infra.database.job_records import take_unless_failed
 from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
     list_chair_ids,
@@ -38,7 +38,7 @@ def sync_suspensions(session: Session) -> None:
     """
     advisory_lock(session, AdvisoryLock.CONNECTIONS)
     chair_ids, now, final_names = list_chair_ids(session), clock.now(), set()
-    for row in take_each(_list_owned(session), "name", lambda row: row.name):
+    for row in take_unless_failed(_list_owned(session), "name", lambda row: row.name):
         if row.is_suspension_final:
             continue
         if row.owner_id in chair_ids:
@@ -51,7 +51,7 @@ def sync_suspensions(session: Session) -> None:
             row.is_suspension_final = True
             final_names.add(row.name)
         session.flush()
-    for name in take_each(sorted(final_names), "name"):
+    for name in take_unless_failed(sorted(final_names), "name"):
         publish_change(session, name, "suspended", None, chair_ids)
 
 

@@ -40,8 +40,8 @@ class Activity(Replayable):
     `board_only` marks a board meeting. The flag is stored on each activity, so that changing the
     rules for a kind of activity cannot reveal existing meetings.
 
-    `version` counts the changes to the activity, and `seat_changes` counts the events about its
-    sign-ups. The mail service uses their sum as the version of its calendar invitations.
+    `version` counts the changes to its details, status and attendance, and `seat_changes` the
+    events about its sign-ups. The mail service uses their sum to version its calendar invitations.
     """
 
     __tablename__ = "activity"

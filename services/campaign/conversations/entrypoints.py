@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.api.arguments import UNLOCKED, check_related
 from infra.database.idempotent_create import Outcome
-from infra.database.job_records import take_each
+from infra.database.job_records import take_unless_failed
 from infra.database.paging import Page
 from infra.domain.tree import Tree
 from infra.http import Created, Raw, batch, exports, route
@@ -258,7 +258,7 @@ class ConversationEntrypoints(Service):
     def count_years(self) -> bool:
         with self.database.read_only() as session:
             years = years_to_count(session, clock.today())
-        for year in take_each(years, "year"):
+        for year in take_unless_failed(years, "year"):
             with self.database.transaction() as session:
                 count_year(session, year)
         return False

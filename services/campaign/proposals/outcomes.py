@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.database.job_records import take_batch, take_each
+from infra.database.job_records import take_batch, take_unless_failed
 from infra.domain.tree import Tree
 from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
@@ -132,7 +132,7 @@ def hand_over_proposals(session: Session, closed_unit: str, to_unit: str) -> Non
 def pass_up_from_closed_units(session: Session, tree: Tree) -> None:
     """Give the proposals of units that closed without a merge to the nearest open unit above."""
     unhandled = select(Proposal.to_unit).where(Proposal.handled_on.is_(None)).distinct()
-    for unit in take_each(session.scalars(unhandled).all(), Proposal.to_unit):
+    for unit in take_unless_failed(session.scalars(unhandled).all(), Proposal.to_unit):
         if (above := owing_unit(tree, unit)) != unit:
             hand_over_proposals(session, unit, above)
             session.flush()

@@ -1,6 +1,6 @@
 from sqlalchemy.orm import Session
 
-from infra.database.job_records import take_each
+from infra.database.job_records import take_unless_failed
 from infra.domain.correspondence.sign_in import SEND_SECRET, Accepted, SecretMessage
 from infra.domain.tree import ROOT
 from infra.events.event import Event
@@ -215,7 +215,7 @@ class AutomaticMailEntrypoints(MailBase):
             day = reminder_day(session)
         if day is None:
             return False
-        for source in take_each(("campaign", "training"), "source"):
+        for source in take_unless_failed(("campaign", "training"), "source"):
             occasion_ids = self.lookups().occasions_on(source, day)
             with self.database.transaction() as session:
                 queue_reminders(session, source, occasion_ids, day)

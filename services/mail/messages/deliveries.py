@@ -26,7 +26,7 @@ from infra.database import Base, Instant, insert_ignore
 from infra.database.job_records import take_batch
 from infra.events import outbox
 from services.mail.events import MailFact
-from services.mail.messages.kinds import CODE, INVITATION, KINDS
+from services.mail.messages.kinds import CODE, KINDS, OTHER_SECRET
 from services.mail.messages.models import Message
 
 SENDING = "sending"
@@ -254,7 +254,7 @@ def settle_waiting(
 
 def expired_ids(session: Session) -> list[UUID]:
     """Return the ids of the waiting deliveries whose sign-in code or invitation has expired."""
-    is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, INVITATION))
+    is_waiting = (Delivery.state == "waiting") & Delivery.priority.in_((CODE, OTHER_SECRET))
     query = select(Delivery.id).where(is_waiting, Delivery.expires_at <= clock.now())
     return take_batch(session, query.limit(EXPIRY_BATCH_SIZE), Delivery.id)
 

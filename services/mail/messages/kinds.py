@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-CODE, INVITATION, URGENT, TIMELY, BULK = range(5)
+CODE, OTHER_SECRET, URGENT, TIMELY, BULK = range(5)
 """The sending priorities, highest first. CODE is for sign-in codes, which no statistics include."""
 
 
@@ -24,12 +24,12 @@ KINDS = {
     # Anyone can request a code, and a bounce flag would reveal that the address is a member's.
     "sign_in_code": Kind(CODE, is_security=True, flags_address=False),
     # A bot can request these, so they must not delay sign-in codes.
-    "joining": Kind(INVITATION, is_security=True, flags_address=False),
-    "signature_code": Kind(INVITATION, is_security=True, flags_address=False),
-    "subscription": Kind(INVITATION, is_security=True, flags_address=False),
-    "address_code": Kind(INVITATION, is_security=True, flags_address=False),
+    "joining": Kind(OTHER_SECRET, is_security=True, flags_address=False),
+    "signature_code": Kind(OTHER_SECRET, is_security=True, flags_address=False),
+    "subscription": Kind(OTHER_SECRET, is_security=True, flags_address=False),
+    "address_code": Kind(OTHER_SECRET, is_security=True, flags_address=False),
     "joining_declined": Kind(URGENT, is_security=True, flags_address=False),
-    "role_invitation": Kind(INVITATION, is_security=True),
+    "role_invitation": Kind(OTHER_SECRET, is_security=True),
     "address_changed": Kind(URGENT, is_security=True, flags_address=False),
     "number_changed": Kind(URGENT, is_security=True, flags_address=False),
     "member_merged": Kind(URGENT, is_security=True, flags_address=False),

@@ -4,7 +4,7 @@ from typing import Any
 
 from sqlalchemy.orm import Session
 
-from infra.database.job_records import has_skipped, take_each
+from infra.database.job_records import job_has_failed_records, take_unless_failed
 from infra.domain.correspondence.sign_in import GET_CODE_STATUS, MailStatus, MailStatusRequest
 from infra.domain.tree import ROOT
 from infra.errors import NotFound
@@ -18,7 +18,7 @@ from services.mail.dependencies import MailBase
 from services.mail.lookups import Lookups
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import SENDING, Delivery, measure_queue
-from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY, URGENT
+from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY, URGENT
 from services.mail.sending import local_mailbox
 from services.mail.sending.bounces import record_notifications
 from services.mail.sending.imap import Mailbox
@@ -46,6 +46,7 @@ class RateLimiterProvider(Provider):
 BATCHES_PER_LOGIN = 25
 
 _mailbox_of = cache(Mailbox)
+"""Returns the same Mailbox for every run of the job, since it remembers how far it has read."""
 
 
 class SendingEntrypoints(MailBase):
@@ -88,7 +89,7 @@ class SendingEntrypoints(MailBase):
         mail = self.settings.mail
         with self.database.read_only() as session:
             self.authorise_unit(session, ROOT)
-            is_paused = not mail.rate or find_pause(session, mail.quota, INVITATION) is not None
+            is_paused = not mail.rate or find_pause(session, mail.quota, OTHER_SECRET) is not None
         return MailStatus(is_stopped=is_paused or _probe.is_refused(self.settings))
 
     @route("GET", "/mailbox", None)
@@ -109,7 +110,7 @@ class SendingEntrypoints(MailBase):
     @job(1)
     def send_secrets(self) -> bool:
         """Send sign-in codes and links on a separate SMTP connection, since a user is waiting."""
-        return self._send(CODE, INVITATION)
+        return self._send(CODE, OTHER_SECRET)
 
     @job(1)
     def send_urgent_mail(self) -> bool:
@@ -125,7 +126,7 @@ class SendingEntrypoints(MailBase):
     def end_interrupted_deliveries(self) -> bool:
         with self.database.read_only() as session:
             ids = deliveries.interrupted_ids(session)
-        for delivery_id in take_each(ids, Delivery.id):
+        for delivery_id in take_unless_failed(ids, Delivery.id):
             with self.database.transaction() as session:
                 delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
                 if delivery.state == SENDING:
@@ -154,7 +155,7 @@ class SendingEntrypoints(MailBase):
             outages.bounce_mailbox().failed(error, "job")
             return False
         outages.bounce_mailbox().succeeded("job")
-        if has_skipped() and not has_more:
+        if job_has_failed_records() and not has_more:
             # Read the folder from its start next time, so that the skipped messages are retried.
             _mailbox_of.cache_clear()
         return has_more

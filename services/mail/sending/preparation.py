@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
-from infra.database.job_records import is_not_skipped, take_each
+from infra.database.job_records import is_not_skipped, take_unless_failed
 from infra.domain.correspondence.recipients import AudiencePage, AudienceRequest
 from infra.errors import NotFound, Unavailable
 from infra.validation.schema import load
@@ -27,7 +27,7 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
     with database.read_only() as session:
         messages = find_due_messages(session)
     has_progressed = False
-    for message in take_each(messages, Message.id, lambda message: message.id):
+    for message in take_unless_failed(messages, Message.id, lambda message: message.id):
         with suppress(Unavailable):
             if message.kind in QUESTIONS and _postpone(database, lookups, message):
                 continue

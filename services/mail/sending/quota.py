@@ -9,9 +9,9 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.mail_settings import Quota
-from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY, URGENT
+from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY, URGENT
 
-PERCENT = {CODE: 100, INVITATION: 90, URGENT: 90, TIMELY: 80, BULK: 80}
+PERCENT = {CODE: 100, OTHER_SECRET: 90, URGENT: 90, TIMELY: 80, BULK: 80}
 """How much of the sending quota, in percent, may be used before mail of each priority must wait."""
 
 

@@ -20,7 +20,7 @@ from infra.mail_settings import Quota
 from infra.observability import outages
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import CODE, INVITATION
+from services.mail.messages.kinds import CODE, OTHER_SECRET
 from services.mail.messages.returns import reason_of, record_return
 from services.mail.sending.quota import count_remaining, find_renewal
 from services.mail.sending.refusals import MAX_REPLY_LENGTH, Refusal
@@ -117,7 +117,7 @@ def _may_be_tried(relay: SmtpRelay | None) -> ColumnElement[bool]:
     # The lower bound ends a pause when the clock is set back.
     if relay and relay.paused_until and relay.tried_at <= clock.now() < relay.paused_until:
         is_new = (Delivery.attempts == 0) & (Delivery.due_at > relay.tried_at)
-        return (Delivery.priority <= INVITATION) | is_new
+        return (Delivery.priority <= OTHER_SECRET) | is_new
     return true()
 
 

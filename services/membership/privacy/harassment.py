@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import Database, insert_ignore, upsert_all
 from infra.database.idempotent_create import create_one
-from infra.database.job_records import take_batch, take_each
+from infra.database.job_records import take_batch, take_unless_failed
 from infra.database.paging import Page, page
 from infra.domain.retention import RETENTION
 from infra.domain.tree import Tree, check_open_unit
@@ -253,7 +253,7 @@ def erase_expired_reports(database: Database, vaults: Vaults) -> None:
         stored = select(HarassmentReport.id, HarassmentReport.content)
         reports = session.execute(stored.where(HarassmentReport.content != b"")).all()
     before = clock.today() - RETENTION.harassment_reports
-    for report_id, content in take_each(reports, HarassmentReport.id, lambda row: row.id):
+    for report_id, content in take_unless_failed(reports, HarassmentReport.id, lambda row: row.id):
         give_way()
         reported_on = vaults.open(database).decrypt_as(StoredReport, content)["reported_on"]
         if date.fromisoformat(reported_on) < before:

@@ -5,7 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.database.job_records import has_skipped, take_each
+from infra.database.job_records import job_has_failed_records, take_unless_failed
 from infra.database.paging import Page
 from infra.domain.correspondence.weeks import (
     GET_METRICS_WEEK,
@@ -317,10 +317,10 @@ class GoalEntrypoints(WithLag):
         if self.lag_watch.lag.current and inputs != self.last_check.inputs:
             with self.database.read_only() as session:
                 units = statuses.watched_units(self.units.tree(session))
-            size = 1 if has_skipped() else UNITS_PER_STATUS_BATCH
-            for batch in take_each(in_chunks(units, size), "units", tuple):
+            size = 1 if job_has_failed_records() else UNITS_PER_STATUS_BATCH
+            for batch in take_unless_failed(in_chunks(units, size), "units", tuple):
                 self._publish_statuses(batch)
-            if not has_skipped():
+            if not job_has_failed_records():
                 self.last_check.inputs = inputs
         return False
 

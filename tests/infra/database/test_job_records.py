@@ -8,7 +8,7 @@ from sqlalchemy.exc import OperationalError
 
 from infra import clock
 from infra.database import Database, job_records
-from infra.database.job_records import take, take_batch, take_each
+from infra.database.job_records import take, take_batch, take_unless_failed
 from infra.database.restarts import ProcessStart as Row
 from tests.support.job_runs import run_job
 
@@ -47,7 +47,7 @@ def test_outage_or_too_many_bad_records_fail_the_job(
     seen = []
 
     def sweep() -> bool:
-        for number in take_each(range(9), "number"):
+        for number in take_unless_failed(range(9), "number"):
             seen.append(number)
             raise error
         return False

@@ -61,7 +61,7 @@ def time_out() -> None:
 
 
 def fail_on_record() -> None:
-    for name in job_records.take_each(["Åsa"], "name"):
+    for name in job_records.take_unless_failed(["Åsa"], "name"):
         raise KeyError(name)
 
 

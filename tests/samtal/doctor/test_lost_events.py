@@ -16,12 +16,15 @@ def test_loss_is_reported_with_what_to_check_until_it_is_acknowledged(embedded: 
         place = {"source": "membership", "epoch": "earlier", "after": 7}
         session.add(EventLoss(**place, count=2, acknowledged=0, found_at=clock.now()))
 
+    connection = {"name": "too_early", "scopes": [], "unit": "SE"}
+    refusal = embedded.call("POST", "access", "/connections", connection)
     warning = operate(running, "doctor", ok=False).stdout
     assert (
         "2 events that membership has lost" in operate(running, "acknowledge-loss", "access").stdout
     )
 
     assert "access has handled 2 events that membership has lost" in warning
+    assert refusal.status_code == 503
     assert "ended roles" in warning
     assert "samtal acknowledge-loss access" in warning
     assert "has lost" not in operate(running, "doctor", ok=None).stdout

@@ -169,3 +169,20 @@ def test_stalled_counting_is_not_a_success(tmp_path: Path) -> None:
         copy_empty_file(service, tmp_path / f"{service}.db")
     with closing(fork_server.start(["membership"], tmp_path, SHARED)) as running:
         assert "were not compared" in operate(running, "verify", "--wait", 0, ok=False).stderr
+
+
+def test_reports_in_a_lost_unit_are_a_difference_until_it_is_registered(party: Running) -> None:
+    columns = "code, name, kind, parent, open, version, valid_from"
+    lost = "'1280-lost', 'Lost', 'club', '1280', true, 1, '2020-01-01'"
+    execute(party, "campaign", f"INSERT INTO unit ({columns}) VALUES ({lost})")
+    execute(party, "campaign", "UPDATE tree_version SET version = version + 1")
+    report = REPORT | {"unit": "1280-lost", "held_on": str(clock.today())}
+    post(party, "campaign", "/conversations", **report)
+    assert "conversations.door in SE" in operate(party, "verify", ok=False).stdout
+
+    post(party, "membership", "/units", code="1280-lost", name="Found", kind="club", parent="1280")
+    settle(party)
+
+    operate(party, "verify")
+    # This statement fails unless the copy has been replaced, although its version is the same.
+    execute(party, "campaign", "UPDATE unit SET open = open WHERE name = 'Found'")

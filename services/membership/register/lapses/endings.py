@@ -17,7 +17,12 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable, create_one, matches_request
-from infra.database.job_records import has_skipped, is_not_skipped, take_batch, take_first
+from infra.database.job_records import (
+    is_not_skipped,
+    job_has_failed_records,
+    take_batch,
+    take_first,
+)
 from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import KINDS, Tree, check_open_unit
@@ -212,7 +217,7 @@ def find_running(session: Session) -> LapseEnding | None:
     An ending whose remaining members are all skipped stays unfinished, and lets later endings pass.
     """
     query = select(LapseEnding).where(_IS_RUNNING).order_by(LapseEnding.started_at)
-    if has_skipped():
+    if job_has_failed_records():
         remaining = exists().where(
             EndedLapse.ending_id == LapseEnding.id,
             (LapseEnding.status == "undoing") | EndedLapse.left_on.is_(None),

@@ -246,6 +246,11 @@ def _read_networks(networks: list[str]) -> tuple[str, ...]:
 
 
 def _check_mode(amqp_uri: str | None, database_url: str | None) -> None:
+    nodes = filter(None, (amqp_uri or "").split(";"))
+    if any("?" in uri or not uri.startswith(("amqp://", "amqps://")) for uri in nodes):
+        raise ConfigError(
+            "SAMTAL_AMQP_URI must begin with amqp:// or amqps://, and have no ?options"
+        )
     if (amqp_uri is None) != (database_url is None):
         raise ConfigError(
             "SAMTAL_AMQP_URI and SAMTAL_DATABASE_URL go together: "

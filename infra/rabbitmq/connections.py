@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import TypeVar
+from urllib.parse import urlsplit
 
 import amqp
 import eventlet
@@ -147,7 +148,7 @@ def connect(
     interval.
     """
     # With this option, kombu checks the certificate and the host name, as pika does.
-    tls = {"server_hostname": None} if uri.startswith("amqps:") else False
+    tls = {"server_hostname": urlsplit(uri).hostname} if uri.startswith("amqps:") else False
     client = Connection(uri, connect_timeout=seconds, heartbeat=heartbeat, ssl=tls)
     with time_limit(seconds):
         # kombu's `connection` property would sleep for two seconds after an error and retry.

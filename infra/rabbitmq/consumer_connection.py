@@ -49,9 +49,12 @@ class ConsumerConnection:
         self._replies: Queue[tuple[Any, ...]] = Queue()
         self._error: Exception | None = None
         parameters = pika.URLParameters(uri)
-        parameters.heartbeat, parameters.stack_timeout = HEARTBEAT_SECONDS, seconds
+        parameters.heartbeat = HEARTBEAT_SECONDS
+        parameters.virtual_host = parameters.virtual_host or "/"  # As kombu reads amqp://host//.
         self._connection = pika.SelectConnection(parameters, self._on_open, self._end, self._end)
         self._loop = self._connection.ioloop
+        # pika's own time limit does not cover looking up the host's name.
+        self._deadline = self._loop.call_later(seconds, self._give_up)
         self._thread = Thread(target=self._run, daemon=True)
         self._thread.start()
         self._wait()
@@ -114,6 +117,7 @@ class ConsumerConnection:
         self._replies.put(arguments)
 
     def _on_open(self, _connection: object) -> None:
+        self._loop.remove_timeout(self._deadline)
         self._watch_silence(bytes_before=0, silent_seconds=0)
         self._reply()
 
@@ -122,7 +126,7 @@ class ConsumerConnection:
         received = self._connection.bytes_received
         silent_seconds = silent_seconds + 1 if received == bytes_before else 0
         if silent_seconds >= MAX_SILENT_SECONDS:
-            self.fail(OSError("the broker does not answer"))
+            self._give_up()
         else:
             self._loop.call_later(1, partial(self._watch_silence, received, silent_seconds))
 
@@ -137,8 +141,12 @@ class ConsumerConnection:
         if isinstance(reason, ChannelClosedByBroker):
             self.fail(Refused(reason.reply_code, reason.reply_text))
 
+    def _give_up(self) -> None:
+        self.fail(OSError("the broker does not answer"))
+        self._close()
+
     def _close(self) -> None:
-        if self._connection.is_open:
+        if not (self._connection.is_closing or self._connection.is_closed):
             self._connection.close()
 
     def _end(self, _connection: object, reason: Exception) -> None:

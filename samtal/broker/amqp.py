@@ -39,6 +39,7 @@ def connect(settings: Config) -> Iterator[Any]:
     try:
         nodes = [pika.URLParameters(uri) for uri in (settings.amqp_uri or "").split(";") if uri]
         for node in nodes:
+            node.virtual_host = node.virtual_host or "/"
             node.socket_timeout = node.stack_timeout = TIMEOUT_SECONDS
             node.blocked_connection_timeout = TIMEOUT_SECONDS
         connection = pika.BlockingConnection(nodes)

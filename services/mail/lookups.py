@@ -175,12 +175,6 @@ class Lookups:
         request = occasions.OwnOccasionsRequest(member_id=member_id, since=since)
         return self._ask(occasions.LIST_OWN_OCCASIONS, request).items
 
-    def week_parts(
-        self, calls: Mapping[Name, WeekCall], request: weeks.WeekRequest
-    ) -> dict[Name, Any]:
-        """Make each service's call in parallel, and leave out the services that are down."""
-        return gather(list(calls), lambda service: self.week(calls[service], request))
-
     def week(self, call: Call[weeks.WeekRequest, Response], request: weeks.WeekRequest) -> Response:
         """Fetch the data that one service contributes to a unit's weekly mail."""
         try:
@@ -205,3 +199,10 @@ class Lookups:
             now = time.monotonic()
             self.backoff_until[call.service] = now + (now - started)
             raise
+
+
+def gather_week(
+    lookups: Lookups, calls: Mapping[Name, WeekCall], request: weeks.WeekRequest
+) -> dict[Name, Any]:
+    """Make each service's call in parallel, and leave out the services that are down."""
+    return gather(list(calls), lambda service: lookups.week(calls[service], request))

@@ -82,6 +82,8 @@ def test_secret_can_be_read_from_a_file(monkeypatch: pytest.MonkeyPatch, tmp_pat
     ("changes", "named"),
     [
         ({"SAMTAL_AMQP_URI": None}, "SAMTAL_AMQP_URI"),
+        ({"SAMTAL_AMQP_URI": "pyamqp://broker/"}, "SAMTAL_AMQP_URI"),
+        ({"SAMTAL_AMQP_URI": "amqp://one/;amqp://two/?ssl=1"}, "SAMTAL_AMQP_URI"),
         ({"SAMTAL_DATABASE_URL": None}, "SAMTAL_DATABASE_URL"),
         ({"SAMTAL_DATABASE_URL": "mysql://127.0.0.1/{service}"}, "SAMTAL_DATABASE_URL"),
         ({"SAMTAL_DATABASE_URL": "postgresql://127.0.0.1/one"}, "{service}"),

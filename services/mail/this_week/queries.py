@@ -9,7 +9,7 @@ from infra.domain.correspondence import weeks
 from infra.domain.correspondence.weeks import Calendar, Calendars, WeekRequest
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import Tree
-from services.mail.lookups import Lookups, WeekCall
+from services.mail.lookups import Lookups, WeekCall, gather_week
 from services.mail.this_week.rules import (
     Facts,
     Source,
@@ -94,7 +94,7 @@ def _specialities(roles: Collection[str]) -> list[str]:
 
 
 def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Responses:
-    responses = lookups.week_parts({source: WEEK_CALLS[source] for source in sources}, request)
+    responses = gather_week(lookups, {source: WEEK_CALLS[source] for source in sources}, request)
     return {source: responses.get(source) for source in sources}
 
 

@@ -1,5 +1,6 @@
 """Tests consuming with pika against a real broker, also when messages or the network are bad."""
 
+import socket
 import struct
 import time
 from collections.abc import Iterator
@@ -114,3 +115,13 @@ def test_silent_broker_is_noticed_sooner_than_pika_would(
     with pytest.raises(OSError, match="the broker does not answer"):
         connection.ask(Channel.basic_qos)
     assert time.monotonic() - started < 9
+
+
+@pytest.mark.slow
+def test_connecting_to_a_silent_port_gives_up_and_closes_the_socket() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        with pytest.raises(OSError, match="the broker does not answer"):
+            ConsumerConnection(f"amqp://127.0.0.1:{silent.getsockname()[1]}/", 1)
+        with silent.accept()[0] as accepted, accepted.makefile("rb") as received:
+            accepted.settimeout(TIMEOUT_SECONDS)
+            assert received.read().startswith(b"AMQP")

@@ -92,7 +92,7 @@ def _latest_in(text: str, kind: FeeCell) -> str:
         return text
     if end := end_of_period(text):
         return end
-    if kind is FeeCell.PERIOD_END and re.search(r"\d", YEARS.sub("", text)):
+    if kind is not FeeCell.PAYMENT_FOR_YEAR and re.search(r"\d+[-/.]\d\d?[-/.]\d+", text):
         raise ValueError("several dates, which need not end with a year")
     return max(years)
 

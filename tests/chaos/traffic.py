@@ -179,17 +179,20 @@ class Appointer(Reporter):
         super().__init__(urls, token, truth, seed * 1000 + 999)
         self.pause = 0.5
         self._role = role
+        self._used_units: set[str] = set()
 
     def hurry(self) -> None:
         """Keep the pace, since roles cannot be sent in batches."""
 
     def _appoint(self) -> None:
         member = self._member()
-        if any(each["unit"] == member["unit"] for each in self._members):
+        # All terms begin on the same day, so even an office that has ended is in the way.
+        if member["unit"] in self._used_units:
             return
+        self._used_units.add(member["unit"])
         self._ask("membership", "/members", member)
         held = {"member_id": member["id"], "unit": member["unit"], "started_on": "2026-09-01"}
-        office = {"role": "elected_office", "title": "Ledamot", "sphere": "party"}
+        office = {"role": "elected_office", "title": f"Deputy {self._role}", "sphere": "party"}
         roles = [held | each | {"id": self._id()} for each in ({"role": self._role}, office)]
         for role in roles:
             self._ask("membership", "/roles", role)

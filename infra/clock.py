@@ -39,7 +39,7 @@ def add_months(day: date, months: int) -> date:
 def start_of(day: date) -> datetime:
     """Return midnight UTC on the given date, for timestamps that must not show the time of day.
 
-    The result has the same date in local time.
+    This is not local midnight. In a time zone west of UTC, it falls on the previous local date.
     """
     return datetime(day.year, day.month, day.day, tzinfo=UTC)
 

@@ -234,6 +234,7 @@ def _read_openid_client(env: Env) -> OpenIdClient | None:
             "token that names the member, or remove SAMTAL_OIDC_ISSUER to use passkeys only."
         )
     factors = env.str("SAMTAL_OIDC_SECOND_FACTOR", "").replace(",", " ").split() or ["mfa"]
+    # "unchecked" alone leaves the set empty, which turns off the check for a second factor.
     second_factors = frozenset(factors) - {"unchecked"}
     return OpenIdClient(issuer, client_id, client_secret, member_claim, second_factors)
 
@@ -271,11 +272,7 @@ def _split(text: str | None) -> tuple[str, ...]:
 
 
 def _read_secret(env: Env, name: str) -> str | None:
-    """Read a secret from a file or from an environment variable.
-
-    If `<name>_FILE` is set, it gives the path of the file. Otherwise the secret is the value of
-    `<name>`.
-    """
+    """Read a secret from the file that the variable `<name>_FILE` names, or else from `<name>`."""
     path = env.str(f"{name}_FILE", None)
     if not path:
         return env.str(name, None) or None

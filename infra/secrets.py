@@ -45,7 +45,7 @@ class Secrets:
 
     @property
     def can_sign(self) -> bool:
-        """Whether this process can sign tokens."""
+        """Whether this process can sign tokens for any caller, which `service_key` cannot."""
         return bool(self.token_key or self.signing_key)
 
     def checked(self, *, decrypts: bool) -> "Secrets":

@@ -105,6 +105,7 @@ class Client:
         return self.call(service, "PUT", path, body)
 
     def pages(self, service: str, path: str, **params: Any) -> Iterator[Json]:
+        """Yield every item of a paginated list, fetching one page at a time."""
         cursor: str | None = ""
         while cursor is not None:
             page = self.get(service, path, limit=PAGE_SIZE, cursor=cursor or None, **params)
@@ -163,6 +164,7 @@ class Client:
         return response.content
 
     def get_once(self, service: str, path: str) -> Json:
+        """Send a GET request with a short timeout and no retries."""
         return _content(service, f"GET {path}", self._send_once(service, path))
 
     def date(self, service: str) -> str | None:

@@ -123,7 +123,7 @@ class Arguments:
         return {name: values[name] for name in self.names}
 
     def _units(self, request: Mapping[str, Any]) -> list[str]:
-        """Return the unit codes that the request names in its path, query and body."""
+        """Return the unit codes in the path, query and body that need an access check."""
         if not self.checks_unit:
             return []
         units = [request.get("unit"), request.get("code")]

@@ -92,6 +92,7 @@ class Route:
         """
         loaded: dict[str, Any] = {}
         if self.query is not None:
+            # A `Within` filter that the query leaves out defaults to the token's unit.
             if caller and isinstance(schema_of(self.query).fields.get("unit"), Within):
                 query = {"unit": caller.unit, **query}
             loaded["query"] = load(self.query, query)

@@ -62,10 +62,7 @@ def insert_all(session: Session, model: type[Base], rows: Sequence[Row]) -> None
 def increment_all(
     session: Session, model: type[Base], rows: Sequence[Row | Base], *columns: str
 ) -> None:
-    """Insert each row, or increment the stored row if its primary key exists.
-
-    `columns` names the columns to increment.
-    """
+    """Insert each row, or add its `columns` to the stored row if its primary key exists."""
     _upsert_all(session, model, rows, columns, add=True)
 
 
@@ -106,7 +103,7 @@ def _upsert_all(
 
 
 def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) -> list[Row]:
-    """Sort the rows by primary key, so concurrent transactions lock in the same order."""
+    """Flush the session, and sort the rows by primary key so that all writers lock in one order."""
     session.flush()
     # Convert model instances to dicts, using every column that is set on any instance.
     names_set = {name for row in rows if isinstance(row, Base) for name in vars(row)}

@@ -21,7 +21,7 @@ from infra.database.fair_semaphore import FairSemaphore
 DATABASE_ERRORS = (OperationalError, InterfaceError, PoolTimeout)
 """Errors that mean the database is unreachable or overloaded.
 
-Nothing was written, so the work can be retried.
+The work can be retried, but if the connection was lost during a commit, it may already be stored.
 """
 
 BACKGROUND = "background"
@@ -233,7 +233,7 @@ def _prepare_sqlite(connection: DBAPIConnection, _record: object) -> None:
 
 
 def _skip_sync(connection: sqlite3.Connection, _record: object) -> None:
-    """Turn off fsync for the demo, whose invented data may be lost in a power failure."""
+    """Skip the fsync at each commit, since the demo can afford to lose data in a power failure."""
     connection.execute("PRAGMA synchronous=NORMAL")
 
 

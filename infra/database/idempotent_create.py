@@ -160,8 +160,8 @@ def create_all(
     refused = {key: each for key, each in inserted.items() if isinstance(each, Problem)}
     things = {key: each for key, each in inserted.items() if not isinstance(each, Problem)}
     new = set(things)
-    if others := {request.id for request in requests} - new:
-        things |= stored(others)
+    if uninserted_ids := {request.id for request in requests} - new:
+        things |= stored(uninserted_ids)
 
     outcomes: list[Outcome[Item]] = []
     for request, problem in zip(requests, problems, strict=True):

@@ -36,6 +36,7 @@ class JobRecords:
         """When each skipped record is to be retried, according to `time.monotonic()`."""
         self.batch_size: int | None = None
         self.is_shortened = False
+        """Whether `take_batch` held records back, so that the job must be called again."""
 
     def run(self, call: Callable[[], bool]) -> Iterator[Exception | None]:
         """Call a job until it has no more work, and yield after each call.
@@ -102,7 +103,7 @@ def take_unless_failed(
 
 
 def take(kind: Column | str, record_id: Hashable) -> None:
-    """Note the record in hand, for a job that sets failed records aside itself, with a lease."""
+    """Note which record to blame if the job raises. The caller must skip failed records itself."""
     _current().in_hand = {(str(kind), record_id)}
 
 

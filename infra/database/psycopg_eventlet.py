@@ -26,7 +26,7 @@ _timeout: ContextVar[float | None] = ContextVar("timeout", default=None)
 
 @contextmanager
 def statement_timeout(seconds: float) -> Iterator[None]:
-    """Set the timeout for each statement in the `with` block to `seconds`."""
+    """Let the server stay silent for `seconds` in the block. This sets nothing in PostgreSQL."""
     token = _timeout.set(seconds)
     try:
         yield

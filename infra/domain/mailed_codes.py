@@ -113,7 +113,7 @@ def wrong_code() -> Invalid:
 def clean_address(pasted: str) -> str:
     """Remove invisible characters and stray spaces from a pasted e-mail address.
 
-    A space between two words is kept, because the first word may be a name.
+    Dashes become hyphens. A space between two words is kept, because the first may be a name.
     """
     kept = (each for each in pasted if unicodedata.category(each) != "Cf")
     hyphenated = "".join("-" if unicodedata.category(each) == "Pd" else each for each in kept)

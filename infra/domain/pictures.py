@@ -93,7 +93,7 @@ def describe_picture(session: Session, owner: Owner) -> PictureResponse:
 
 
 def read_file(session: Session, owner: Owner, name: str) -> bytes:
-    """Return `large.jpg` or `small.jpg`, or raise NotFound. The owner must be public."""
+    """Return `large.jpg` or `small.jpg`, or raise NotFound. The caller must check access."""
     column = {"large.jpg": Picture.large, "small.jpg": Picture.small}.get(name)
     file = None if column is None else session.scalar(select(column).filter_by(**owner.key))
     if file is None:

@@ -30,7 +30,8 @@ class Node:
 class Tree:
     """An immutable tree of units.
 
-    An affiliated organisation, such as a youth league, has a parent but is not listed as its child.
+    A side organisation, such as a youth league, has a parent, which `path` and `within` follow,
+    but the parent's `children` and `subtree` leave it out.
     """
 
     def __init__(self, nodes: Iterable[Node]) -> None:
@@ -102,7 +103,7 @@ class Tree:
         return node
 
     def check_active_on(self, code: str, day: date, field: str = "unit") -> None:
-        """Raise Invalid if the unit is unknown, closed on `day`, or an affiliated organisation."""
+        """Raise Invalid if the unit is unknown, closed on `day`, or a side organisation."""
         node = self.check_known(code, field)
         if node.kind == "side_organisation":
             reason = "A side organisation has no activity of its own. Name one of its units."

@@ -148,7 +148,7 @@ def due(session: Session, subscription: str, limit: int = 100) -> list[UUID]:
 
 
 def lock(session: Session, letter_id: UUID, *, only_if_due: bool) -> DeadLetter | None:
-    """Lock and return a dead letter, or None if another replica has already retried it."""
+    """Lock and return a dead letter, or None if it is gone or, with `only_if_due`, not due."""
     query = select(DeadLetter).where(DeadLetter.id == letter_id)
     if only_if_due:
         query = query.where(DeadLetter.retry_at <= clock.now())

@@ -132,7 +132,7 @@ def select_names(
 
 
 class Unread(NamedTuple):
-    """The part of a feed that a download has yet to send: from a reader's place up to `end`."""
+    """The positions that a download has yet to send: those above `after`, up to `end`."""
 
     after: int
     epoch: str | None = None

@@ -61,7 +61,7 @@ class FeedRepair:
         self._stopping = False
 
     def wake(self) -> None:
-        """Catch up at once with the feeds that are marked as behind."""
+        """Make `run` catch up at once with the feeds that are marked as behind."""
         self._signal.set()
 
     def stop(self) -> None:

@@ -94,6 +94,7 @@ def mark_processed(
 def processed(
     session: Session, subscription: str, events: Sequence[Event[Any]]
 ) -> list[Event[Any]]:
+    """Return the events that are already processed. This locks the marker rows that it reads."""
     keys = {_place(event.source, event.epoch, event.position)[0] for event in events}
     blocks = _read_blocks(session, subscription, keys)
     return [e for e in events if is_processed(blocks, e.source, e.epoch, e.position)]

@@ -12,6 +12,7 @@ PARTITION_POSITIONS = 1_000_000
 
 
 def last_of(position: int) -> int:
+    """Round a position up to a multiple of PARTITION_POSITIONS, where a new partition ends."""
     return -(-position // PARTITION_POSITIONS) * PARTITION_POSITIONS
 
 

@@ -131,9 +131,10 @@ class Subscription:
         return self._handle_or_split(events) if events else []
 
     def retry(self, letters: Sequence[UUID] | None = None) -> int:
-        """Retry dead letters, and return how many were retried.
+        """Retry dead letters, and return their number, including those that failed again.
 
-        `letters` lists the ids to retry. By default, the dead letters that are due are retried.
+        `letters` lists their ids, and defaults to the 100 most overdue. A dead letter that is not
+        due is counted but not retried, so call `dead_letters.make_due` first.
         """
         if letters is None:
             with self.database.read_only() as session:

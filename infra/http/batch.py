@@ -104,8 +104,8 @@ def store_items(
     results: list[Result] = []
     problems: list[Problem] = []
     for start in range(0, len(items), PART_ITEMS):
-        named = sum(len(result.errors) for result in results if result.errors)
-        part = load_items(cls, items[start : start + PART_ITEMS], MAX_ERRORS - named)
+        error_count = sum(len(result.errors) for result in results if result.errors)
+        part = load_items(cls, items[start : start + PART_ITEMS], MAX_ERRORS - error_count)
         results += part.results(_store_with_wait(part, store, wait), start)
         problems += part.problems.values()
     late = [result for result in results if result.type == Unavailable.code]
@@ -162,7 +162,6 @@ def load_items(cls: type[Item], items: Sequence[Any], max_errors: int) -> Loaded
 
 
 def _log_rejected(cls: type[Any], problems: Sequence[Problem]) -> None:
-    """Log a batch's rejected items, with one line per error code."""
     for code, count in Counter(problem.code for problem in problems).items():
         alike = [problem for problem in problems if problem.code == code]
         merged = Problem(errors={name: [] for problem in alike for name in problem.errors})

@@ -173,7 +173,6 @@ def list_routes(service_cls: type) -> list[tuple[Any, Route]]:
 
 
 def _tag(route: Route) -> str:
-    """Return a route's OpenAPI tag, which is the first segment of its URL path."""
     return route.url.split("/")[1].partition(".")[0]
 
 

@@ -36,7 +36,6 @@ def response_to(request: Request, result: Any, response_cls: type[Any] | None) -
 
 
 def _encoded_for(request: Request, raw: Raw) -> Raw:
-    """Return the gzipped response if there is one and the client accepts it."""
     if raw.compressed is None:
         return raw
     headers = {**raw.headers, "Vary": "Accept-Encoding"}

@@ -65,7 +65,6 @@ class StreamLogger:
 def _add_context(
     replica: str, service: str, _logger: Any, method: str, line: MutableMapping[str, Any]
 ) -> MutableMapping[str, Any]:
-    """Add the timestamp, replica and request context to a log line."""
     about = context.current()
     fields = {
         "timestamp": clock.rfc3339(clock.now()),

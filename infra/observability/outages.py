@@ -57,7 +57,7 @@ class Dependency:
         self._awaited: dict[Hashable, float] = {}
         """The reporters whose work must succeed, and until when the outage waits for each."""
         self._settling: dict[Hashable, float] = {}
-        """The reporters for which any success will do, and from when."""
+        """The reporters whose failure any other work's success clears, and from what time."""
         self._diagnosis: dict[str, str] = {}
         self._logged_remedies: set[str] = set()
         self._started_at = self._remind_at = 0.0
@@ -120,7 +120,7 @@ class Dependency:
                 log.info("outage_ended", **self._fields, remedy=remedy, seconds=seconds)
 
     def succeeded_if_awaited(self, reporter: Hashable) -> None:
-        """Record the success of work that may not use this dependency, if it had failed on it."""
+        """Record a success only if `reporter` had failed, as it might not use this dependency."""
         if reporter in self._awaited:
             self.succeeded(reporter)
 

@@ -60,7 +60,7 @@ def end() -> None:
 
 
 def start(service: str, name: str, kind: str, parent: object, seconds_ago: float = 0.0) -> Span:
-    """Start a span, as a child of the `traceparent` if that is valid."""
+    """Start a span, as a child of `parent` if that is a valid `traceparent` header value."""
     if service not in _tracers:
         return None
     api = import_module("opentelemetry.trace")

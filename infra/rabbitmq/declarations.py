@@ -1,4 +1,7 @@
-"""Declares a subscription's queues and bindings. Other properties raise DeclarationConflict."""
+"""Declares a subscription's queues and bindings.
+
+DeclarationConflict is raised if a queue or exchange already exists with different properties.
+"""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

@@ -22,7 +22,7 @@ BATCH_INTERVAL_SECONDS = 0.002
 
 
 class Deliveries:
-    """The messages of one queue. `read` decodes a body, given the type that its address implies."""
+    """The messages of one queue. `read` decodes a body, given the type that it was routed as."""
 
     def __init__(
         self,
@@ -40,7 +40,7 @@ class Deliveries:
         self._received_tag = self._taken_tag = 0
 
     def fetch_one(self) -> tuple[list[Message], int]:
-        """Return the next message, if any, and its earlier deliveries. Use it before `start`."""
+        """Return the next message, if any, and its redelivery count. Call it before `start`."""
         reply = self._connection.ask(Channel.basic_get, self._queue)
         if not reply:
             return [], 0

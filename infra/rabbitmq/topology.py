@@ -73,6 +73,7 @@ def dead_letter_queue_of(subscription: str) -> str:
 
 
 def queues(subscription: str) -> tuple[Queue, Queue]:
+    """Return the subscription's dead-letter queue and its main queue, in that order."""
     arguments = {
         "x-delivery-limit": DELIVERY_LIMIT,
         "x-dead-letter-exchange": dead_letter_queue_of(subscription),

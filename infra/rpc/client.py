@@ -122,8 +122,8 @@ class RpcClient(DependencyProvider):
             with eventlet.Timeout(self._timeout_seconds, unavailable):
                 reply = json.loads(self._send(service, method, payload, headers))
         except (Unavailable, *AMQP_ERRORS) as error:
-            is_broker = not self.resources.settings.embedded and isinstance(error, OSError)
-            (outages.broker(caller) if is_broker else outage).failed(error)
+            broker_down = not self.resources.settings.embedded and isinstance(error, OSError)
+            (outages.broker(caller) if broker_down else outage).failed(error)
             raise unavailable from None
         outage.succeeded()
         if reply["error"]:
@@ -145,10 +145,10 @@ class RpcClient(DependencyProvider):
             channel.basic_consume(self._reply_queue(key), no_ack=True, callback=replies.append)
             options |= {"reply_to": key, "correlation_id": call_id}
             publish_json(channel, payload, RPC_EXCHANGE, f"{service}.{method}", **options)
-            # An earlier call that was redelivered has left a second reply.
-            while not (own := [each for each in replies if _is_reply(each, call_id)]):
+            # The queue may also hold a second reply to an earlier call that was redelivered.
+            while not (matching := [each for each in replies if _is_reply(each, call_id)]):
                 channel.connection.drain_events()
-        return bytes(own[0].body)
+        return bytes(matching[0].body)
 
     def _reply_key(self, channel: amqp.Channel) -> str:
         """Return the routing key of this connection's reply queue.

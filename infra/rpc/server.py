@@ -136,7 +136,7 @@ class RpcServer(SharedExtension):
         except Exception as error:
             if not _is_decoding_error(error):
                 raise
-            # py-amqp cannot read on after the next message's properties, so we reconnect.
+            # py-amqp cannot decode the message after the last one received. Drop it and reconnect.
             log.warning("call_dropped", reason="Its headers cannot be decoded.")
             channel.basic_reject(self._last_tag + 1, requeue=False)
             self.calls.waitall()

@@ -111,7 +111,7 @@ class Service(DeadLetters, UnitAccess):
 
     @classmethod
     def find_page(cls, path: str, settings: Config) -> Raw:
-        """Return the web page for a URL path that matches no API route."""
+        """Return the page for a path that matches no route. The default is the 404 page."""
         return not_found.PAGE
 
     def open_session(

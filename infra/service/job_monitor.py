@@ -126,6 +126,7 @@ class JobMonitor(Provider):
                     self._delete_or_retry(session, each)
 
     def _delete_or_retry(self, session: Session, fault: JobFault) -> None:
+        """Delete an abandoned fault if the job has since succeeded here, or make the job due."""
         job = self._jobs[fault.job][0]
         if job.succeeded_at and job.succeeded_at > fault.renewed_at:
             session.execute(delete(JobFault).filter_by(job=fault.job, renewed_at=fault.renewed_at))

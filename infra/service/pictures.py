@@ -23,10 +23,10 @@ _CONVERSIONS = FairSemaphore(1, HEAVY_WAIT_SECONDS)
 
 
 def upload_picture(database: Database, owner: Owner, request: PictureRequest) -> PictureResponse:
-    """Convert a picture, and then store it in a transaction of its own.
+    """Convert and store a picture, or change only its alt text if the request has no image.
 
-    The route must take no `session`, so that no lock is held during the conversion. If it takes a
-    row, it therefore declares `writes=False`.
+    The route must take no `session`, so that no lock is held during the conversion. For the same
+    reason, a route that takes a database row as an argument declares `writes=False`.
     """
     files = _convert(request.image) if request.image else None
     with database.transaction() as session:

@@ -79,7 +79,7 @@ class TokenRevocations(Service):
 
 
 def check_may_create_link_token(session: Session, caller: Caller) -> None:
-    """Check that the caller's access token is not revoked, before they create a secret link.
+    """Raise Unauthorized if the caller is a person whose access token has been revoked.
 
     A lock is held until the commit, so that a concurrent revocation cannot miss the new link.
     """

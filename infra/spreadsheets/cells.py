@@ -44,7 +44,7 @@ HAS_ZERO_CODES = any(re.fullmatch("0[0-9]{3}", unit.code) for unit in PROGRAMME.
 
 
 def clean(text: str) -> str:
-    """Normalise whitespace, remove invisible characters and repair mojibake in a cell."""
+    """Normalise whitespace, repair mojibake, and remove invisible characters and TEXT_MARK."""
     if not text.isascii():
         text = unicodedata.normalize("NFC", INVISIBLE.sub("", _repair_mojibake(text)))
     text = " ".join(text.split())
@@ -86,7 +86,7 @@ def restore_unit_code(text: str) -> str:
 
 
 def iso_day(text: str, order: DateOrder | None = None) -> str:
-    """Return the date as YYYY-MM-DD. Raises ValueError if it is ambiguous or not a date."""
+    """Reformat a date as YYYY-MM-DD, or raise ValueError. An impossible day is not detected."""
     if match := YEAR_FIRST.fullmatch(text) or COMPACT_DAY.fullmatch(text):
         year, month, day = match.groups()
     elif match := YEAR_LAST.fullmatch(text):

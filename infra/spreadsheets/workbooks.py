@@ -113,7 +113,7 @@ def _cells(row: str, width: int) -> list[str]:
 
 
 def _fill_down(rows: list[str], merged: list[tuple[int, int, int]]) -> list[str]:
-    """Copy the value of each merged cell to all rows that the cell spans.
+    """Copy the value of each merged cell to the non-empty rows that the cell spans.
 
     Returns the names of the merged ranges, such as "A2:A5".
     """

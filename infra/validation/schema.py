@@ -108,7 +108,7 @@ def _build_schema(cls: type[Any], ignore_unknown: bool) -> Schema:
     schema_cls = type(cls.__name__, (TypedSchema,), {"loads_into": cls, **declared})
     schema: Schema = schema_cls(unknown=EXCLUDE if ignore_unknown else RAISE)
     for field in schema.fields.values():
-        # Only API requests take turns. A consumer must read its events without being interrupted.
+        # Events are loaded with `ignore_unknown`, and a consumer must not yield while it does so.
         _limit_cost(field, takes_turns=not ignore_unknown)
     return schema
 

@@ -89,7 +89,7 @@ def decrypted(path: Path, cipher: Cipher, folder: Path) -> Iterator[ZipFile]:
 
 @contextmanager
 def draft_in(folder: Path) -> Iterator[Path]:
-    """Yield an empty, private file that is deleted after the block."""
+    """Yield a private temporary file in `folder`, after deleting abandoned ones there."""
     _remove_old_drafts(folder)
     with tempfile.TemporaryDirectory(prefix=DRAFT_PREFIX, dir=folder) as hidden:
         draft = Path(hidden) / "draft"

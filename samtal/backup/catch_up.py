@@ -47,6 +47,7 @@ def _wait_until_current(settings: Config, client: Client) -> None:
             for service in SERVICES
             for source in client.get(service, "/freshness")["sources"]
         ]
+        # A service that does not yet consume from the broker also counts as being behind.
         lags.append(len(SERVICES) - len(consuming_services(settings)) if settings.amqp_uri else 0)
         if lags != previous:
             previous, changed_at = lags, time.monotonic()

@@ -27,7 +27,7 @@ def record(settings: Config, taken_at: datetime) -> None:
 
 
 def finding(settings: Config) -> Finding:
-    """Fail if the installation has gone without a backup for too long."""
+    """Fail if a backup is overdue. PostgreSQL's recent archiving of its log counts as one."""
     if settings.plays_demo:
         return Finding(True, "backup", "the demo needs none", "backup", "unused")
     try:

@@ -115,7 +115,7 @@ def _copy_table(source: sqlite3.Connection, target: Connection, name: str) -> No
     quoted = ", ".join(f'"{each}"' for each in names)
     rows = source.execute(f'SELECT {quoted} FROM "{name}"')  # noqa: S608
     copy = table(name, *map(column, names))
-    # The migrations fill some tables. The append-only tables are empty, so none refuses this.
+    # Delete the rows that migrations inserted. Append-only tables refuse DELETE, but are empty.
     if target.execute(select(copy).limit(1)).first():
         target.execute(copy.delete())
     while batch := rows.fetchmany(BATCH_SIZE):

@@ -60,6 +60,7 @@ def _list_backups(folder: Path) -> list[tuple[datetime, Path]]:
 
 
 def last_night() -> datetime:
+    """Return the most recent BACKUP_TIME, which is today's or yesterday's."""
     today = datetime.combine(clock.today(), BACKUP_TIME, clock.TIME_ZONE)
     return today if today <= clock.now() else today - timedelta(days=1)
 

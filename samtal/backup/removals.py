@@ -186,6 +186,7 @@ def repeat(settings: Config, taken_at: datetime) -> str:
         _update_connections(session, removals, known_until)
     report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
     unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
+    # The removals are known to be complete only if the replaced data descends from this backup.
     if hasher and unbroken_since <= taken_at <= known_until:
         for service, kept in removals["pictures"].items():
             _delete_pictures(settings, service, kept)
@@ -235,12 +236,12 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
             continue
         keep_officer_name(session, vault, member)
         if member.status == "member":
-            if reason is None:
+            if reason is None:  # Only pseudonymising erases a member who has not left.
                 pseudonymise(session, load_tree(session), vault, member)
                 count += 1
                 continue
             left_on = date.fromisoformat(day)
-            # The backup may lack a correction that the day depends on.
+            # The backup may lack a later correction of the day on which the member joined or moved.
             if left_on <= max(member.joined_on, member.moved_on or date.min):
                 left_on = clock.today()
             end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))

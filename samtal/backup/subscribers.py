@@ -23,25 +23,25 @@ def export(management: ManagementApi) -> Definitions:
     Those of Samtal's own services are left out, because the installation recreates them.
     """
     everything = management.get("definitions")
-    own = {
+    saved = {
         kind: [each for each in everything.get(kind, []) if each["vhost"] == management.vhost]
         for kind in IN_VHOST
     }
-    names = {each["user"] for each in own["permissions"]} - RESERVED_NAMES
-    own["users"] = [
+    names = {each["user"] for each in saved["permissions"]} - RESERVED_NAMES
+    saved["users"] = [
         user
         for user in everything["users"]
         if user["name"] in names and "administrator" not in user["tags"]
     ]
-    names = {user["name"] for user in own["users"]}
+    names = {user["name"] for user in saved["users"]}
     for kind in ("permissions", "topic_permissions"):
-        own[kind] = [each for each in own[kind] if each["user"] in names]
-    own["queues"] = [each for each in own["queues"] if _is_subscriber_queue(each["name"])]
-    own["exchanges"] = [
-        each for each in own["exchanges"] if not re.search(users.STANDALONE_REPLIES, each["name"])
+        saved[kind] = [each for each in saved[kind] if each["user"] in names]
+    saved["queues"] = [each for each in saved["queues"] if _is_subscriber_queue(each["name"])]
+    saved["exchanges"] = [
+        each for each in saved["exchanges"] if not re.search(users.STANDALONE_REPLIES, each["name"])
     ]
-    own["bindings"] = _connecting(own)
-    return own
+    saved["bindings"] = _connecting(saved)
+    return saved
 
 
 def restore(

@@ -39,7 +39,7 @@ def check(settings: Config, *, replace: bool) -> bool:
             "move it aside, or set SAMTAL_HOME to a new folder."
         )
     if not settings.embedded:
-        ManagementApi(settings).get("users")
+        ManagementApi(settings).get("users")  # Fail before any data is deleted if the API is down.
     return bool(used)
 
 

@@ -140,7 +140,7 @@ def needs_clearing(management: ManagementApi, name: str, grant: Grant) -> bool:
 def save(
     management: ManagementApi, name: str, password_hash: str, grant: Grant, max_events: int
 ) -> None:
-    """Create or update the subscriber, so that it has exactly the access in `grant`."""
+    """Give the subscriber exactly `grant`. If `needs_clearing`, its queues are deleted first."""
     if needs_clearing(management, name, grant):
         _clear(management, name)
     vhost, user = (

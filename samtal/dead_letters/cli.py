@@ -162,7 +162,7 @@ def _services(subscription: str | None) -> Sequence[str]:
 def _selections(
     ids: Sequence[UUID], subscription: str | None, event_type: str | None, every: bool
 ) -> list[dict[str, Any]]:
-    """Return the request bodies that select the dead letters."""
+    """Return the request bodies. `--subscription` alone selects all of that service's letters."""
     if bool(ids) + (event_type is not None) + every > 1:
         raise click.UsageError("Use only one of IDs, --type and --all.")
     if ids:

@@ -135,7 +135,7 @@ def _stagger(activities: list[Activity]) -> list[Activity]:
 
 
 def _activity_weight(day: date) -> float:
-    """Return a day's relative number of activities, which is low in July and over Christmas."""
+    """Return a day's relative number of activities, which is zero in July and over Christmas."""
     return float(day.month != 7 and (1, 7) <= (day.month, day.day) <= (12, 12))
 
 
@@ -184,9 +184,9 @@ def _signups(plan: Plan, activity: Activity, members: list[Member], on: date) ->
 
 def _draw_members(rng: Random, members: list[Member], day: date, usual: float) -> list[str]:
     """Return the ids of about `usual` members. Active and new members come most often."""
-    there = [member for member in members if member.is_member_on(day)]
-    weights = [12 if m.is_active or (day - m.joined_on).days < 120 else 1 for m in there]
-    drawn = rng.choices(there, weights, k=max(2, round(usual * rng.uniform(0.8, 1.4))))
+    current = [member for member in members if member.is_member_on(day)]
+    weights = [12 if m.is_active or (day - m.joined_on).days < 120 else 1 for m in current]
+    drawn = rng.choices(current, weights, k=max(2, round(usual * rng.uniform(0.8, 1.4))))
     return sorted({member.id for member in drawn})
 
 
@@ -230,6 +230,7 @@ def guests(plan: Plan, activities: list[Activity]) -> Iterator[Fact]:
 def reports(
     plan: Plan, activities: list[Activity], members: dict[Branch, list[Member]]
 ) -> Iterator[Fact]:
+    """Yield attendance reports. The demo branch always lags TO_REPORT activities behind."""
     own = [activity for activity in activities if activity.branch.is_demo]
     delayed = {first.id: later.day for first, later in zip(own, own[TO_REPORT:], strict=False)}
     for activity in activities:

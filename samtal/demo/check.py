@@ -77,6 +77,7 @@ class Expected:
         self._totals: dict[tuple[str, str], Counter[int]] = defaultdict(Counter)
         fulfilled: dict[tuple[str, Path], set[int]] = defaultdict(set)
         first_waiting = clock.today() - timedelta(days=WELCOME_DAYS)
+        # A name in CATALOGUE is a commitment, which a unit fulfils once, or once a year.
         for name, day, path, change in counts:
             if name == WAITING and day < first_waiting:
                 continue

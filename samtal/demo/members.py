@@ -151,17 +151,17 @@ def _give_contacts(plan: Plan, members: list[Member]) -> None:
     """Give most members an e-mail address. New and demo branch members also get a phone number."""
     for number, member in enumerate(members):
         # A visitor who signs in as a member becomes one of the demo branch's earlier members.
-        is_needed = member.is_active or (
+        needs_email = member.is_active or (
             member.branch.is_demo and member.joined_on < plan.day(-180)
         )
-        if is_needed or number % 12:
+        if needs_email or number % 12:
             member.person["email"] = people.address_of(member.person["name"], number)
     called = [each for each in members if each.branch.is_demo or each.joined_on > plan.day(-45)]
     for member, phone in zip(called, people.FIXED_NUMBERS, strict=False):
         member.person["phone"] = phone
     # Few mobile numbers are reserved for fiction. Guests get the first ones and prospects the last.
-    own = [each for each in called if each.branch.is_demo and each.joined_on <= plan.started_on]
-    newest = sorted(own, key=lambda each: each.joined_on, reverse=True)
+    in_demo = [each for each in called if each.branch.is_demo and each.joined_on <= plan.started_on]
+    newest = sorted(in_demo, key=lambda each: each.joined_on, reverse=True)
     for member, phone in zip(newest, people.MOBILE_NUMBERS[10:60], strict=False):
         member.person["phone"] = phone
     # Two people are registered twice, for the screen of duplicates.
@@ -202,7 +202,7 @@ def departures(members: list[Member]) -> Iterator[Fact]:
 
 
 def calls(plan: Plan, members: list[Member]) -> Iterator[Fact]:
-    """Yield the welcome calls, and a few calls about the fee."""
+    """Yield fee calls and welcome calls. The newest members are left for visitors to call."""
     rng = plan.random("calls")
     for member in members:
         is_for_visitors = plan.day(-WELCOME_DAYS) <= member.joined_on <= plan.started_on

@@ -80,7 +80,7 @@ class Plan:
         return self.started_on + timedelta(days=offset)
 
     def working_day(self, offset: int) -> date:
-        """Return `day(offset)`, moved away from the first run until it is no holiday."""
+        """Return `day(offset)`, moved away from the first run to skip HOLIDAYS, not weekends."""
         while is_holiday(self.day(offset)):
             offset += 1 if offset > 0 else -1
         return self.day(offset)
@@ -135,7 +135,7 @@ class Plan:
 
     @property
     def featured(self) -> list[Branch]:
-        """The branches that get detailed demo data, such as door-knocking areas and tasks."""
+        """The branches that get detailed demo data, such as prospects and volunteer tasks."""
         return [each for each in self.branches if each.code in FEATURED and each.profile.has_chair]
 
     def welcomes_from(self, branch: Branch) -> date:
@@ -205,14 +205,14 @@ class Plan:
             turns += [((number + phase) / count, branch, number) for number in range(count)]
         turns.sort(key=lambda turn: turn[0])
         days = [first + timedelta(days=n) for n in range((date(year + 1, 1, 1) - first).days)]
-        sums = list(accumulate(map(weight, days)))
+        cumulative = list(accumulate(map(weight, days)))
         dates: dict[Branch, list[date]] = {}
         for rank, (_, branch, _) in enumerate(turns):
-            day = days[bisect_right(sums, sums[-1] * rank / len(turns))]
+            day = days[bisect_right(cumulative, cumulative[-1] * rank / len(turns))]
             dates.setdefault(branch, []).append(day)
         for branch, day in self.days_before_first_visit(year).items():
-            if own := dates.get(branch):
-                own[index_of_nearest(own, day)] = day
+            if branch_days := dates.get(branch):
+                branch_days[index_of_nearest(branch_days, day)] = day
         for _, branch, number in turns:
             yield dates[branch][number], branch, number
 
@@ -240,7 +240,7 @@ def _in_order_of_founding(units: list[Unit]) -> list[Unit]:
     branches = [unit for unit in units if unit.kind == "branch"]
     branches.sort(key=lambda unit: -(unit.population or 0))
     by_code = {unit.code: unit for unit in branches}
-    seats: dict[str | None, str] = {}
+    largest: dict[str | None, str] = {}
     for unit in branches:
-        seats.setdefault(unit.parent, unit.code)
-    return [by_code[code] for code in dict.fromkeys([*FEATURED, *seats.values(), *by_code])]
+        largest.setdefault(unit.parent, unit.code)
+    return [by_code[code] for code in dict.fromkeys([*FEATURED, *largest.values(), *by_code])]

@@ -59,12 +59,12 @@ class Player:
         self._progress.expect(sum(len(t.steps) * t.cost for each in tasks for t in each))
         pool = ThreadPoolExecutor(PARALLEL_REQUESTS)
         try:
-            for stage, own in zip(stages, tasks, strict=True):
-                if own:
+            for stage, stage_tasks in zip(stages, tasks, strict=True):
+                if stage_tasks:
                     self._progress.begin(stage.title)
                     for service in stage.after:
                         wait_for_events(self._client, service)
-                    list(pool.map(self._run, own))
+                    list(pool.map(self._run, stage_tasks))
         finally:
             # After a signal or an error, the running tasks fail once the services have stopped.
             pool.shutdown(wait=False, cancel_futures=True)

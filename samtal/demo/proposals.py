@@ -36,7 +36,7 @@ INCLUDED = {
     "Alla elever ska få frukost i skolan.": ("skola", "Många barn kommer hungriga till skolan."),
     "Fritidsgårdarna ska ha öppet på helgerna.": ("fritid", None),
 }
-"""The statements that began as proposals, with a topic and a member's words. None is the doors."""
+"""Statements that began as proposals: (topic, the member's words, or None if heard at a door)."""
 
 
 def find_author(plan: Plan, members: list[Member], roles: list[HeldRole]) -> Member:

@@ -24,7 +24,7 @@ MONTHS = (6, 12, 18, 24, 36, 48)
 """Points of a retention curve. Each featured branch has lost members between every two of them."""
 
 MIN_DEPARTURES, MEMBERS_PER_DEPARTURE = 2, 70
-"""These give the demo branch, and the rest of its district, the five that a point needs."""
+"""These give the demo branch, and the rest of its district, the five departures a point needs."""
 
 
 class Followed(Request):

@@ -57,10 +57,7 @@ def check_no_real_data(settings: Config, client: Client) -> None:
 
 
 def check_not_demo(settings: Config, client: Client, command: str = "import") -> None:
-    """Raise ClickException if this installation contains demo data.
-
-    The message explains how to start an empty installation.
-    """
+    """Raise ClickException if this installation contains demo data."""
     if settings.plays_demo and not settings.embedded:
         raise click.ClickException(
             "Nothing was changed: this Samtal has the demo, which anybody at this computer can "

@@ -26,7 +26,7 @@ Process = subprocess.Popen[bytes]
 
 
 class Stopped(BaseException):
-    """The demo received a signal to stop."""
+    """The demo or the restore received a signal to stop."""
 
 
 @contextmanager

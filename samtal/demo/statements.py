@@ -43,7 +43,7 @@ OPEN: Statements = (
     ("Sextonåringar ska få rösta i kommunens folkomröstningar.", 66, 26),
 )
 FINISHED_BALLOTS, OPEN_BALLOTS = 110, 12
-"""The first number is just enough for opinion groups, because each ballot takes a request."""
+"""FINISHED_BALLOTS is just enough to form opinion groups. More would slow the demo down."""
 
 PASS_PERCENT = 6
 

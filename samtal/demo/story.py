@@ -35,7 +35,8 @@ def stages(plan: Plan) -> list[Stage]:
     by_branch: dict[Branch, list[Member]] = {branch: [] for branch in plan.branches}
     for member in everybody:
         by_branch[member.branch].append(member)
-    own, size = by_branch[plan.demo], plan.demo.size
+    # The first `demo_size` of `everybody` are the demo branch's members from before the first year.
+    own, demo_size = by_branch[plan.demo], plan.demo.size
     held = roles.generate(plan, by_branch)
     first_roles = [
         held_role
@@ -50,7 +51,7 @@ def stages(plan: Plan) -> list[Stage]:
     waves = [replies.Wave(plan, number) for number in range(len(replies.WAVES))]
     return [
         stage("Units", organisation.units(plan)),
-        stage("The demo branch", map(members.join, everybody[:size])),
+        stage("The demo branch", map(members.join, everybody[:demo_size])),
         stage("The demo branch", (roles.appointment(plan, held_role) for held_role in first_roles)),
         stage(
             "Targets and plans",
@@ -68,7 +69,7 @@ def stages(plan: Plan) -> list[Stage]:
             annual_plan.annual_plans(plan),
             education.sessions(plan),
         ),
-        stage("Members", map(members.join, everybody[size:]), retention.former_members(plan)),
+        stage("Members", map(members.join, everybody[demo_size:]), retention.former_members(plan)),
         stage("Conversations", reports),
         stage(
             "Roles and calls",

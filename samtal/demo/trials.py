@@ -21,7 +21,7 @@ ENROLMENT_DAYS = (-360, -120)
 """The first and last day on which the finished trial could enrol, relative to the first run."""
 
 MIN_SIZE, MAX_SIZE = 40, 2240
-"""The least that the API accepts, and how many it takes to show the hoped-for difference."""
+"""The smallest trial that the API accepts, and the size that shows the hoped-for difference."""
 
 ATTENDING_SHARES = (0.26, 0.2)
 FINISHED = {

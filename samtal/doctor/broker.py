@@ -90,14 +90,14 @@ def _check_dead_letter_queue(connection: Any, service: str) -> str:
     counts = queue_counts(connection, queue.name)
     if counts is None:
         raise _missing("queue", queue.name, service)
-    unknown = _compare_queue(connection, queue)
-    unknown = _compare_exchange(connection, queue.name, "fanout") or unknown
+    unchecked_note = _compare_queue(connection, queue)
+    unchecked_note = _compare_exchange(connection, queue.name, "fanout") or unchecked_note
     if counts[0]:
         raise click.ClickException(
             f"{counts[0]} in {queue.name}. {service} stopped while it handled them. Show them "
             f"with: samtal dead-letters broker show {service}"
         )
-    return f"empty{unknown}"
+    return f"empty{unchecked_note}"
 
 
 def _missing(kind: str, name: str, service: str) -> click.ClickException:

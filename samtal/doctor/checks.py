@@ -55,16 +55,16 @@ class Examination:
                 return [Finding(False, "services", f"Samtal is stopped. Run: {start_command()}")]
             if stored.ok and connected.ok and (unstarted := first_start.finding(settings)):
                 return [unstarted]
-        data = [stored]
-        if self._allows(data):
-            data += database.schema_findings(settings)
-        if self._allows(data):
-            data.append(data_key.finding(settings))
-        findings = [*about("database", data), *about("broker", [connected])]
-        if self._allows(data):
+        storage = [stored]
+        if self._allows(storage):
+            storage += database.schema_findings(settings)
+        if self._allows(storage):
+            storage.append(data_key.finding(settings))
+        findings = [*about("database", storage), *about("broker", [connected])]
+        if self._allows(storage):
             findings += self._check_services()
         self.is_running = all(finding.ok for finding in findings)
-        if self._allows(data) and "membership" in self.running:
+        if self._allows(storage) and "membership" in self.running:
             findings.append(last_backup.finding(settings))
         # Checked even when a server is down, because a full disk may be what stopped the server.
         if settings.embedded or is_compose():

@@ -80,6 +80,7 @@ def check_users(management: ManagementApi, client: Client) -> str:
 
 
 def subscriber_findings(settings: Config) -> Iterator[Finding]:
+    """Yield a finding for each subscriber's queue, which fails once the queue is half full."""
     try:
         with connect(settings) as connection:
             subscribers = rabbitmq_subscribers.load_queues(ManagementApi(settings), connection)
@@ -103,7 +104,7 @@ def _check_bindings(management: ManagementApi, service: str) -> str:
     if management.get("queues", management.vhost, queue) is None:
         return "not checked: the queue does not exist"
     bindings = _bindings(management, queue)
-    missing, foreign = expected - bindings, bindings - expected
+    missing, unexpected = expected - bindings, bindings - expected
     if (dead_letter_queue, "") not in _bindings(management, dead_letter_queue):
         missing.add((dead_letter_queue, ""))
     if missing:
@@ -111,9 +112,9 @@ def _check_bindings(management: ManagementApi, service: str) -> str:
             f"missing {_format(missing)}. Stop {service}, delete the queue {queue} and start "
             f"{service} again. It then reads the feeds"
         )
-    if foreign:
+    if unexpected:
         raise click.ClickException(
-            f"unexpected {_format(foreign)}. Remove them: {service} dead-letters these events"
+            f"unexpected {_format(unexpected)}. Remove them: {service} dead-letters these events"
         )
     return f"{len(bindings)} bindings"
 

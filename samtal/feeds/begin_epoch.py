@@ -29,7 +29,8 @@ def begin_epoch(session: Session) -> str:
 
     A restore also loses the effects of events that this service consumed after the backup. The
     broker will not redeliver those events. This function therefore makes the service reread them
-    from the producers' feeds.
+    from the producers' feeds. It also sets `restored_at`, which invalidates earlier sessions,
+    invitations and waiting mail.
     """
     epoch = epochs.begin(session)
     session.execute(update(FeedHead).values(restored_at=clock.now()))

@@ -236,7 +236,7 @@ def _client(scopes: list[str]) -> Client:
 
 
 def _open(importer: Importer, name: str, options: TableOptions) -> tuple[Table, Columns]:
-    """Read the file and return its table and column mapping. Prints notes on skipped content."""
+    """Return the file's table and column mapping. On a terminal, this may prompt the operator."""
     remembered = config.load().home / f"columns-{name}.toml"
     is_header = header_test(importer.fields, chosen_columns(options.columns, remembered))
     table = read(options.file, is_header, options)

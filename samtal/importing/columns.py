@@ -70,7 +70,6 @@ def column_notes(columns: Columns) -> list[str]:
 
 
 def read_columns(file: Path) -> dict[str, str]:
-    """Read a column mapping from a TOML file."""
     try:
         columns = tomllib.loads(file.read_text(encoding="utf-8-sig"))
     except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:

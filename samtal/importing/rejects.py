@@ -8,7 +8,7 @@ import click
 
 
 def open_rejects(path: Path | None, imported: Path) -> BinaryIO:
-    """Open an owner-only file (None: discard) for the rows rejected from the file `imported`."""
+    """Open `path` for the rows rejected from `imported`. Without a path, the rows are discarded."""
     if path is not None and path.exists() and path.samefile(imported):
         raise click.ClickException("--rejects would overwrite the imported file.")
     try:

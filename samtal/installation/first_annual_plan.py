@@ -25,14 +25,14 @@ def material_of(template: Template) -> str:
 def create_first_annual_plan(client: Client, year: int) -> bool:
     """Publish the party's annual plan for a year, unless the party has begun to write its own.
 
-    Returns whether a plan was published. If the call is interrupted, calling again finishes it.
+    Also creates the activity templates. Returns whether a plan was published. It is safe to retry.
     """
     plan_id = uuid5(NAMESPACE, f"annual plan {year}")
-    own = [each for each in client.pages("campaign", "/annual-plans") if each["unit"] == ROOT]
-    if any(each["published_at"] or each["id"] != str(plan_id) for each in own):
+    plans = [each for each in client.pages("campaign", "/annual-plans") if each["unit"] == ROOT]
+    if any(each["published_at"] or each["id"] != str(plan_id) for each in plans):
         return False
-    count = sum(len(template.months) for template in PROGRAMME.templates)
-    if own and len(client.get("campaign", f"/annual-plans/{plan_id}")["entries"]) >= count:
+    entry_count = sum(len(template.months) for template in PROGRAMME.templates)
+    if plans and len(client.get("campaign", f"/annual-plans/{plan_id}")["entries"]) >= entry_count:
         # Head office has turned the complete annual plan back into a draft.
         return False
     template_ids = [_create_template(client, template) for template in PROGRAMME.templates]

@@ -31,7 +31,8 @@ DATA_CHECKS = {
 def command(service: tuple[str, ...], wait: int) -> None:
     """Upgrade the databases to the current schema. Concurrent runs are safe.
 
-    If the programme does not fit the stored data, nothing changes, and the exit status is 2.
+    If the programme does not fit the data in an up-to-date database, nothing changes, and the exit
+    status is 2. A database that still needs upgrading is checked when its service starts.
     """
     names = service or SERVICES
     require_services(names)
@@ -54,9 +55,9 @@ def command(service: tuple[str, ...], wait: int) -> None:
 def check_data(
     settings: Config, programme: Programme, services: Collection[str] = SERVICES
 ) -> bool:
-    """Raise ProgrammeError unless the programme fits these services' data. Changes nothing.
+    """Raise ProgrammeError if the programme conflicts with these services' data. Changes nothing.
 
-    Returns whether there was a migrated database to check.
+    Databases that are missing or have an older schema are skipped. Returns whether any was checked.
     """
     faults, is_checked = [], False
     for name, module in DATA_CHECKS.items():
@@ -101,5 +102,4 @@ def open_database(settings: Config, service: str) -> Iterator[Database]:
 
 
 def first_line(error: Exception) -> str:
-    """Return the first line of the error message, or the class name if it is empty."""
     return (str(error).strip() or type(error).__name__).splitlines()[0]

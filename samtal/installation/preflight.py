@@ -79,8 +79,8 @@ def _check_ports(config: Config, services: Sequence[str]) -> None:
                 candidate.bind((host, int(port)))
             except OSError as error:
                 problems.append(f"{host}:{port} ({name}): {error.strerror}")
-                free_port = 1000 + int(port) % 60_000
-                alternatives.append(f"SAMTAL_{name.upper()}_ADDRESS={host}:{free_port}")
+                suggested_port = 1000 + int(port) % 60_000
+                alternatives.append(f"SAMTAL_{name.upper()}_ADDRESS={host}:{suggested_port}")
     if problems:
         raise ConfigError(
             f"can't listen on {'; '.join(problems)}. Stop the program that uses the port, or set "

@@ -95,7 +95,7 @@ def command(
 
 
 def _choose_member(client: Client, name: str, email: str, branch: str | None, *, yes: bool) -> str:
-    """Return the id of the member, after registering them if necessary."""
+    """Find or register the member, and return their id. A member found by name is given `email`."""
     if member := _find_owner(client, name, email):
         _say(f"Found {_describe(client, member)}. Any passkeys and sessions of theirs will end.")
         if not yes:

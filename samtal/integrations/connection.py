@@ -116,6 +116,7 @@ def find(settings: Config, name: str) -> Json | None:
 
 def has_secret(settings: Config, stored: Json, secret: str) -> bool:
     """Whether `secret` is the client secret of the connected system that `stored` describes."""
+    # Creating the same connection again changes nothing, and conflicts if the secret differs.
     body = {field: stored[field] for field in ("name", "scopes", "events", "unit")}
     try:
         _client(settings).post("access", "/connections", body | {"secret": secret})

@@ -212,8 +212,8 @@ def _connect() -> tuple[Config, ManagementApi]:
 
 
 def _amqp_uri(settings: Config, name: str, password: str, broker: str | None) -> str:
-    own = (settings.amqp_uri or "").split(";")[0]
-    address = urlsplit(broker or settings.public_broker or own)
+    internal_uri = (settings.amqp_uri or "").split(";")[0]
+    address = urlsplit(broker or settings.public_broker or internal_uri)
     is_closed = settings.public_broker and settings.broker_bind in LOOPBACK
     if is_closed and not broker and address.hostname not in LOOPBACK:
         click.echo(
@@ -222,4 +222,4 @@ def _amqp_uri(settings: Config, name: str, password: str, broker: str | None) ->
             err=True,
         )
     host = address.netloc.rpartition("@")[2]
-    return f"{address.scheme}://{name}:{password}@{host}{urlsplit(own).path}"
+    return f"{address.scheme}://{name}:{password}@{host}{urlsplit(internal_uri).path}"

@@ -89,7 +89,7 @@ def _matching(lines: Iterable[bytes], request_id: str) -> Iterator[Line]:
 
 
 def _by_time(lines: list[Line]) -> list[Line]:
-    # A request is logged when it ends, which is after its events.
+    # A request is logged when it ends, after its events, so change its timestamp to when it began.
     for line in lines:
         if "ms" in line:
             ended_at = datetime.fromisoformat(line["timestamp"])

@@ -86,7 +86,7 @@ def command(wait: int) -> None:
 
 
 def verify_if_due(settings: Config) -> None:
-    """Verify the counters, unless that has been done since last night."""
+    """Verify the counters once a night, and again every hour for as long as they differ."""
     if latest := read_verification(settings):
         since = clock.now() - RECHECK_AFTER if latest.differences else last_night()
         if since <= latest.verified_at <= clock.now():
@@ -130,7 +130,7 @@ def compare(sessions: Mapping[str, Session], uncounted: list[Event[Any]]) -> Ite
 def _caught_up(
     settings: Config, wait_seconds: int
 ) -> Iterator[tuple[dict[str, Session], list[Event[Any]]]]:
-    """Yield snapshots and their uncounted events, once all of those are newer than this call."""
+    """Wait for metrics to count its present backlog, then yield snapshots and uncounted events."""
     deadline, earlier_ids = time.monotonic() + wait_seconds, None
     while True:
         with open_snapshots(settings) as sessions:

@@ -40,10 +40,10 @@ def check(folder: str) -> None:
         )
     config, migrate = import_module("infra.config"), import_module("samtal.installation.migrate")
     home = Path(os.environ.get("SAMTAL_HOME", config.DEFAULT_HOME)).absolute()
-    is_real = os.environ.get("SAMTAL_DATABASE_URL") or os.environ.get("SAMTAL_DATABASE_URL_FILE")
-    place = "PostgreSQL" if is_real else home
+    postgres = os.environ.get("SAMTAL_DATABASE_URL") or os.environ.get("SAMTAL_DATABASE_URL_FILE")
+    place = "PostgreSQL" if postgres else home
     # Reading the settings would create the data folder.
-    if (is_real or any(home.glob("*.db"))) and migrate.check_data(config.load(), programme):
+    if (postgres or any(home.glob("*.db"))) and migrate.check_data(config.load(), programme):
         click.echo(f"The programme fits the data in {place}.")
     else:
         click.echo(f"There is no data in {place}, so only the files were checked.")

@@ -1,4 +1,4 @@
-"""Marshmallow fields and queries that several features share."""
+"""Marshmallow fields and limits that the campaign service's subjects share."""
 
 from datetime import date, datetime
 from typing import Annotated, Any

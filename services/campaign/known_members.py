@@ -235,7 +235,7 @@ def delete_known_members(session: Session, member_ids: Collection[UUID]) -> None
 
 
 def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
-    """Delete what late events have just stored about those of the members who are erased.
+    """Delete the rows that late events have stored about any erased members among `member_ids`.
 
     Handlers call this last, because its lock makes requests wait until the commit.
     """

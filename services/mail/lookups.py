@@ -57,9 +57,9 @@ class Lookups:
         return self._ask(recipients.LIST_AUDIENCE, request)
 
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
-        """Return which of `ids` still belong to a message's audience.
+        """Return which of `ids` still match an audience's units, role, board or prospect list.
 
-        The result maps each person's id to whether they have a working e-mail address.
+        Other filters are ignored. Each id maps to whether the person has a working e-mail address.
         """
         request = AudienceRequest(units=audience["units"], role=audience.get("role"))
         if audience.get("member_list") == "board":

@@ -54,6 +54,7 @@ def normalise(text: str) -> str:
 
 
 def is_in(text: str) -> bool:
+    """Return whether a free text contains a personal number with a correct check digit."""
     return any(luhn.is_valid(born + last) for born, last in IN_TEXT.findall(text))
 
 

@@ -30,6 +30,7 @@ class CommitmentKind:
 
     @property
     def reform(self) -> str:
+        """The commitment's group: the part of its key before the dot, or else the whole key."""
         return self.key.split(".")[0]
 
 

@@ -107,4 +107,5 @@ class ElectedPeriod(RolePeriod):
 
 def has_expired(term_changes: Sequence[date], day: date = date.max) -> bool:
     """Whether a role's holder lacks a valid term on `day`, by default after the latest change."""
+    # Expiries and renewals alternate, beginning with an expiry.
     return sum(each <= day for each in term_changes) % 2 == 1

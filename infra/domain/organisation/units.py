@@ -68,7 +68,7 @@ class Unit(Base):
 
 
 class TreeVersion(Base):
-    """A single-row counter of changes to the unit tree, used to invalidate caches."""
+    """A single row whose random `version` changes with the unit tree, to invalidate caches."""
 
     __tablename__ = "tree_version"
 

@@ -40,6 +40,7 @@ class Section:
 def read_sections(
     session: Session, sections: Mapping[str, Section], request: PersonRequest
 ) -> dict[str, Rows]:
+    """Read a person's export. An officer gets no secret sections, and dates in place of times."""
     rows = {
         name: section.read(session, request.ids)
         for name, section in sections.items()

@@ -32,7 +32,7 @@ class Counter:
 
     kind: Kind
     measures: tuple[str, ...]
-    """The names under which counts are stored. One that ends in a dot is a prefix: `guests.`."""
+    """The names under which counts are stored. `guests.` is a prefix, and `.due` is a suffix."""
     chapter: Chapter
     """The chapter of the annual report that shows the goals based on this counter."""
     _: KW_ONLY

@@ -60,6 +60,7 @@ def find_folder(name: str) -> Path:
 def load_programme(folder: Path) -> Programme:
     """Read and validate a programme. Raises ProgrammeError with each fault's file, key and fix."""
     contents = _read_toml(folder, DECISIONS_FILE)
+    # This sets a context variable, which tells each translated field what languages to require.
     with Languages(_languages(folder, contents)):
         parts = dict(vars(_load(folder, DECISIONS_FILE, Decisions, contents)))
         parts |= vars(_load(folder, PRIVACY_FILE, Privacy, _read_toml(folder, PRIVACY_FILE)))
@@ -73,7 +74,7 @@ def load_programme(folder: Path) -> Programme:
 
 
 def _languages(folder: Path, contents: dict[str, Any]) -> list[str]:
-    """Validate and return `languages` in the party's configuration. Its texts depend on them."""
+    """Return the programme's `languages`, after checking that Samtal is translated into each."""
     languages, available = contents.get("languages"), available_languages()
     if not isinstance(languages, list) or not languages:
         message = 'Is missing. Begin the file with a list, such as languages = ["en"].'

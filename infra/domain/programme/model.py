@@ -258,6 +258,7 @@ class ActivityKind:
 
     @property
     def is_closed(self) -> bool:
+        """Whether activities of this kind are closed to the public."""
         return self.decides or self.board_only or self.members_only
 
 
@@ -383,7 +384,7 @@ class Programme(Decisions, Templates, Guides, Courses, Privacy):
         return next(unit for unit in self.units if unit.kind == "party")
 
     def responsibilities_of(self, role: str) -> frozenset[str]:
-        """Return a role's responsibilities, which are empty unless the programme defines it."""
+        """Return a role's responsibilities. Leadership implies all; an unknown role has none."""
         responsibilities = self.roles[role].responsibilities if role in self.roles else []
         if LEADERSHIP in responsibilities:
             return frozenset(

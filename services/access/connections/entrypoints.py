@@ -90,7 +90,7 @@ class ConnectionEntrypoints(AccessBase):
 
     @job(5)
     def sync_suspensions(self) -> bool:
-        """Finalise suspensions, and notice a role that the programme no longer lets lead."""
+        """Finalise suspensions, and suspend what lost its owner through a change of programme."""
         with self.database.transaction() as session:
             owners.sync_suspensions(session)
         return False

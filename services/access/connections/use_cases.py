@@ -25,7 +25,7 @@ from services.access.sessions.use_cases import check_caller
 
 
 def check_manager(session: Session, caller: Caller) -> None:
-    """Raise Forbidden unless the token is party-wide, and an officer's role has not since ended."""
+    """Raise Forbidden if the token is not party-wide, or if its session or role has ended."""
     if caller.unit != ROOT:
         raise Forbidden("Connections need a token whose unit is the whole organisation.")
     check_caller(session, caller)

@@ -203,7 +203,6 @@ def _subject_of(session: Session, device_id: UUID) -> str:
 
 
 def describe_session(tree: Tree, device: DeviceSession, link: CanvassLink) -> SessionResponse:
-    """Build the response that describes a session's unit and expiry."""
     unit = tree.check_known(link.unit)
     return SessionResponse(
         unit=link.unit,
@@ -219,7 +218,7 @@ def get_session(session: Session, secret: str) -> tuple[DeviceSession, CanvassLi
     """Return the session and link for a cookie secret.
 
     Raises Unauthorized if the session is unknown or expired, and Forbidden if it was revoked.
-    Sessions have a grace period for late reports.
+    A session is still returned for LATE_REPORT_PERIOD after its link has expired.
     """
     query = SESSIONS.where(DeviceSession.digest == digest(secret))
     row = session.execute(query).one_or_none()

@@ -42,6 +42,8 @@ def revoke_tokens(
 ) -> None:
     """Revoke a member's secret links, and publish an event that revokes their tokens everywhere.
 
+    Canvass links survive in units where the member may still create them, unless `ended` is
+    "account". Consultation links survive only if `ended` is "role".
     The caller must first end the member's sessions or role, or a new token could still be issued.
     """
     # Take the locks to wait for requests that are signing a token or creating a link.

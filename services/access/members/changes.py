@@ -95,7 +95,7 @@ def end_single_sign_on_sessions(session: Session, tree: Tree, events: Events) ->
 
 
 def _lock_affected_members(session: Session, events: Events) -> list[tuple[UUID, datetime]]:
-    """Lock the events' members who have a session, passkey or invitation. Returns (id, time)."""
+    """Lock the members with a session, passkey or invitation. Returns (member id, event time)."""
     ids = {event.data.member_id for event in events}
     columns = (PersonSession.member_id, Passkey.member_id, Invitation.member_id)
     known = set(session.scalars(union(*(select(each).where(each.in_(ids)) for each in columns))))

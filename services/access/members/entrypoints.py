@@ -46,13 +46,13 @@ class MemberEntrypoints(Service):
         advisory_lock(session, AdvisoryLock.KNOWN_ROLES)
         erased_ids = find_erased(session, {event.data.member_id for event in events})
         events = [event for event in events if event.data.member_id not in erased_ids]
-        held_roles = [event for event in events if isinstance(event.data, RoleData)]
-        if roles := cast("list[Event[RoleData]]", held_roles):
+        role_events = [event for event in events if isinstance(event.data, RoleData)]
+        if roles := cast("list[Event[RoleData]]", role_events):
             for member_id in sorted(sync_roles(session, roles)):
                 revoke_tokens(session, self.units.tree(session), member_id, "role")
             invite_appointed(session, self.units.tree(session), roles)
-        if named := [event for event in events if isinstance(event.data, RecipientData)]:
-            changes = cast("list[Event[RecipientData]]", named)
+        if recipient_events := [event for event in events if isinstance(event.data, RecipientData)]:
+            changes = cast("list[Event[RecipientData]]", recipient_events)
             sync_recipients(session, self.units.tree(session), changes)
         if erased := [event for event in events if type(event.data) is MemberData]:
             erase_members(session, cast("list[Event[MemberData]]", erased))

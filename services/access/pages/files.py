@@ -110,7 +110,6 @@ def text_of(file: Raw) -> str:
 
 @cache
 def _route_prefixes(is_demo: bool) -> frozenset[str]:
-    """Return the first segment of every route's path."""
     prefixes = re.findall(r'path: "/([\w-]+)', text_of(read_files(is_demo)["routes.js"]))
     public = [path[1:] for path in ADDRESSES.values() if path not in FRAMELESS_PAGES]
     return frozenset(prefixes + public)

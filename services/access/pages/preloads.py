@@ -25,7 +25,6 @@ def find_screen(routes: str, path: str) -> str | None:
 
 @cache
 def _parse_routes(routes: str) -> list[tuple[re.Pattern[str], str]]:
-    """Return each route's path pattern and the module of its screen."""
     screens = []
     for name, address in ADDRESSES.items():
         routes = routes.replace(f"path: addresses.{name},", f'path: "{address}",')

@@ -29,8 +29,8 @@ DETAILS = (
 
 def programme_tag(*, with_details: bool) -> bytes:
     """Return a `<script>` that embeds the party's configuration in a page, to save a request."""
-    decisions = asdict(PROGRAMME)
-    contents = {key: decisions[key] for key in (*BASICS, *(DETAILS if with_details else ()))}
+    programme = asdict(PROGRAMME)
+    contents = {key: programme[key] for key in (*BASICS, *(DETAILS if with_details else ()))}
     contents["language_names"] = {key: texts["name"] for key, texts in CATALOGUES.items()}
     contents["locales"] = {key: texts["locale"] for key, texts in CATALOGUES.items()}
     contents["locales"][PROGRAMME.language] = f"{PROGRAMME.language}-{PROGRAMME.country.code}"

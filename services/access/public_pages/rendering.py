@@ -61,8 +61,8 @@ class Renderer:
         branch = self._find_branch(code)
         if branch is None:
             unit = self._find_unit(code)
-            is_above = not code or (unit is not None and unit.open)
-            return self._render("choice") if is_above else self._render_missing()
+            offers_choice = not code or (unit is not None and unit.open)
+            return self._render("choice") if offers_choice else self._render_missing()
         found = self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
         activities = found and found.items
         details = self._ask_details(branch, activities or [])

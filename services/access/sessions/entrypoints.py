@@ -50,29 +50,29 @@ class SessionEntrypoints(Service):
         headers.check_site()
         check_can_sign(self.settings.secrets)
         now = clock.now()
-        own = use_cases.find_session(session, self.settings, headers)
+        sign_in = use_cases.find_session(session, self.settings, headers)
         if body.is_active:
-            own.use(now)
-        held = held_roles(session, tree, own.member_id)
+            sign_in.use(now)
+        held = held_roles(session, tree, sign_in.member_id)
         known = [each for each in held if each.role != RECIPIENT and tree.get(each.unit)]
-        unit = use_cases.choose_unit(tree, own.reach, known, body.unit)
+        unit = use_cases.choose_unit(tree, sign_in.reach, known, body.unit)
         roles = tuple(
             dict.fromkeys(held_role.role for held_role in known if held_role.unit == unit)
         )
         # The demo's invented people have no passkeys, so they always count as recently
         # authenticated.
-        verified_at = {"code": None, "demo": now}.get(own.method, own.opened_at)
-        person = Person(own.member_id, own.id, roles, own.reach, verified_at)
+        verified_at = {"code": None, "demo": now}.get(sign_in.method, sign_in.opened_at)
+        person = Person(sign_in.member_id, sign_in.id, roles, sign_in.reach, verified_at)
         token = self.tokens.sign(
-            str(own.member_id),
+            str(sign_in.member_id),
             scopes_of(roles),
             unit or NO_UNIT,
             PERSON_TOKEN_SECONDS,
             person=person,
         )
-        described = [_describe(tree, own, held_role) for held_role in known]
+        described = [_describe(tree, sign_in, held_role) for held_role in known]
         return from_attributes(
-            schemas.PersonToken, own, token=token, unit=unit, roles=described, now=now
+            schemas.PersonToken, sign_in, token=token, unit=unit, roles=described, now=now
         )
 
     @route("POST", "/sign-out", None, response=EmptyRequest)

@@ -121,6 +121,10 @@ def create_code(
 def try_sign_in_code(
     session: Session, settings: Config, cookie: str, address: AddressOwners, typed: str
 ) -> SignInCode | None:
+    """Return the e-mail address's pending code that equals `typed`, or count a wrong guess.
+
+    A code works in any browser. `cookie` only reserves the last attempt for the browser that asked.
+    """
     where, is_own = SignInCode.address == address.blind_index, SignInCode.browser == digest(cookie)
     hash_with_key = partial(keyed_hash, settings)
     return try_code(session, SignInCode, typed, hash_with_key, where=where, is_own=is_own)

@@ -360,7 +360,7 @@ class SignInEntrypoints(AccessBase):
             with self.database.read_only() as session:
                 return next(iter(holder_ids(session, [role], unit)), None)
         token = self.tokens.sign(f"service:{self.name}", "membership:read", unit, 60)
-        # Choose the member who joined first, who stays the same when visitors register others.
+        # Choose the earliest member without a role, who stays the same when visitors add others.
         query, members = {"status": "member"}, []
         while True:
             page = self.rpc.send("membership", "list_members", token, query=query)

@@ -124,7 +124,7 @@ def read_member_claim(client: OpenIdClient, claims: Mapping[str, Any]) -> str:
 
 
 def check_second_factor(client: OpenIdClient, claims: Mapping[str, Any]) -> None:
-    """Raise SignInFailed unless the user passed one of the configured second factors.
+    """Raise SignInFailed if second factors are configured, and the user passed none of them.
 
     Single sign-on grants all the member's roles, so it must be as hard to steal as a passkey.
     """
@@ -139,10 +139,7 @@ TIMEOUT_SECONDS = 10.0
 
 MAX_RESPONSE_BYTES = 500_000
 MAX_CONCURRENT_CALLS = 20
-"""The maximum number of concurrent calls to the provider.
-
-Without a limit, a slow provider could block the whole service.
-"""
+"""Limits the calls to the provider, so that a slow provider cannot block the whole service."""
 
 CLOCK_LEEWAY_SECONDS = 300
 """The allowed clock skew between the provider and this service.
@@ -168,7 +165,7 @@ class SignInFailed(Exception):
 class IdentityProvider:
     """A client for the OpenID Connect provider.
 
-    Its methods raise SignInFailed on any failure. The error's `problem` is "unavailable" if an HTTP
+    Except for `probe`, its methods raise SignInFailed. The `problem` is "unavailable" if an HTTP
     request fails, and "refused" if validation fails.
     """
 
@@ -213,8 +210,8 @@ class IdentityProvider:
                 "aud": {"essential": True, "value": self._client.client_id},
                 "sub": {"essential": True},
             }
-            nonce = {"nonce": sign_in.nonce, "client_id": self._client.client_id}
-            claims = CodeIDToken(token.claims, token.header, expected, nonce)
+            parameters = {"nonce": sign_in.nonce, "client_id": self._client.client_id}
+            claims = CodeIDToken(token.claims, token.header, expected, parameters)
             claims.validate(leeway=CLOCK_LEEWAY_SECONDS)
             # The user can remove `prompt` from the URL, so check that the login is recent. Some
             # providers omit `auth_time`.

@@ -82,6 +82,7 @@ class Deliverer:
             return False
         entries = self.read(key.source, feed.position, feed.epoch).entries
         for entry in entries:
+            # Advance to the last entry even if it is unwanted, so the page is not read again.
             if webhook.subscribes_to(type_of(key.source, entry.name)) or entry is entries[-1]:
                 if self.stopping.is_set() or not self._advance(feed, entry):
                     return False
@@ -121,7 +122,7 @@ class Deliverer:
     def _advance(self, feed: FeedPosition, entry: Entry) -> bool:
         """Advance the feed position to `entry`, sending it first if the webhook subscribes to it.
 
-        Returns False if sending failed, or if another replica or a replay has moved the position.
+        Returns False if sending failed, or if the position had already moved or was not due.
         """
         lease = clock.now() + LEASE
         row = update(FeedPosition).filter_by(webhook=feed.webhook, source=feed.source)

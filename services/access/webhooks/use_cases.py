@@ -46,8 +46,8 @@ def check_may_redirect(caller: Caller, webhook: Webhook, url: str) -> None:
     They would go on receiving its events after losing their role. A suspension that is not final
     counts as active, because the owner's re-election lifts it.
     """
-    is_own = member_id_of(caller) in (None, webhook.owner_id)
-    if url != webhook.url and not is_own and not webhook.is_suspension_final:
+    is_owner_or_operator = member_id_of(caller) in (None, webhook.owner_id)
+    if url != webhook.url and not is_owner_or_operator and not webhook.is_suspension_final:
         raise Conflict(
             "webhook_has_other_owner",
             "Only the webhook's owner can change its URL. First take it over with a new secret.",
@@ -135,6 +135,7 @@ def rotate_secret(
 
 
 def replay(session: Session, webhook: Webhook, request: schemas.ReplayRequest) -> None:
+    """Clear the webhook's failures so that delivery resumes, from `request.after` if it is set."""
     statement = update(FeedPosition).filter_by(webhook=webhook.name).values(NO_FAILURE)
     if request.source is not None:
         statement = statement.filter_by(source=request.source)

@@ -37,6 +37,7 @@ def one_change(session: Session) -> Iterator[None]:
     finally:
         del session.info[PENDING]
     for facts in groups.values():
+        # Only the first event triggers a mail, so put dates with a seat before waiting-list dates.
         facts.sort(key=lambda fact: isinstance(fact, SignupRecorded) and fact.waiting)
         ids = [fact.activity_id for fact in facts] if len(facts) > 1 else None
         outbox.append(session, *(replace(fact, activity_ids=ids) for fact in facts))

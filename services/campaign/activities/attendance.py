@@ -1,4 +1,4 @@
-"""Records who attended an activity. Members are recorded by id, and guests are only counted."""
+"""Records who attended an activity. Members and prospects have ids; other guests are counted."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass

@@ -95,9 +95,9 @@ def withdraw_guest_signup(
             )
         dates.insert(0, (activity, signup))
     with one_change(session):
-        for each, own in dates:
-            cancel_signup(session, each, own.id)
-            own.cancelled_by_guest = True
+        for each, its_signup in dates:
+            cancel_signup(session, each, its_signup.id)
+            its_signup.cancelled_by_guest = True
     return _describe(session, activity, signup)
 
 
@@ -115,7 +115,7 @@ def _later_signups(
         Signup.prospect_id == signup.prospect_id,
         Signup.status != "cancelled",
     )
-    return [(each, own) for each, own in session.execute(query)]
+    return [(each, its_signup) for each, its_signup in session.execute(query)]
 
 
 def _find_signup(session: Session, cipher: Cipher, token: str) -> Signup:

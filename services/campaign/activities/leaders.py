@@ -138,7 +138,7 @@ def list_leaders(session: Session, tree: Tree, request: LeadersRequest) -> list[
 def release_leaders(
     session: Session, member_ids: Collection[UUID], *only: ColumnElement[bool]
 ) -> None:
-    """Delete these members' offers to lead activities, and remove the members as leaders."""
+    """Delete the members' offers to lead, and remove them from activities that match `only`."""
     led = update(Activity).where(Activity.leader_id.in_(member_ids), *only)
     session.execute(led.values(leader_id=None, leader_answer=None, **NOT_PUBLIC))
     session.execute(delete(LeaderOffer).where(LeaderOffer.member_id.in_(member_ids)))

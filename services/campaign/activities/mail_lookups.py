@@ -74,7 +74,7 @@ def participants_of(session: Session, activity: Activity) -> Participants:
 
 
 def ids_with_participants(session: Session, day: date) -> list[UUID]:
-    """Return the ids of the day's planned activities that have at least one participant."""
+    """Return the ids of the day's planned activities in which at least one sign-up has a seat."""
     query = select(Activity.id).where(
         Activity.held_on == day,
         Activity.status == "planned",
@@ -119,7 +119,7 @@ def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
 
 
 def find_annual_meeting(session: Session, unit: str, today: date) -> AnnualMeeting | None:
-    """Return the unit's first annual meeting at the turn of this year, unless it is cancelled."""
+    """Return the unit's first uncancelled annual meeting from January to April of this year."""
     query = select(Activity).where(
         Activity.unit == unit,
         Activity.kind.in_(ELECTING_KINDS),

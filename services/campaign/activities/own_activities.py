@@ -163,25 +163,25 @@ def list_activities(
     if member.unit is None:
         return Page([], None)
     is_in_branch = Activity.open & Activity.unit.in_(tree.branch_units(member.unit))
-    is_near = (Activity.unit.in_(tree.path(member.unit)) | is_in_branch) & (
+    is_offered = (Activity.unit.in_(tree.path(member.unit)) | is_in_branch) & (
         Activity.status == "planned"
     )
     if member.confirmed_at is None:
-        is_near &= Activity.open
+        is_offered &= Activity.open
     boards = boards_of_member(session, member.id)
-    is_near |= Activity.board_only & (Activity.status == "planned")
+    is_offered |= Activity.board_only & (Activity.status == "planned")
     is_signed_up = Activity.id.in_(select(Signup.activity_id).where(is_own(member.id)))
     statement = select(Activity).where(
-        is_near | is_signed_up,
+        is_offered | is_signed_up,
         is_seen_from(boards),
         Activity.status != "held",
         Activity.ends_at > clock.now(),
     )
     activities = page(session, statement, (Activity.starts_at, Activity.id), query, ascending=True)
-    own = select(Signup).where(
+    own_signups = select(Signup).where(
         is_own(member.id), Signup.activity_id.in_([each.id for each in activities.items])
     )
-    signups = {signup.activity_id: signup for signup in session.scalars(own)}
+    signups = {signup.activity_id: signup for signup in session.scalars(own_signups)}
     items = [
         _describe(session, tree, member, activity, signups.get(activity.id))
         for activity in activities.items

@@ -18,6 +18,7 @@ def check_organiser(caller: Caller, tree: Tree, activity: Activity) -> None:
 
 
 def check_visible(caller: Caller, tree: Tree, activity: Activity) -> None:
+    """Let callers from any unit see an open activity until it is held. Then only organisers can."""
     if not activity.open or activity.status == "held":
         check_organiser(caller, tree, activity)
 

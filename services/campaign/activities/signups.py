@@ -163,16 +163,19 @@ def sign_up_prospect(
 ) -> None:
     """Sign up a prospect from the public page. With `series`, also for the activity's later dates.
 
-    Invalid sign-ups are silently ignored, because anyone can submit any ids on that page.
+    Invalid sign-ups are silently ignored, because anyone can submit any ids on that page. A
+    repeated `signup_id` does nothing, unless the guest has cancelled a date through their link.
     """
     if is_erased(session, prospect_id) or (first := session.get(Activity, activity_id)) is None:
         return
     later = lock_later_dates(session, first) if series else []
     first = get_activity(session, activity_id, lock=True)
-    is_theirs = Signup.activity_id.in_([each.id for each in (first, *later)]) & (
+    is_this_signup = Signup.activity_id.in_([each.id for each in (first, *later)]) & (
         public_id == signup_id
     )
-    stored = {each.activity_id: each for each in session.scalars(select(Signup).where(is_theirs))}
+    stored = {
+        each.activity_id: each for each in session.scalars(select(Signup).where(is_this_signup))
+    }
     if session.get(Signup, signup_id) and not any(s.cancelled_by_guest for s in stored.values()):
         return
     with one_change(session):
@@ -208,7 +211,7 @@ def _add_public(session: Session, activity: Activity, signup: Signup) -> None:
 def withdraw_public_signup(session: Session, activity_id: UUID, signup_id: UUID) -> None:
     """Cancel a sign-up made on the public page, for every activity in the series that it covers.
 
-    This also works if the event about the withdrawal arrives before the event about the sign-up.
+    Held activities are skipped. If the sign-up has not arrived yet, a cancelled row blocks its id.
     """
     if (first := session.get(Activity, activity_id)) is None:
         return
@@ -256,7 +259,7 @@ def _active_signups(activity: Activity) -> Select[Signup]:
 
 
 def free_places(session: Session, activity: Activity) -> int | None:
-    """Return the number of free seats, or None if the activity has no limit."""
+    """Return the number of free seats, or None if there is no limit. Public sign-ups take none."""
     if activity.limit is None:
         return None
     signed_up = select(func.count()).where(

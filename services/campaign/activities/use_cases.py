@@ -124,7 +124,6 @@ def change_activity(
 
 
 def _columns(request: ActivityChange | ActivityRequest) -> dict[str, Any]:
-    """Convert the fields provided in the request to Activity column values."""
     columns = dict(provided_fields(request))
     for name in {"starts_at", "ends_at"} & columns.keys():
         columns[name] = columns[name].astimezone(UTC)
@@ -251,7 +250,7 @@ def publish_activity(session: Session, activity: Activity, *, corrected: bool = 
 
 
 def append_event(session: Session, activity: Activity, *, corrected: bool = False) -> None:
-    """Append an event with the activity's current state to the outbox."""
+    """Publish the activity's current state. For a conference, also reserve or release its year."""
     if activity.rules.conference:
         held_on = None if activity.status == "cancelled" else activity.held_on
         reserve_conference_year(session, activity.id, held_on)

@@ -120,6 +120,7 @@ def replace_creators(session: Session, member_ids: Collection[UUID], creator: UU
 def revoke_tokens_of(
     session: Session, tree: Tree, creator: UUID, made_before: datetime, kept_units: Collection[str]
 ) -> None:
+    """Revoke a member's earlier calendar tokens, except for units in or below `kept_units`."""
     theirs = select(CalendarToken).filter_by(creator=creator)
     for token in session.scalars(theirs.where(CalendarToken.made_at < made_before)):
         if not any(tree.within(token.unit, unit) for unit in kept_units):
@@ -179,7 +180,6 @@ def _annual_plan_entries(
 
 
 def _omission_notice(uid: str, title: str, day: date) -> Occasion:
-    """Build a calendar entry telling the reader that older entries were left out."""
     return Occasion(f"{day}-{uid}", title, day, day + timedelta(days=1), 0, False, None)
 
 

@@ -76,7 +76,7 @@ class AnnualPlanEntry(Replayable):
         return not set(self.units).isdisjoint(tree.path(unit))
 
     def reaches(self, tree: Tree, unit: str) -> bool:
-        """Return whether the plan entry applies to the unit, or to a unit above or below it."""
+        """Return whether `units` has this unit, or one above or below it. Ignores `unit_kind`."""
         return any(tree.within(unit, each) or tree.within(each, unit) for each in self.units)
 
 

@@ -61,7 +61,7 @@ def active_entries(session: Session, plan_id: UUID) -> list[AnnualPlanEntry]:
 
 
 def check_entry(session: Session, tree: Tree, entry_id: UUID | None, unit: str) -> None:
-    """Raise Invalid unless `entry_id` is None or an annual plan entry that applies to the unit."""
+    """Raise Invalid unless `entry_id` is None, or an entry for this unit or one above or below."""
     if entry_id is None:
         return
     entry = session.get(AnnualPlanEntry, entry_id)

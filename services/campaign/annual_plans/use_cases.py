@@ -189,7 +189,7 @@ def _check_new_entry(
 def change_entry(
     session: Session, plan: AnnualPlan, entry_id: UUID, request: EntryChange
 ) -> AnnualPlanEntry:
-    """Change, withdraw or restore an activity in an annual plan. The plan must be locked."""
+    """Change, withdraw or restore an entry in an annual plan. The plan must be locked."""
     entry = get_entry(session, plan.id, entry_id, lock=True)
     changes = dict(provided_fields(request))
     plan.check_days(changes.get("from_on", entry.from_on), changes.get("to_on", entry.to_on))
@@ -209,7 +209,7 @@ def copy_annual_plan(
 ) -> tuple[AnnualPlan, bool]:
     """Copy an annual plan and its entries, moving all dates forward by `request.years`.
 
-    The copied entries use the latest template versions.
+    The copy is a draft without the withdrawn entries, and uses the latest template versions.
     """
     # Do not hash the original plan's fields. They can change between a request and its retry.
     source = {

@@ -42,7 +42,7 @@ def assign_area(
     """Assign an area to a volunteer. Return the assignment and whether it is new.
 
     Raises Conflict if the area is already assigned. If `campaign_id` is given, it overrides the
-    area's own campaign. The caller must hold the area's row lock.
+    area's own campaign. A campaign that has ended is left out. The caller must lock the area.
     """
     assigned_at = (request.assigned_at or clock.now()).astimezone(UTC)
     assignment = AreaAssignment(
@@ -69,7 +69,6 @@ def assign_area(
 
 
 def _unless_over(session: Session, campaign_id: UUID | None, instant: datetime) -> UUID | None:
-    """Return the campaign id, or None if the campaign had ended by the given time."""
     campaign = session.get(Campaign, campaign_id) if campaign_id else None
     return None if campaign is None or campaign.is_over(clock.day_of(instant)) else campaign.id
 
@@ -102,6 +101,7 @@ def _prepare(
     """Validate a new assignment of an area to a volunteer, and set its door-knocking round.
 
     `backdated_to` is its start, if in the past. An expired previous assignment is marked as ended.
+    If the current round's visits have expired and been deleted, the area begins its next round.
     """
     check_assignment(tree, assignment.unit, backdated_to, assignment.until)
     if HEX_ID.match(assignment.assignee) and has_left(session, UUID(assignment.assignee)):

@@ -244,7 +244,7 @@ class ReleaseRequest:
 class AreaResponse(AreaRequest):
     """A door-knocking area, with its status and progress in the current round.
 
-    Only a `free` area can be assigned. A volunteer can mark an area as `done` even if doors remain.
+    Only a `free` area is handed out. A volunteer can mark an area as `done` even if doors remain.
     `door_count` and `doors_left` are null if nobody has counted the doors.
     """
 

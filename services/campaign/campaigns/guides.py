@@ -66,11 +66,11 @@ def replace_guide(session: Session, word: str, request: GuideRequest) -> GuideRe
 
 def _describe(word: str, changed: Guide | None) -> GuideResponse:
     """Build a guide's response, using the default text for each language that was not edited."""
-    first = PROGRAMME.guides[word]
-    own = changed or Guide(title={}, text={})
+    default = PROGRAMME.guides[word]
+    edit = changed or Guide(title={}, text={})
     return GuideResponse(
         word=word,
-        title={language: own.title.get(language, text) for language, text in first.title.items()},
-        text={language: own.text.get(language, text) for language, text in first.text.items()},
-        changed_at=own.changed_at,
+        title={lang: edit.title.get(lang, text) for lang, text in default.title.items()},
+        text={lang: edit.text.get(lang, text) for lang, text in default.text.items()},
+        changed_at=edit.changed_at,
     )

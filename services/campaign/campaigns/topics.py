@@ -25,13 +25,14 @@ MAX_WORDS = 100
 SMALL = "[a-zß-öø-ÿ]"
 SMALL_WORDS = rf"^{SMALL}+(?:[ _-]{SMALL}+)*\Z"
 PROGRAMME_WORDS = frozenset({*PROGRAMME.topics, *PROGRAMME.topic_aliases})
+# Added topics are never deleted, so cached topics never become invalid.
 _cached_topics: WeakKeyDictionary[object, set[str]] = WeakKeyDictionary()
 
 
 class Topic(Base):
     """A conversation topic. Forms hide a `retired` topic, but reports may still use it.
 
-    A predefined topic has no `added_at`, and is stored in this table only if it has been retired.
+    A predefined topic has no `added_at`, and is stored in this table only if it was ever retired.
     """
 
     __tablename__ = "topic"
@@ -82,9 +83,6 @@ class TopicAdded(CampaignFact, subject="topic/{word}"):
     """A topic was added to the party's topic list."""
 
     word: Annotated[str, Text(1, MAX_TOPIC_LENGTH, metadata={"examples": ["skola"]})]
-
-
-# Topics are never deleted, so cached topics never become invalid.
 
 
 def list_topics(session: Session, query: Paging) -> Page[Topic]:

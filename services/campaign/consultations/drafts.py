@@ -1,4 +1,4 @@
-"""Changes a draft's question and statements. Callers must hold the consultation's row lock."""
+"""Changes the statements of a draft consultation. Callers must hold the consultation's row lock."""
 
 from datetime import date
 from uuid import UUID

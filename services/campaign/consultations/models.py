@@ -46,9 +46,9 @@ class Consultation(Replayable):
     `unit` is the unit that asks the question. Members of `units`, and of the units below them, can
     answer.
 
-    `opens_at` and `closes_at` are the scheduled times. `opened_at` and `closed_at` are set when the
-    corresponding events are published. `results` is stored when the consultation closes, and so are
-    `statement_result` and the day by which the board must answer.
+    `opens_at` and `closes_at` are the scheduled times. Closing early moves `closes_at`. `opened_at`
+    and `closed_at` are set when the corresponding events are published. Closing also stores
+    `results`, `statement_result` and the day by which the board must answer.
 
     Only a draft can be changed. Its scheduled times are the time of its creation.
 
@@ -110,6 +110,7 @@ class Consultation(Replayable):
         return self.opened_at or self.opens_at
 
     def admits(self, confirmed_at: datetime | None) -> bool:
+        """Return whether a member was confirmed by the opening, which is required to answer."""
         return confirmed_at is not None and confirmed_at <= self.opening
 
     def check_draft(self) -> None:

@@ -60,9 +60,9 @@ def list_consultations(
     asks = exists().where(AskedUnit.consultation_id == Consultation.id)
     is_local = ~asks.where(AskedUnit.unit.in_(tree.path(query.unit)))
     statement = select(Consultation).where(asks.where(is_asked), agrees(is_local, query.local))
-    is_own = is_within(Consultation.unit, tree, query.unit)
+    is_from_subtree = is_within(Consultation.unit, tree, query.unit)
     statement = statement.where(
-        ~Consultation.is_draft | (is_own & Consultation.withdrawal_reason.is_(None))
+        ~Consultation.is_draft | (is_from_subtree & Consultation.withdrawal_reason.is_(None))
     ).options(selectinload(Consultation.statements))
     if query.unanswered is not None:
         units = [each for each in tree.subtree(query.unit) if owing_unit(tree, each) == query.unit]
@@ -196,7 +196,7 @@ def _statements_table(results: ResultsResponse) -> list[Sequence[Any]]:
 def list_own_questions(
     session: Session, tree: Tree, member: CurrentMember
 ) -> list[OwnQuestionResponse]:
-    """Return the open and recently answered consultations for a member, latest closing first."""
+    """Return a member's open consultations and still visible results, latest closing first."""
     now = clock.now()
     is_asked = exists().where(
         AskedUnit.consultation_id == Consultation.id,

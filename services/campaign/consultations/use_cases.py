@@ -105,7 +105,7 @@ def _has_times(stored: Consultation, opens_at: datetime, closes_at: datetime) ->
 def open_draft(
     session: Session, tree: Tree, consultation: Consultation, request: OpenConsultationRequest
 ) -> None:
-    """Fix a draft's statements, and open it at `opens_at`. A repeated request does nothing.
+    """Freeze a draft's statements, and open it at `opens_at`. A repeated request does nothing.
 
     The caller must hold the consultation's row lock.
     """
@@ -188,7 +188,7 @@ def answer_consultation(
     answer: ConsultationAnswerRequest,
     member_id: UUID,
 ) -> None:
-    """Add a member's option to the sums of their current unit, or their ballot to its single box.
+    """Add a member's option to their unit's sums, or their ballot to the consultation's sums.
 
     A second answer raises Conflict even if it equals the first. Otherwise somebody could find out
     how the member voted by trying each option.

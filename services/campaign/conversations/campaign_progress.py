@@ -145,18 +145,18 @@ def list_inactive_branches(
     """Return a unit's branches that have had no conversation in the campaign for `days` days.
 
     Closed branches are left out. A branch without any conversations has been inactive since the
-    campaign started. Days after the campaign ended do not count. The branch that has been inactive
-    longest comes first.
+    campaign started. Days after the campaign ended do not count. Branches without conversations
+    come first, followed by the branches that have been inactive longest.
     """
     check_unit_in_campaign(tree, campaign, unit)
-    today = min(clock.today(), campaign.last_day or date.max)
+    as_of = min(clock.today(), campaign.last_day or date.max)
     last_days = _last_conversations(session, tree, campaign, unit)
     branches = []
     for node in tree:
         is_open_branch = node.kind == "branch" and node.open and tree.within(node.code, unit)
         if is_open_branch and campaign.includes(tree, node.code):
             last_day = last_days.get(node.code)
-            inactive_days = (today - (last_day or campaign.starts_on)).days
+            inactive_days = (as_of - (last_day or campaign.starts_on)).days
             if inactive_days >= days:
                 branches.append(
                     SilentResponse(

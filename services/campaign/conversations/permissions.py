@@ -46,6 +46,7 @@ def check_own(caller: Caller, reference: str | None) -> None:
 
 
 def is_volunteer(caller: Caller) -> bool:
+    """Return whether the token lacks `campaign:write`, even if an officer or a system holds it."""
     return "campaign:write" not in caller.scopes
 
 

@@ -48,7 +48,8 @@ def log_conversations(
 ) -> list[Outcome[Conversation]]:
     """Store a batch of reports of conversations with voters, and return an outcome for each.
 
-    When logging a correction, pass the id of the voided report as `corrects`.
+    When logging a correction, pass the id of the voided report as `corrects`. Topics that the party
+    or the campaign does not list are dropped without an error.
     """
     batch = _ReportBatch(session, tree, reports, corrects)
 

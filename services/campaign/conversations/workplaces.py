@@ -148,7 +148,7 @@ def rename_workplace(session: Session, tree: Tree, workplace: Workplace, name: s
 
 
 def delete_workplace(session: Session, workplace: Workplace) -> None:
-    """Delete a workplace without conversation reports. The caller must hold its row lock."""
+    """Delete a locked workplace. Raises Conflict if it has a report that is not voided."""
     has_reports = exists().where(
         Conversation.workplace == workplace.name, Conversation.voided_at.is_(None)
     )

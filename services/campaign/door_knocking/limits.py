@@ -136,6 +136,7 @@ def _count_doors(session: Session, subject: str, day: date) -> int:
         datetime.combine(each, time(), clock.TIME_ZONE).astimezone(UTC)
         for each in (day, day + timedelta(days=1))
     )
+    # Use the earlier time, because a fast phone clock can put a visit on the next day.
     instant = case((Visit.visited_at < Visit.logged_at, Visit.visited_at), else_=Visit.logged_at)
     visits = select(func.count()).where(
         Visit.assignment_id.in_(assignments), instant >= start, instant < end

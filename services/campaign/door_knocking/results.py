@@ -155,9 +155,9 @@ def _describe(logged_by: str | None, reporter: _Reporter) -> ReporterResult:
 
 def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
     start, end = _midnight(day), _midnight(day + ONE_DAY)
-    place = (AreaAssignment.assignee, Area.id, Area.name)
+    group_key = (AreaAssignment.assignee, Area.id, Area.name)
     query = (
-        select(*place, func.min(Visit.logged_at), func.max(Visit.logged_at))
+        select(*group_key, func.min(Visit.logged_at), func.max(Visit.logged_at))
         .add_columns(Visit.outcome, func.count())
         .join_from(Visit, AreaAssignment, AreaAssignment.id == Visit.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
@@ -167,36 +167,36 @@ def _visits(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Rep
         .where(AreaAssignment.assigned_at < end + CLOCK_TOLERANCE)
         .where(AreaAssignment.until > start - CLOCK_TOLERANCE)
         .where(Visit.visited_at >= start, Visit.visited_at < end)
-        .group_by(*place, Visit.outcome)
+        .group_by(*group_key, Visit.outcome)
     )
     for assignee, area_id, name, first, last, outcome, count in session.execute(query):
         yield _Reports(assignee, area_id, name, first, last, {outcome: count})
 
 
 def _tallies(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
-    place = (AreaAssignment.assignee, Area.id, Area.name)
+    group_key = (AreaAssignment.assignee, Area.id, Area.name)
     query = (
-        select(*place, func.min(Tally.logged_at), func.max(Tally.logged_at))
+        select(*group_key, func.min(Tally.logged_at), func.max(Tally.logged_at))
         .add_columns(*(func.sum(getattr(Tally, outcome)) for outcome in OUTCOMES))
         .join_from(Tally, AreaAssignment, AreaAssignment.id == Tally.assignment_id)
         .join(Area, Area.id == AreaAssignment.area_id)
         .where(is_within(AreaAssignment.unit, tree, unit))
         .where(Tally.on == day, Tally.voided_at.is_(None))
-        .group_by(*place)
+        .group_by(*group_key)
     )
     for assignee, area_id, name, first, last, *sums in session.execute(query):
         yield _Reports(assignee, area_id, name, first, last, dict(zip(OUTCOMES, sums, strict=True)))
 
 
 def _conversations(session: Session, tree: Tree, unit: str, day: date) -> Iterator[_Reports]:
-    place = (Conversation.logged_by, Area.id, Area.name)
+    group_key = (Conversation.logged_by, Area.id, Area.name)
     query = (
-        select(*place, func.min(Conversation.logged_at), func.max(Conversation.logged_at))
+        select(*group_key, func.min(Conversation.logged_at), func.max(Conversation.logged_at))
         .add_columns(func.sum(Conversation.count))
         .outerjoin_from(Conversation, Area, Area.id == Conversation.area_id)
         .where(_is_at_door(tree, unit), Conversation.held_on == day)
         .where(Conversation.voided_at.is_(None))
-        .group_by(*place)
+        .group_by(*group_key)
     )
     for logged_by, area_id, name, first, last, count in session.execute(query):
         yield _Reports(logged_by, area_id, name, first, last, {CONVERSATIONS: count})
@@ -220,7 +220,7 @@ def _topics(session: Session, tree: Tree, unit: str, day: date) -> list[TopicRes
 def _nearest_day(
     session: Session, tree: Tree, unit: str, day: date, *, is_later: bool
 ) -> date | None:
-    """Return the nearest day with door-knocking before `day`, or after it if `is_later`."""
+    """Return the nearest earlier or later day with a door conversation or a new area assignment."""
     held_on, assigned_at = Conversation.held_on, AreaAssignment.assigned_at
     nearest = func.min if is_later else func.max
     talked = select(nearest(held_on)).where(

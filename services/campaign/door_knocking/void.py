@@ -104,7 +104,7 @@ def list_areas_of_device(session: Session, tree: Tree, request: DeviceVoidReques
 
 
 def void_in_area(session: Session, area_id: UUID, request: DeviceVoidRequest) -> Counter[str]:
-    """Void one device's door-knocking reports for one area and day.
+    """Void the door-knocking reports for one area that a device sent on `request.reported_on`.
 
     Returns the number voided of each kind, under the keys `visits` and `tallies`.
     """

@@ -126,7 +126,7 @@ def follow_prospect(session: Session, prospect_id: UUID, member_id: UUID) -> Non
 
 
 def erase_members(session: Session, member_ids: Collection[UUID]) -> None:
-    """Remove all references to these members or prospects, but keep the totals."""
+    """Erase these members or prospects, but keep the totals. `erase_authors` handles proposals."""
     store_erased(session, member_ids)
     delete_known_members(session, member_ids)
     _erase_records(session, member_ids)

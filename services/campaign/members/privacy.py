@@ -103,7 +103,7 @@ SECTIONS = {
 
 
 def history_of(session: Session, ids: Collection[UUID]) -> list[HistoryEntry]:
-    """Return the activities that the person attended or signed up for, as history entries."""
+    """Return the person's attendance and sign-ups, except at cancelled or board-only activities."""
     came = union(
         select(Attendance.activity_id).where(Attendance.member_id.in_(ids)),
         select(ProspectAttendance.activity_id).where(ProspectAttendance.prospect_id.in_(ids)),

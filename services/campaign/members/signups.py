@@ -29,7 +29,7 @@ HAS_SEAT = Signup.status == "signed_up"
 def release_signups(
     session: Session, member_ids: Collection[UUID], *, is_erased: bool = False
 ) -> None:
-    """Cancel these members' or prospects' sign-ups for activities that have not ended."""
+    """Cancel these people's upcoming sign-ups. With `is_erased`, SeatReleased is not published."""
     is_theirs = Signup.member_id.in_(member_ids) | Signup.prospect_id.in_(member_ids)
     with one_change(session):
         for activity, signups in _lock_upcoming(session, is_theirs & IS_ACTIVE):

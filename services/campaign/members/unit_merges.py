@@ -1,7 +1,7 @@
 """Moves a unit's upcoming activities, workplaces and proposals to the unit it is merged into.
 
 Areas, election districts, campaigns and consultations remain with the closed unit, because their
-results count there.
+results count there. Moved activities lose their areas and campaign. Board meetings are cancelled.
 """
 
 from sqlalchemy import select, update

@@ -40,7 +40,7 @@ class Proposal(Base):
     is_declined: Mapped[bool]
     handled_on: Mapped[date | None]
     is_counted: Mapped[bool]
-    """Whether an outcome was counted. A proposal from a withdrawn consultation gets a second."""
+    """Whether ProposalAnswered was published, so that a second outcome is not counted too."""
 
     @property
     def status(self) -> str:

@@ -1,7 +1,7 @@
 """What officers do with proposals: answer, decline, pass up, include in a consultation, or join.
 
-Each action applies to the named proposals and to the duplicates that are joined to them, and
-returns how many proposals that is. Repeating an action changes nothing.
+Each action except deletion applies to the named proposals and to the duplicates that are joined to
+them, and returns how many proposals that is. Repeating such an action changes nothing.
 """
 
 from collections.abc import Collection, Sequence
@@ -43,17 +43,17 @@ def pass_proposals(
     session: Session, tree: Tree, caller: Caller, request: schemas.ProposalPassRequest
 ) -> int:
     proposals = _lock(session, request.ids)
-    new = [each for each in proposals if each.to_unit != request.to_unit]
+    to_pass = [each for each in proposals if each.to_unit != request.to_unit]
     for proposal in proposals:
         # After the first request, the caller's token no longer covers `to_unit`.
-        caller.must_reach(tree, proposal.to_unit if proposal in new else proposal.unit)
+        caller.must_reach(tree, proposal.to_unit if proposal in to_pass else proposal.unit)
         if not tree.within(proposal.to_unit, request.to_unit):
             raise based_on_copy(invalid("to_unit", "Choose a unit above the one that has it now."))
-    _check_waiting(new)
-    _separate_from_others(new)
-    for proposal in new:
+    _check_waiting(to_pass)
+    _separate_from_others(to_pass)
+    for proposal in to_pass:
         proposal.to_unit = request.to_unit
-    _alert_authors(session, new)
+    _alert_authors(session, to_pass)
     return len(proposals)
 
 
@@ -163,6 +163,7 @@ def _lock(session: Session, ids: Collection[UUID]) -> list[Proposal]:
 def _lock_reachable(
     session: Session, tree: Tree, caller: Caller, ids: Collection[UUID]
 ) -> list[Proposal]:
+    """Like `_lock`, but check access, and detach duplicates whose original is not among them."""
     proposals = _lock(session, ids)
     for proposal in proposals:
         caller.must_reach(tree, proposal.to_unit)

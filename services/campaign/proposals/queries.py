@@ -27,7 +27,7 @@ def _is_in_inbox() -> ColumnElement[bool]:
 
 
 def list_proposals(session: Session, tree: Tree, query: ProposalsQuery) -> Page[ProposalResponse]:
-    """Return a unit's inbox with the oldest week first, or what it handled with the newest."""
+    """Return a unit's waiting proposals, oldest week first, or its handled ones, newest first."""
     is_addressed = Proposal.to_unit == query.unit
     on_topic = select(Proposal).where(*matches(Proposal, query, "topic"))
     if query.view == "handled":
@@ -57,7 +57,7 @@ def summarise_inboxes(session: Session, units: Collection[str]) -> dict[str, Gro
 
 
 def export_own(session: Session, cipher: Cipher, member_ids: Collection[UUID]) -> Rows:
-    """Return a member's proposals for the export that the member makes, and never an officer."""
+    """Return a member's proposals for their own data export. Officers must never get this list."""
     query = select(Proposal.week, Proposal.topic, Proposal.text, Proposal.unit, Proposal.answer)
     query = query.where(is_written_by(session, cipher, member_ids)).order_by(*_ORDER)
     return [{str(key): row[key] for key in row} for row in session.execute(query).mappings()]

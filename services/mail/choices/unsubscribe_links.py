@@ -82,7 +82,7 @@ def get_choices(session: Session, token: str) -> ChoicesResponse:
 
 
 def unsubscribe(session: Session, token: str) -> ChoicesResponse:
-    """Turn off the group of mail that the token's message belongs to, if it can be turned off."""
+    """Turn off the group of mail that the token came in, or withdraw a prospect's consent."""
     lock_choices(session)
     owner = _find_owner(session, token)
     if owner.is_prospect and (address_id := owner.delivery.address_id):

@@ -34,7 +34,7 @@ class LinkedData(ProspectData):
 
 
 def apply_merges(session: Session, events: Sequence[Event[MergeData]]) -> None:
-    """Move merged members' opt-outs and unsent mail. Undoing a merge does not restore opt-outs."""
+    """Copy opt-outs and move unsent notices to a merge's survivor. Voiding it undoes neither."""
     lock_choices(session)
     member_ids = {each for event in events for each in (event.data.member_id, event.data.into_id)}
     before = follow_merges(session, MergedPerson, member_ids)
@@ -62,7 +62,6 @@ def _transfer(session: Session, old_ids: set[UUID]) -> None:
 
 
 def _transfer_choices(session: Session, new_ids: Mapping[UUID, UUID]) -> None:
-    """Copy each person's opt-outs from their old id to their new id in `new_ids`."""
     query = select(Choice.person_id, Choice.name).where(Choice.person_id.in_(new_ids))
     for old_id, name in session.execute(query.where(~Choice.wanted)).all():
         save_choices(session, new_ids[old_id], {name: False})
@@ -79,7 +78,7 @@ def _transfer_waiting_mail(session: Session, new_ids: Mapping[UUID, UUID]) -> No
 
 
 def forget_erased(session: Session, member_ids: Collection[UUID]) -> None:
-    """Erase what is stored about those of the members who are erased, even by a late event."""
+    """Erase the data of any of these members who are erased, since a late event can add some."""
     lock_choices(session)
     if erased := find_erased(session, member_ids):
         erase_people(session, erased)

@@ -60,7 +60,8 @@ class Delivery(Base):
     """One message to one member or prospect.
 
     The id is part of the e-mail's return address, and is random so that bounces cannot be forged.
-    `person_id` is None after an erasure. `due_at` is the earliest time of the next attempt.
+    For some kinds of mail, `person_id` is the id of an application, signature, proposal or change
+    of details. It is None after an erasure. `due_at` is the earliest time of the next attempt.
     `offered_id` is the course session that the message invited to. `token_digest` is the hash of
     the unsubscribe token. `restarts` counts the retries from scratch after a mail server outage.
 

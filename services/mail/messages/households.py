@@ -28,8 +28,9 @@ class SharedCopy(Base):
 def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> bool:
     """Return whether to send this delivery, since members who share an e-mail address get one copy.
 
-    The first of their deliveries to be ready is sent, and the others copy its outcome. If the
-    result is true, mark the delivery as being sent (`deliveries.begin`) in the same transaction.
+    The first of their deliveries to be ready is sent, and gets a SharedCopy for each other member.
+    This call gives a later delivery the first one's outcome, or postpones it until there is one.
+    If the result is true, call `deliveries.begin` in the same transaction.
     """
     if not recipient.housemate_ids:
         return True
@@ -40,28 +41,28 @@ def claim_copy(session: Session, delivery_id: UUID, recipient: Recipient) -> boo
     )
     household = session.scalars(query.order_by(Delivery.person_id).with_for_update()).all()
     own = next((each for each in household if each.id == delivery_id), None)
-    copy = next((each for each in household if _may_have_left(each)), None)
+    first = next((each for each in household if _may_have_left(each)), None)
     if own is None or own.state != "waiting":
         return False
-    if copy is None:
+    if first is None:
         rows = [{"delivery_id": own.id, "person_id": each} for each in recipient.housemate_ids]
         insert_ignore(session, SharedCopy, rows, "delivery_id")
-    elif copy.state == SENDING:
+    elif first.state == SENDING:
         own.due_at = clock.now() + CHECK_INTERVAL
     else:
-        settle(session, own, copy.state, copy.reason)
-        own.sent_at, own.address_id, own.token_digest = copy.sent_at, recipient.address_id, None
-    return copy is None
+        settle(session, own, first.state, first.reason)
+        own.sent_at, own.address_id, own.token_digest = first.sent_at, recipient.address_id, None
+    return first is None
 
 
 def _may_have_left(delivery: Delivery) -> bool:
-    """Return whether this delivery's own e-mail may already have been sent.
+    """Return whether this delivery shows that the mailing may have gone to the shared mailbox.
 
-    A delivery in the state `unknown` with no `token_digest` was never sent: it only copied that
-    state from the delivery to another member with the same e-mail address.
+    The state `unknown` counts only with a `token_digest`, which is stored when sending begins.
+    Without one, the state was copied from another delivery, or set after a backup was restored.
     """
-    is_carrier = delivery.state == "unknown" and delivery.token_digest is not None
-    return is_carrier or delivery.state in ("sent", SENDING)
+    was_interrupted = delivery.state == "unknown" and delivery.token_digest is not None
+    return was_interrupted or delivery.state in ("sent", SENDING)
 
 
 def housemates_of(session: Session, delivery_id: UUID) -> list[UUID]:

@@ -17,10 +17,10 @@ def delete_old_messages(session: Session, limit: int = BATCH_SIZE) -> bool:
     is_old = Message.created_at < clock.now() - RETENTION.mail
     is_code = Message.kind.in_(("sign_in_code", "joining", "signature_code"))
     # An author of several proposals gets one mail, so the deliveries hint at who shares an author.
-    is_unsent = exists().where(
+    has_unsent_delivery = exists().where(
         Delivery.message_id == Message.id, Delivery.state.in_(("waiting", SENDING))
     )
-    has_told_authors = (Message.kind == "proposal_outcome") & ~is_unsent
+    has_told_authors = (Message.kind == "proposal_outcome") & ~has_unsent_delivery
     is_old |= (is_code | has_told_authors) & (Message.created_at < clock.now() - RETENTION.forms)
     oldest = select(Message.id).where(is_old).order_by(Message.created_at).limit(limit)
     message_ids = take_batch(session, oldest, Message.id)

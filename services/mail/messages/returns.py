@@ -88,7 +88,7 @@ def _judge_address(session: Session, delivery: Delivery) -> None:
 
 
 def _has_mostly_returned(session: Session, message_id: UUID) -> bool:
-    """Whether most of a message's deliveries have bounced, counting those before any resend."""
+    """Whether a message has at least MANY_RETURNS bounces, and more than it has sent mails."""
     count = select(func.count()).where(Delivery.message_id == message_id)
     returned = session.scalar(count.where(Delivery.state == "bounced")) or 0
     if returned < MANY_RETURNS:
@@ -112,10 +112,10 @@ def _find_run(session: Session, delivery: Delivery) -> list[tuple[UUID, datetime
         tried_at > clock.now() - EVIDENCE_RETENTION,
     )
     run: list[tuple[UUID, datetime]] = []
-    has_passed = False
+    has_reached_delivery = False
     for message_id, state, reason, at in session.execute(query.order_by(tried_at.desc())):
-        has_passed |= message_id == delivery.message_id
-        if state == "sent" and has_passed:
+        has_reached_delivery |= message_id == delivery.message_id
+        if state == "sent" and has_reached_delivery:
             break
         if state == "sent":
             run.clear()

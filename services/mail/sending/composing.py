@@ -184,7 +184,6 @@ def _with_ascii_domain(address: str) -> str:
 
 
 def _as_html(paragraph: str) -> str:
-    """Escape a paragraph, and make links of its URLs."""
     return urlize(paragraph).replace("\n", "<br>\n")
 
 

@@ -208,6 +208,7 @@ def _count_recipients(session: Session, relay: SmtpRelay) -> int:
 
 
 def _blame_address(session: Session, delivery: Delivery, refusal: Refusal) -> None:
+    """Record a bounce, or only a failure if the refusal concerns the sender or the content."""
     reason = "no_such_address" if refusal.blames_address else reason_of(refusal.status)
     if reason == "blocked" or (refusal.is_of_content and not refusal.blames_address):
         deliveries.settle(session, delivery, "failed", "refused")

@@ -139,18 +139,18 @@ class Sender:
         mail = self.settings.mail
         limit = min(BATCH_SIZE, mail.rate * BATCH_SECONDS)
         with self.database.transaction() as session:
-            refusals = relay.read_relay(session)
-            if mail.quota or refusals:
-                refusals = relay.lock_relay(session)
-            self._batch = Batch(RelayState.REFUSING if refusals else RelayState.ACCEPTING)
+            relay_row = relay.read_relay(session)
+            if mail.quota or relay_row:
+                relay_row = relay.lock_relay(session)
+            self._batch = Batch(RelayState.REFUSING if relay_row else RelayState.ACCEPTING)
             if mail.quota:
                 priority = relay.next_priority(session, mail.quota, priorities)
                 if priority is None:
                     return {}
                 priorities = [priority]
                 limit = min(limit, quota.count_remaining(session, mail.quota, priority))
-            if refusals and refusals.paused_until:
-                claimed = relay.claim_probe(session, refusals, priorities)
+            if relay_row and relay_row.paused_until:
+                claimed = relay.claim_probe(session, relay_row, priorities)
             else:
                 claimed = deliveries.claim(session, priorities, limit)
             if mail.quota and claimed:
@@ -294,13 +294,13 @@ class Sender:
     ) -> None:
         """Store why an e-mail was not sent, unless a bounce or erasure took it out of `states`."""
         with self.database.transaction() as session:
-            refusals = relay.lock_relay(session)
+            relay_row = relay.lock_relay(session)
             delivery = session.get_one(Delivery, delivery_id, with_for_update=True)
             if delivery.state not in states:
                 return
             delivery.address_id = address_id if delivery.person_id else None
             if isinstance(outcome, Refusal):
-                is_paused = relay.record_refusal(session, refusals, delivery, outcome)
+                is_paused = relay.record_refusal(session, relay_row, delivery, outcome)
                 self._batch.relay = RelayState.PAUSED if is_paused else RelayState.REFUSING
             else:
                 deliveries.settle(session, delivery, *outcome)

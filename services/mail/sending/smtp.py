@@ -169,9 +169,9 @@ class Smtp:
             text = error.smtp_error if isinstance(error.smtp_error, bytes) else b""
             return Refusal(redact(error.smtp_code, text, envelope.recipient), is_of_content=True)
         except OSError:
-            has_left = self._client.last_code == START_CONTENT
+            may_be_sent = self._client.last_code == START_CONTENT
             self._client.close()
-            return Outcome("unknown", "interrupted") if has_left else CONNECTION_LOST
+            return Outcome("unknown", "interrupted") if may_be_sent else CONNECTION_LOST
         if code == 250:
             return RELAYED
         if code < 400:

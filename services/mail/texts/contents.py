@@ -370,4 +370,5 @@ def _with_token(invitation: Content, recipient: Recipient) -> Content:
 
 
 def _with_trial(welcome: Content, recipient: Recipient) -> Content:
+    """Add the paragraph that the recipient's trial arm puts in the welcome, if there is one."""
     return replace(welcome, values={**welcome.values, "text": recipient.welcome_text or ""})

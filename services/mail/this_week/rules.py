@@ -290,8 +290,8 @@ def plan_activity(facts: Facts) -> Thing | None:
 
 def support_branches(facts: Facts) -> Thing | None:
     """Suggest supporting the branches that have members, but no planned or recent activity."""
-    empty = [each for each in facts.branches if _is_empty(each, facts.today)]
-    quiet = [each.unit for each in empty if _is_quiet(each, facts)]
+    unplanned = [each for each in facts.branches if _is_empty(each, facts.today)]
+    quiet = [each.unit for each in unplanned if _is_quiet(each, facts)]
     if not quiet:
         return None
     return Thing(kind="support_branches", count=len(quiet), branches=quiet, is_undone=True)
@@ -346,8 +346,8 @@ def sort_for_roles(things: Sequence[Thing], roles: Collection[str]) -> list[Thin
     }
     marked = []
     for thing in things:
-        able = RESPONSIBILITIES_OF_ACTIONS[thing.remedy or thing.kind]
-        may_act = not responsibilities.isdisjoint(able)
+        sufficient = RESPONSIBILITIES_OF_ACTIONS[thing.remedy or thing.kind]
+        may_act = not responsibilities.isdisjoint(sufficient)
         if may_act or thing.kind != "check_expelled":
             marked.append(replace(thing, may_act=may_act))
     return sorted(marked, key=lambda thing: not thing.may_act)
@@ -364,7 +364,7 @@ def _is_empty(calendar: Calendar, today: date) -> bool:
 
 
 def _is_quiet(calendar: Calendar, facts: Facts) -> bool:
-    """Whether the unit held no activity in the last week. False if it is empty or just began."""
+    """Whether the unit held no activity in the last week. False if it is new or has no members."""
     people = facts.people
     if people and calendar.unit in (*people.without_members, *people.just_started):
         return False

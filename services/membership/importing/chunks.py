@@ -166,7 +166,7 @@ class Chunk:
         upload.has_leftovers |= upload.is_file_erased
 
     def _with_units(self, planned: dict[str, dict[str, str]]) -> "Chunk":
-        """Return a copy of this chunk whose unit tree includes the `planned` new associations."""
+        """Insert the `planned` associations for a preview, and return a chunk that knows them."""
         common = {
             "kind": "association",
             "population": None,
@@ -260,8 +260,8 @@ class Chunk:
         reaches = partial(caller.reaches, self.tree)
         answers = (self._details["choices"] or {})["answers"]
         kind = FeesImport if self.upload.is_fees_only else RegisterImport
-        doubt = self._doubt_about_new_members()
-        register = kind(self.session, self.tree, self.vault, reaches, preview, answers, doubt)
+        question = self._doubt_about_new_members()
+        register = kind(self.session, self.tree, self.vault, reaches, preview, answers, question)
         results = [self._find_refusal(content) for content in contents]
         valid = [each for each, result in zip(contents, results, strict=True) if result is None]
         outcomes = register.store([restore_row(content["values"]) for content in valid])
@@ -285,8 +285,8 @@ class Chunk:
         if content["problem"]:
             return Result("rejected", None, content["fields"], content["problem"])
         # The reader has rejected the rows outside the import's unit, but units can move.
-        top = self.upload.who_unit or ""
-        if top != ROOT and not self.tree.within(content["values"].get("unit", top), top):
+        reach = self.upload.who_unit or ""
+        if reach != ROOT and not self.tree.within(content["values"].get("unit", reach), reach):
             return _rejected(
                 "other_unit", None, ["unit"], "unit: Your rights do not reach the unit."
             )

@@ -36,8 +36,8 @@ def _has_row(upload: Import, *only: ColumnElement[bool]) -> ColumnElement[bool]:
     EXISTS into a join, and compare every member with every row while its statistics lack the new
     import. With `=` for the import's id, SQLite would read all of the import's rows.
     """
-    is_own = (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
-    rows = select(func.count()).where(ImportRow.member_id == Member.id, is_own, *only)
+    in_file = (ImportRow.import_id != upload.id).is_(False) & (ImportRow.attempt == upload.attempt)
+    rows = select(func.count()).where(ImportRow.member_id == Member.id, in_file, *only)
     return rows.scalar_subquery() > 0
 
 
@@ -62,12 +62,12 @@ def is_absent(upload: Import) -> ColumnElement[bool]:
 def _is_expected(upload: Import) -> ColumnElement[bool]:
     """SQL condition: the fee-collecting system knows that the member belongs to the file's unit."""
     fields = ("left_on",) if upload.unit == ROOT else ("left_on", "unit")
-    has_arrived = exists().where(
+    has_pending_change = exists().where(
         UnsentChange.member_id == Member.id,
         UnsentChange.field.in_(fields),
         UnsentChange.status != "assumed",
     )
-    return ~is_joiner() & ~has_arrived
+    return ~is_joiner() & ~has_pending_change
 
 
 def _is_absent_member(tree: Tree, upload: Import) -> ColumnElement[bool]:
@@ -89,7 +89,7 @@ def count_absent(session: Session, tree: Tree, upload: Import) -> tuple[int, int
 
 @dataclass(frozen=True)
 class Comparison:
-    """Finds the members and member changes that are in the register but not in an imported file."""
+    """After an import, flags members whom the file lacks, and updates the fee system's queue."""
 
     session: Session
     tree: Tree
@@ -103,7 +103,7 @@ class Comparison:
 
     def _mark_members(self, fields: Collection[str]) -> bool:
         upload, today = self.upload, clock.today()
-        is_reached = is_within(Member.unit, self.tree, upload.unit)
+        is_in_unit = is_within(Member.unit, self.tree, upload.unit)
         was_missing = Member.missing_since.is_not(None)
         marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
         if "paid_until" in fields:
@@ -111,7 +111,7 @@ class Comparison:
             has_gap = Member.member_number_index.is_(None) | Member.paid_until.is_(None)
             marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
         if "paid_until" in fields or upload.is_complete:
-            marks.append((is_reached & was_missing & ~is_absent(upload), {"missing_since": None}))
+            marks.append((is_in_unit & was_missing & ~is_absent(upload), {"missing_since": None}))
         if upload.is_complete:
             marks.append((~was_missing & _is_missing(self.tree, upload), {"missing_since": today}))
             self._assume_departures()
@@ -125,8 +125,8 @@ class Comparison:
 
     def _assume_departures(self) -> None:
         """Assume that the fee system recorded a departure we sent, if its file omits the member."""
-        is_reached = is_within(Member.unit, self.tree, self.upload.unit)
-        gone = select(Member.id).where(is_reached, Member.status == "left", is_absent(self.upload))
+        is_in_unit = is_within(Member.unit, self.tree, self.upload.unit)
+        gone = select(Member.id).where(is_in_unit, Member.status == "left", is_absent(self.upload))
         self.session.execute(
             update(UnsentChange)
             .where(UnsentChange.status == "sent", UnsentChange.member_id.in_(gone))

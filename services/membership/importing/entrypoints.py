@@ -25,10 +25,10 @@ from services.membership.register.lists.fees import FEES_SCOPE
 
 def check_visible(caller: Caller, tree: Tree, upload: Import) -> None:
     """Raise Forbidden unless the caller may see the import, as `Import.is_visible_to` defines."""
-    is_own = upload.who == caller.subject and caller.reaches(tree, upload.who_unit or ROOT)
-    if not is_own and upload.who_unit != caller.unit:
+    is_uploader = upload.who == caller.subject and caller.reaches(tree, upload.who_unit or ROOT)
+    if not is_uploader and upload.who_unit != caller.unit:
         raise Forbidden("The import is another unit's. Use a token for that unit.")
-    if not (is_own and upload.is_fees_only):
+    if not (is_uploader and upload.is_fees_only):
         require_register_scopes(caller)
 
 

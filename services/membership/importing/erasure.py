@@ -71,12 +71,14 @@ def is_in_running_import(session: Session, tree: Tree) -> ColumnElement[bool]:
 
 
 def erase_files(session: Session, member: Member) -> None:
-    """Delete the uploaded files that may contain an erased member. Call it before the rows go."""
-    tree, top = load_tree(session), caller_unit()
+    """Mark uploads that may contain the member for deletion. Call before `erase_import_rows`."""
+    tree, token_unit = load_tree(session), caller_unit()
     with_row = select(ImportRow.import_id).filter_by(member_id=member.id)
     may_have = Import.unit.in_(tree.path(member.unit)) | Import.id.in_(with_row)
     for upload in session.scalars(select(Import).where(may_have).with_for_update()).all():
-        upload.erase_file(may_stop=top is None or tree.within(upload.who_unit or "", top))
+        upload.erase_file(
+            may_stop=token_unit is None or tree.within(upload.who_unit or "", token_unit)
+        )
 
 
 def erase_import_rows(session: Session, member: Member) -> None:
@@ -86,7 +88,7 @@ def erase_import_rows(session: Session, member: Member) -> None:
     because a blanked row would tell another unit that the person was a member. The caller must hold
     `lock_identities`.
     """
-    tree, top = load_tree(session), caller_unit()
+    tree, token_unit = load_tree(session), caller_unit()
     units = list(tree.path(member.unit))
     is_found = ImportRow.member_id == member.id
     is_rejected = ImportRow.status == "rejected"
@@ -100,9 +102,9 @@ def erase_import_rows(session: Session, member: Member) -> None:
         session.scalars(select(NameWord.blind_index).filter_by(member_id=member.id))
     ):
         matches.append(is_rejected & (ImportRow.name_index == name_index))
-    if top and (author := member.identified_by):
+    if token_unit and (entered_in := member.identified_by):
         # Limit the search, since a unit could invent a member with another member's number.
-        units = [each for each in units if tree.within(each, top) or tree.within(each, author)]
+        units = [u for u in units if tree.within(u, token_unit) or tree.within(u, entered_in)]
     is_searched = ImportRow.import_id.in_(select(Import.id).where(Import.who_unit.in_(units)))
     # Empty the rows instead of deleting them, so that the counts still match the row lists.
     rows = update(ImportRow).where(is_found | (is_searched & or_(False, *matches)))

@@ -124,10 +124,10 @@ class Import(Acted, Replayable):
         units may not, because a file can hold more data than the register.
         """
         is_reached = cls.who_unit.in_(tree.subtree(caller.unit)) | literal(caller.unit == ROOT)
-        is_own = (cls.who == caller.subject) & is_reached
+        is_uploader = (cls.who == caller.subject) & is_reached
         if PERSONAL_SCOPE not in caller.scopes:
-            return is_own & cls.is_fees_only
-        return (cls.who_unit == caller.unit) | is_own
+            return is_uploader & cls.is_fees_only
+        return (cls.who_unit == caller.unit) | is_uploader
 
     @property
     def fields(self) -> list[str]:
@@ -200,7 +200,7 @@ class Import(Acted, Replayable):
     def erase_file(self, *, may_stop: bool) -> None:
         """Mark the uploaded file for deletion, because a member who may be in it was erased.
 
-        If the preview is still being computed and `may_stop` is true, the import fails.
+        An import without a finished preview fails if `may_stop`, and else expires within a day.
         """
         if not self.needs_file:
             return

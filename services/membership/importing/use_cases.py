@@ -80,10 +80,10 @@ def create_import(
 def store_part(
     session: Session, vault: Vault, upload: Import, part: schemas.FilePartRequest
 ) -> None:
-    """Store a part of the file. A part that is sent again changes nothing."""
+    """Store a part of the file, idempotently. Once all parts are stored, a job reads the file."""
     _check_part(upload, part)
     if upload.status == "cancelled":
-        upload.require("uploading")
+        upload.require("uploading")  # Always raises Conflict.
     if upload.status != "uploading":
         return
     _store_pieces(session, vault, upload, part.offset, part.content)
@@ -139,7 +139,7 @@ def start_preview(
     _check_questions(request.answers)
     answers = recall(session, vault, upload.memory_key)["answers"] | request.answers
     fields = list(request.fields)
-    # The answer to read a column becomes its field, so that the uploader can leave it out again.
+    # Turn the answer "read" into a column mapping, so that the uploader can unmap the column later.
     for n, column in enumerate(columns):
         if answers.get(key := f"left_out:{column['name']}") == "read":
             fields[n] = fields[n] or table["decisive"].get(column["name"])

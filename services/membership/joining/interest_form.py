@@ -182,8 +182,8 @@ def register_interest(
 ) -> None:
     """Register the person as a prospect of the unit. The call is idempotent.
 
-    An existing prospect is matched only if the name, phone and e-mail address are all the same. A
-    looser match would let a caller change another person's details.
+    A prospect is matched by an earlier form with the same name, phone and e-mail address, so that
+    nobody can change another person's details. `prospect_to_reuse` describes the one exception.
     """
     # Not casefold(), which would equal two mailboxes that differ by ß and ss.
     email = request.email and request.email.lower()
@@ -374,8 +374,7 @@ def withdraw_interest(session: Session, token: str) -> None:
     request = session.get(InterestToken, digest(token))
     if request is not None:
         prospect = get_row(session, Prospect, request.prospect_id, lock=True)
-        # Read again, because another transaction may have deleted the request before we got the
-        # lock.
+        # Read again, because another transaction may have deleted the request before the lock.
         requests = requests_of(session, [prospect.id])
         if request in requests:
             _delete_requests(session, prospect, requests, [request])
@@ -401,6 +400,7 @@ def _delete_requests(
     requests: list[InterestToken],
     deleted: list[InterestToken],
 ) -> None:
+    """Delete some form requests. An unconfirmed prospect is erased with their last request."""
     remaining = [each for each in requests if each not in deleted]
     if not remaining and not prospect.confirmed:
         unit = prospect.counted_in or prospect.unit
@@ -428,9 +428,9 @@ def _count_request(session: Session, vault: Vault, unit: str, client: str) -> No
     Raises TooManyRequests only if both limits are reached. A form from a person who is already
     registered counts too, so that the limit does not reveal who is registered.
     """
-    has_room = use_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
+    unit_has_room = use_attempt(session, vault, "unit", unit, MAX_DAILY_REQUESTS_PER_UNIT)
     has_few = use_attempt(session, vault, "client", f"{unit} {client}", MAX_PER_CLIENT_IN_FULL_UNIT)
-    if not (has_room or has_few):
+    if not (unit_has_room or has_few):
         raise _too_many("unit", "The unit")
 
 

@@ -129,6 +129,7 @@ def has_bounced(
 
 
 def is_flagged(session: Session, member: Member) -> bool:
+    """Return whether the member's current e-mail address is flagged as bounced."""
     query = select(has_bounced(Member.id, Member.email_index)).where(Member.id == member.id)
     return bool(session.scalar(query))
 

@@ -146,6 +146,7 @@ def _is_normal_domain(text: str) -> bool:
 
 
 def typed_words(text: str) -> set[str]:
+    """Split text into words for searching, ignoring case, accents and punctuation."""
     decomposed = unicodedata.normalize("NFKD", fold_name(text))
     letters = "".join(each for each in decomposed if not unicodedata.combining(each))
     return set(WORD.findall(letters.translate(SEARCH_LETTERS)))

@@ -166,12 +166,12 @@ def blocks(tree: Tree, record: Record, unit: str) -> bool:
     A record that the caller may not see never does, because the error would reveal it. The person
     is then registered twice, and appears in the list of possible duplicates.
     """
-    if (top := caller_unit()) and not tree.within(record.unit, top):
+    if (callers_unit := caller_unit()) and not tree.within(record.unit, callers_unit):
         return False
     # A record created with a unit-scoped token could be fake. It therefore blocks requests only in
     # its own unit and in the units that token covers.
-    author = record.identified_by
-    return author is None or record.unit == unit or tree.within(unit, author)
+    entering_unit = record.identified_by
+    return entering_unit is None or record.unit == unit or tree.within(unit, entering_unit)
 
 
 def is_trusted_in(tree: Tree, identified_by: str | None, unit: str) -> bool:
@@ -225,15 +225,16 @@ def update_identity_indexes(
     """Recompute a member's blind indexes from their personal data.
 
     Raises Duplicate if a changed value matches another member. `apart_from` is the id of a member
-    to ignore in that check.
+    to ignore in that check. If a caller who is limited to a unit changes an identifying value,
+    that unit is stored in the member's `identified_by`.
     """
     lock_identities(session)
     member = get_row(session, Member, member_id)
     session.flush()
     session.refresh(member, IDENTIFYING_INDEXES)
     indexes = identity_indexes_of(vault, personal)
-    person = context.current().person
-    is_own_change = person is not None and person.member_id == member_id
+    signed_in = context.current().person
+    is_own_change = signed_in is not None and signed_in.member_id == member_id
     is_unverified = is_own_change or member.confirmed_at is None
     if is_unverified and indexes["name_phone_index"] != member.name_phone_index:
         # Do not index an unverified name and phone number, since both could be a stranger's.
@@ -243,8 +244,7 @@ def update_identity_indexes(
     }
     if new:
         matches = Matches(session, [{name: indexes[name] for name in new}])
-        # For a caller, run the check even without a match. Otherwise the response time would reveal
-        # a match.
+        # In a request, check even without a match, or the response time would reveal a match.
         if matches or context.current().unit:
             blocking = matches.blocking(load_tree(session), member.unit, indexes)
             others = [

@@ -26,7 +26,7 @@ class OfficerName(Base):
 
 
 def keep_officer_name(session: Session, vault: Vault, member: Member) -> None:
-    """Save an officer's name before it changes or is erased, unless one is already saved."""
+    """Save an officer's name before it changes. If a name is already saved, extend its expiry."""
     was_appointed = exists().where(
         AuditEntry.member_id == member.id, AuditEntry.kind.in_(APPOINTMENT_KINDS)
     )

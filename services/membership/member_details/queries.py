@@ -79,12 +79,12 @@ def list_in_union(
     while True:
         page = read(query)
         personal = (vault.decrypt(encrypted(each) or b"") for each in page.items)
-        indexes = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
-        if len(indexes) > limit:
+        hits = [index for index, data in enumerate(personal) if _is_in_union(data, query)]
+        if len(hits) > limit:
             # Re-read with a lower limit, so that the cursor points after the last item returned.
-            query = replace(query, limit=indexes[limit - 1] + 1)
-        elif indexes or page.next is None:
-            return Page([page.items[index] for index in indexes], page.next)
+            query = replace(query, limit=hits[limit - 1] + 1)
+        elif hits or page.next is None:
+            return Page([page.items[index] for index in hits], page.next)
         else:
             # Double the limit, because scanning a large register in small pages would take minutes.
             query = replace(query, cursor=page.next, limit=min(2 * query.limit, MAX_ROWS_PER_READ))
@@ -154,9 +154,9 @@ def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Memb
 
 
 def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:
-    is_unmapped = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
+    has_no_words = cast(Member.interests, String) + cast(Member.competences, String) == "[][]"
     return (
         has_word(session, Member.interests, "interest", query.interest),
         has_word(session, Member.competences, "competence", query.competence),
-        agrees(~is_unmapped, query.mapped),
+        agrees(~has_no_words, query.mapped),
     )

@@ -22,6 +22,8 @@ def has_members(before: date | None = None) -> Exists:
     was_installed = exists().where(FeedHead.created_at < clock.start_of(before))
     was_registered = case(
         (Member.imported_on.is_not(None), Member.imported_on < before),
+        # A member imported through the API with an exact joining day has no `imported_on`, so the
+        # day on which this database was created stands in for the day of the import.
         (Member.source == "import", was_installed),
         else_=Member.joined_on < before,
     )

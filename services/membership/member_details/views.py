@@ -109,8 +109,8 @@ def contact_of(personal: PersonalData) -> ContactResponse:
 class MemberView:
     """Builds member responses, and logs each access to personal data.
 
-    `vault` is None unless the caller may see contact details. The `whole` flag is true if the
-    caller may see all other personal data too.
+    `vault` is None unless the caller gave a purpose and has the scope that the route requires for
+    personal details. `whole` is true if the caller also has `membership:personal`.
     """
 
     session: Session

@@ -225,7 +225,6 @@ def has_word(
     check_word(session, kind, word)
     if word is None:
         return true()
-    # The stored JSON may have non-ASCII letters such as å either escaped or unescaped, so match
-    # both forms.
+    # The stored JSON may have letters such as å escaped or unescaped, so match both forms.
     texts = (f'"{word}"', json.dumps(word))
     return or_(*(cast(column, String).contains(text, autoescape=True) for text in texts))

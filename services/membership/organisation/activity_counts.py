@@ -86,7 +86,7 @@ class BreakdownData:
 
 
 def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> None:
-    """Add events to the daily counts. Pass `change=-1` to subtract them."""
+    """Add events to the daily counts (-1 subtracts), and queue a recheck of the commitments."""
     counts = Counter(facts)
     rows = [
         {"unit": unit, "fact": fact, "day": day, "count": count * change}
@@ -102,8 +102,8 @@ def count_facts(session: Session, facts: Iterable[Fact], change: int = 1) -> Non
 def _without_repeats(session: Session, facts: set[Fact]) -> set[Fact]:
     """Drop the events of a kind that is already counted for the same unit and day.
 
-    One event is enough to show that the unit did the thing that day. Only the latest day in `facts`
-    is checked.
+    Such a repeat is still counted, but cannot fulfil a commitment, so the unit needs no recheck.
+    Only the latest day in `facts` is checked.
     """
     query = select(FactCount.unit, FactCount.fact, FactCount.day).where(
         FactCount.unit.in_({unit for unit, _, _ in facts}),

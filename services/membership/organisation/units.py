@@ -223,7 +223,6 @@ def _check_move(tree: Tree, unit: Unit, parent: str) -> None:
 
 
 def _check_empty(session: Session, tree: Tree, code: str) -> None:
-    """Raise Conflict if the unit has members or open child units."""
     units = sum(tree.check_known(child).open for child in tree.children(code))
     query = select(func.count()).where(Member.unit == code, Member.status == "member")
     members = session.scalar(query) or 0
@@ -257,7 +256,7 @@ def insert_units(session: Session, new: Sequence[UnitRequest | model.Unit], day:
 
 
 def update_unit(session: Session, unit: Unit, day: date, **values: object) -> None:
-    """Store and publish the unit's next version. The tree must be locked."""
+    """Store and publish a new version. Closing deletes the contact address. Lock the tree first."""
     for name, value in values.items():
         setattr(unit, name, value)
     unit.version += 1
@@ -307,8 +306,7 @@ def versions_after_move(history: Sequence[Place], on: date, parent: str) -> list
         return []
     later = [each for each in history if each.valid_from > on]
     if later and later[0].parent == parent:
-        # The next recorded move goes to the same parent, so this move replaces it with an earlier
-        # date.
+        # The next recorded move goes to the same parent, so this earlier move replaces it.
         later = later[1:]
     versions = [Place(on, parent), *later]
     if history[-1].parent == parent:

@@ -50,8 +50,8 @@ def invite_sample(
 ) -> tuple[Draw, bool]:
     """Invite a random sample of members to a survey wave (one run of the member survey).
 
-    Only members who are not yet invited and have a working e-mail address are drawn. Returns (draw,
-    created): repeating a seed returns the earlier draw. The wave's row must be locked.
+    Only confirmed members with a working e-mail address are drawn, each once per wave. Returns
+    (draw, created): repeating a seed returns the earlier draw. The wave's row must be locked.
     """
     earlier = session.get(Draw, (wave.id, request.seed))
     if earlier is not None:

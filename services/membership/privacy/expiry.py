@@ -54,9 +54,9 @@ def erase_expired_members(session: Session, vault: Vault) -> bool:
 
 
 def _is_own_address_in(session: Session, tree: Tree, member: Member, unit: str) -> bool:
-    """Return whether the unit's contact address goes with the former member who had it.
+    """Return whether to delete the unit's contact address, which is the erased member's e-mail.
 
-    It stays if one of the unit's current members has it, such as a spouse or the next chair.
+    It is kept if a current member of the unit shares it, or if `is_trusted_in` fails for the unit.
     """
     is_used = exists().where(
         Member.email_index == member.email_index,

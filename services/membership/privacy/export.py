@@ -139,7 +139,7 @@ EXPORTS: Mapping[str, ExportRows] = {
 
 def check_exportable(caller: Caller, tree: Tree, member: Member) -> None:
     caller.must_reach(tree, member.unit)
-    if member.status == "erased" and member.left_on is None:
+    if member.status == "erased" and member.left_on is None:  # Erased while still a member.
         raise Conflict(
             "member_pseudonymised", "The member was pseudonymised, and cannot be exported."
         )
@@ -158,7 +158,10 @@ def all_ids_of(session: Session, member_id: UUID) -> list[UUID]:
 def export_member(
     session: Session, vault: Vault, member_id: UUID, *, is_own: bool = False
 ) -> Mapping[str, object]:
-    """Return what this service stores about a member and their merged duplicates, for export."""
+    """Return what this service stores about a member and their merged duplicates, for export.
+
+    Without `is_own` (the member's own request), confidential rows such as nominations are omitted.
+    """
     ids = merged_ids_of(session, member_id)
     members = [_member_fields(vault, get_row(session, Member, each)) for each in ids]
     rows = {

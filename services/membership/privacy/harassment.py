@@ -263,7 +263,6 @@ def erase_expired_reports(database: Database, vaults: Vaults) -> None:
 
 
 def _are_members(session: Session, ids: Collection[UUID]) -> bool:
-    """Return whether all ids belong to current members."""
     query = select(func.count()).where(Member.id.in_(ids), Member.status == "member")
     return session.scalar(query) == len(ids)
 

@@ -65,8 +65,8 @@ def task_history(session: Session, ids: Collection[UUID]) -> Iterator[HistoryEnt
                 )
     mentors = select(Mentorship).where(Mentorship.mentee_id.in_(ids)).order_by(Mentorship.id)
     # A mentorship is undone by ending it on the day that it started.
-    stands = Mentorship.ended_on.is_distinct_from(Mentorship.started_on)
-    for each in session.scalars(mentors.where(stands)):
+    is_not_undone = Mentorship.ended_on.is_distinct_from(Mentorship.started_on)
+    for each in session.scalars(mentors.where(is_not_undone)):
         yield HistoryEntry(on=each.started_on, kind="got_mentor", unit=each.unit)
 
 

@@ -1,4 +1,4 @@
-"""Re-encrypts all personal data with the current key, so old keys can be removed."""
+"""Re-encrypts this service's data with the current key. For blind indexes, see `index_rotation`."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -69,6 +69,7 @@ class RotatedBatch:
 
 
 def count_encrypted_rows(session: Session) -> dict[str, int]:
+    """Count the rows that rotation will visit, by "table.column". Empty values count too."""
     return {
         _name(column): session.scalar(select(func.count()).select_from(column.class_)) or 0
         for column in ENCRYPTED_COLUMNS
@@ -78,7 +79,8 @@ def count_encrypted_rows(session: Session) -> dict[str, int]:
 def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
     """Re-encrypt rows with the current (first configured) key, one batch at a time.
 
-    Rotation can safely be interrupted and restarted. Other transactions can write while it runs.
+    Each batch is committed before it is yielded, so rotation can be interrupted and restarted while
+    other transactions write. Rows that no key can decrypt are counted and left unchanged.
     """
     _record_first_key(database, cipher)
     for column in ENCRYPTED_COLUMNS:
@@ -98,11 +100,11 @@ def rotate_rows(database: Database, cipher: Cipher) -> Iterator[RotatedBatch]:
 def _record_first_key(database: Database, cipher: Cipher) -> None:
     """Record that the current encryption key is in use, so that the service requires it to start.
 
-    The current key is the first one configured. Does nothing if no data has been encrypted yet.
+    Opening a vault does that, by adding a BlindKey row. Does nothing if no data is encrypted yet.
     """
     with database.read_only() as session:
-        is_used = session.scalar(select(func.count()).select_from(BlindKey))
-    if is_used:
+        stored_key_count = session.scalar(select(func.count()).select_from(BlindKey))
+    if stored_key_count:
         # Ignore a wrong key here, because each batch reports its unreadable rows.
         with suppress(WrongDataKey):
             Vaults(cipher).open(database)
@@ -116,7 +118,7 @@ def _rotate(
 ) -> RotatedBatch:
     changes, unreadable = [], 0
     for row_id, encrypted in rows:
-        if not encrypted:  # The row was erased.
+        if not encrypted:  # The value was erased, or never set.
             continue
         try:
             renewed = cipher.rotate(encrypted)

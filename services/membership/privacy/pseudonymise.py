@@ -76,8 +76,8 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
 
     Pseudonymising removes an officer's name from the logs, so only a chair above them may do it.
     """
-    about = context.current()
-    if about.unit is None:
+    request = context.current()
+    if request.unit is None:
         return
     held = select(HeldRole.unit, HeldRole.role).where(IS_HELD, HeldRole.member_id.in_(ids))
     recent = select(AuditEntry.unit, AuditEntry.role).where(
@@ -85,10 +85,10 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
         AuditEntry.role.is_not(None),
         AuditEntry.at > clock.now() - RETENTION.officer_names,
     )
-    may_decide = APPOINT_SCOPE in about.scopes and about.caller not in set(map(str, ids))
+    may_decide = APPOINT_SCOPE in request.scopes and request.caller not in set(map(str, ids))
     for unit, role in (*session.execute(held), *session.execute(recent)):
-        is_peer = role in LEADERS and unit == about.unit != ROOT
-        if is_peer or not (may_decide and tree.within(unit, about.unit)):
+        is_peer = role in LEADERS and unit == request.unit != ROOT
+        if is_peer or not (may_decide and tree.within(unit, request.unit)):
             raise Forbidden(
                 "The member was an officer in the last year. Ask the chair above them.",
                 code="member_was_officer",
@@ -96,9 +96,9 @@ def _check_oversees(session: Session, tree: Tree, ids: list[UUID]) -> None:
 
 
 def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
-    """Transfer the member from their association or club to its branch, and return the branch.
+    """Record a transfer from the member's association or club to its branch; return the branch.
 
-    An association or a club would reveal where the member lives or works.
+    The smaller unit would reveal where the member lives or works. `member.unit` is unchanged.
     """
     branches = (each for each in tree.path(member.unit) if tree.check_known(each).kind == "branch")
     branch = next(branches, member.unit)
@@ -110,8 +110,8 @@ def _count_in_branch(session: Session, tree: Tree, member: Member) -> str:
             "on": clock.today(),
         }
         # A member has at most one transfer a day to each unit.
-        today = select(Transfer.id).filter_by(member_id=member.id, to_unit=branch, on=move["on"])
-        if session.scalar(today) is None:
+        repeat = select(Transfer.id).filter_by(member_id=member.id, to_unit=branch, on=move["on"])
+        if session.scalar(repeat) is None:
             session.add(Transfer(**move))
         outbox.append(session, MemberTransferred(**move, revision=member.revision))
     return branch

@@ -237,7 +237,10 @@ def record_merge(
 def record_change_without_notice(
     session: Session, member_ids: Collection[UUID], cause: NoNoticeCause
 ) -> None:
-    """Record a change without mailing the members, to warn a chair who later appoints them."""
+    """Record a change without mailing the members, to warn a chair who later appoints them.
+
+    Nothing is recorded if the caller may appoint officers in the whole party.
+    """
     if _appoints_in(cause) != ROOT:
         insert_ignore(session, AddressChange, [_new_change(each, cause) for each in member_ids])
 
@@ -267,11 +270,11 @@ def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
 
 
 def delete_old_addresses(session: Session) -> None:
-    is_sent = AddressChange.former.is_not(None) & (
+    is_expired = AddressChange.former.is_not(None) & (
         AddressChange.at < clock.now() - RETENTION.former_addresses
     )
-    session.execute(delete(AddressChange).where(is_sent).filter_by(member_id=None))
-    session.execute(update(AddressChange).where(is_sent).values(former=None))
+    session.execute(delete(AddressChange).where(is_expired).filter_by(member_id=None))
+    session.execute(update(AddressChange).where(is_expired).values(former=None))
     is_old = AddressRequest.sent_at < clock.now() - RETENTION.forms
     session.execute(delete(AddressRequest).where(is_old))
 
@@ -345,12 +348,12 @@ def _warnings(
     session: Session, vault: Vault, changes: Collection[AddressChange]
 ) -> list[RecordWarning]:
     """Warn of recent changes by people who may not appoint officers in the caller's unit."""
-    peers = load_tree(session).path(context.current().unit or ROOT)
+    own_and_higher_units = load_tree(session).path(context.current().unit or ROOT)
     latest = {
         (each.cause, UUID(each.who) if each.who and HEX_ID.match(each.who) else None): each.at
         for each in changes
         if each.at > clock.now() - WARNING_PERIOD
-        and each.appoints_in not in peers
+        and each.appoints_in not in own_and_higher_units
         and (each.cause, each.who) != ("edit", str(each.member_id))
     }
     names = Names(session, vault, (author_id for _, author_id in latest))

@@ -167,12 +167,12 @@ def _origin(
     session: Session, vault: Vault, details: Details, prospects: list[Prospect]
 ) -> tuple[str, str | None]:
     """Return the applicant's source, such as `digital`, and the member who recruited them."""
-    own = find_recruiter(session, vault, details["via"])
+    inviter = find_recruiter(session, vault, details["via"])
     if not prospects:
-        return "recruiter" if own else details["source"], own
+        return "recruiter" if inviter else details["source"], inviter
     # Ignore later prospects from the interest form, which a stranger could send by their own link.
     trusted = [prospects[0], *(each for each in prospects if not each.from_public_form)]
-    return prospects[0].source, next(filter(None, (each.invited_by for each in trusted)), own)
+    return prospects[0].source, next(filter(None, (each.invited_by for each in trusted)), inviter)
 
 
 def _personal_fields(vault: Vault, application: Application) -> dict[str, Any]:

@@ -334,9 +334,7 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
     """Publish the events for a correction made to a member's history in the `with` block.
 
     MembershipVoided events are published before the block. The corrected membership events are
-    published after the block.
-
-    The caller must hold the row lock on the member.
+    published after the block. The caller must hold the row lock on the member.
     """
     member.revision = (member.revision or 0) + 1
     published = _present_memberships(session, member)
@@ -389,6 +387,7 @@ def published_memberships(session: Session, member: Member) -> list[MembershipVo
 
 
 def _present_memberships(session: Session, member: Member) -> list[MembershipVoided]:
+    """Return all `published_memberships`, including ended ones, with `was_prospect` filled in."""
     memberships = published_memberships(session, member)
     query = select(Prospect.joined_on).where(Prospect.id == member.prospect_id)
     prospect_joined_on = session.scalar(query)

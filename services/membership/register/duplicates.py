@@ -294,10 +294,7 @@ def _includes(model: type[LikelyMatch | DifferentMembers], member_id: UUID) -> C
 
 
 def merged_ids_of(session: Session, member_id: UUID) -> list[UUID]:
-    """Return the given member id, followed by the ids of the duplicates merged into it.
-
-    Duplicates of those duplicates are included too.
-    """
+    """Return the member's id, and then the ids of all duplicates merged into it, recursively."""
     known = select(Member.id).where(Member.id == member_id).cte("known", recursive=True)
     merged = select(Member.id).join(known, Member.merged_into == known.c.id)
     ids = session.scalars(select(known.union(merged).c.id)).all()

@@ -154,9 +154,7 @@ def rejoin_member(
 ) -> tuple[Member, bool]:
     """Readmit a former member. Return (member, changed).
 
-    `changed` is False for a replayed request.
-
-    The member must be locked.
+    `changed` is False for a replayed request. The member must be locked.
     """
     if _is_rejoin_replay(session, member, request):
         return member, False

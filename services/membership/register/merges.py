@@ -279,8 +279,8 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     before, own = vault.decrypt(target.personal), vault.decrypt(member.personal)
     personal = _merged_personal(before, own)
     # The fee system knows the details of whichever record has the member number.
-    is_own_filed = own.get("member_number") and not before.get("member_number")
-    filed = details_of(member, own) if is_own_filed else details_of(target, before)
+    takes_number = own.get("member_number") and not before.get("member_number")
+    filed = details_of(member, own) if takes_number else details_of(target, before)
     for each in (member, target):
         check_holder_keeps_number(session, vault, each, personal)
     record_number_change(session, vault, target, before, personal)
@@ -312,6 +312,7 @@ def _merged_personal(target: Mapping[str, object], own: Mapping[str, object]) ->
 
 
 def _combined(name: str, kept: Any, other: Any) -> Any:
+    """Combine two values of a field. A more exact birth date replaces a year or month."""
     return other if name == "birth_date" and includes(kept, other) else combine(kept, other)
 
 
@@ -404,11 +405,11 @@ def _restore_details(
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
     keeps_address = address_of(current) == address_of(personal)
     record_merge(session, vault, member, target, "merge_void", keeps_address=keeps_address)
-    target_values, own_values = _with_types(before), _with_types(own)
-    for name, merged in merged_values(target_values, own_values).items():
+    target_values, duplicate_values = _with_types(before), _with_types(own)
+    for name, merged in merged_values(target_values, duplicate_values).items():
         if getattr(target, name) == merged:
             setattr(target, name, target_values[name])
-        setattr(member, name, own_values[name])
+        setattr(member, name, duplicate_values[name])
 
 
 def _unmerged_personal(

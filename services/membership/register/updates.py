@@ -53,9 +53,8 @@ def update_member(
 ) -> Member:
     """Set the fields provided in `changes`. None removes a value.
 
-    Raises Duplicate if the new details match another member.
-
-    The member must be locked.
+    Raises Duplicate if the new details match another member. The member must be locked.
+    A payment also confirms the member, and a new e-mail address mails a notice to the old one.
     """
     if member.status not in ("member", "left"):
         raise Conflict("member_erased_or_merged", "The member has been erased or merged.")

@@ -83,15 +83,15 @@ def record_board(session: Session, tree: Tree, request: BoardRequest) -> list[He
     kept = [next((each for each in present if _is_same(each, seat)), None) for seat in wanted]
     outgoing = [each for each in present if each.id in request.outgoing and each not in kept]
     # A seat must be free before it is filled, but the party may never be without a chair.
-    last = [each for each in outgoing if each.unit == ROOT and each.role in LEADERS]
-    end_roles(session, [each for each in outgoing if each not in last], request.elected_on)
+    party_chairs = [each for each in outgoing if each.unit == ROOT and each.role in LEADERS]
+    end_roles(session, [each for each in outgoing if each not in party_chairs], request.elected_on)
     board: list[HeldRole] = []
     for index, (seat, held_role) in enumerate(zip(wanted, kept, strict=True)):
         with _errors_of_seat(index):
             if any(_is_same(each, seat) for each in board):
                 raise invalid("member_id", "The member is listed twice for this role. Remove one.")
             board.append(_fill_seat(session, tree, seat, held_role))
-    end_roles(session, last, request.elected_on)
+    end_roles(session, party_chairs, request.elected_on)
     return board
 
 

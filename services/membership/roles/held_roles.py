@@ -229,6 +229,7 @@ def start_role(
     is_start_known: bool = True,
     veteran: bool = False,
 ) -> tuple[HeldRole, bool]:
+    """Give a member a role, which also confirms their membership. Return (role, created)."""
     requested = HeldRole(**vars(request), single_role=single_role_of(request), voided=False)
     requested.is_start_known, requested.veteran = is_start_known, veteran or None
     is_elected = request.role in PROGRAMME.roles and PROGRAMME.roles[request.role].elected
@@ -472,9 +473,7 @@ def corrected_role(session: Session, held_role: HeldRole) -> Iterator[None]:
     """Publish the events for a correction made to a role in the `with` block.
 
     RoleVoided is published before the block. The start and end events are published again
-    after the block, unless the role is now voided.
-
-    The caller must hold the row lock on the role.
+    after the block, unless the role is now voided. The caller must hold the row lock on the role.
     """
     held_role.revision = (held_role.revision or 0) + 1
     outbox.append(session, from_attributes(RoleVoided, held_role, role_id=held_role.id))

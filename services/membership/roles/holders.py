@@ -46,9 +46,9 @@ def check_may_change(
     if about.unit is None or not (units := _role_units(session, member, left_on)):
         return
     person = about.person
-    is_holder = person is not None and person.member_id == member.id and member.status == "member"
-    is_own = person and is_holder and not moves_roles and _covers(session, person.reach, units)
-    if not is_own and not (APPOINT_SCOPE in about.scopes and _covers(session, about.unit, units)):
+    is_self = person is not None and person.member_id == member.id and member.status == "member"
+    may_edit = person and is_self and not moves_roles and _covers(session, person.reach, units)
+    if not may_edit and not (APPOINT_SCOPE in about.scopes and _covers(session, about.unit, units)):
         raise Forbidden(
             "The member holds a role, or did on leaving. Ask a chair who could appoint all their "
             f"roles, or use a token with the scope {APPOINT_SCOPE} that reaches them.",
@@ -91,7 +91,7 @@ def check_chair_remains(session: Session, removed: Collection[HeldRole]) -> None
 
 
 def has_roles(session: Session, member: Member) -> bool:
-    """Return whether the member is an officer, or was one until they left the party."""
+    """Return whether the member is an officer, was one on leaving, or gets harassment reports."""
     return bool(_role_units(session, member, None))
 
 
@@ -133,11 +133,12 @@ def find_sharing(session: Session, member_ids: Collection[UUID], unit: str | Non
     tree = load_tree(session)
     return {
         member_id
-        for member_id, home, author, other_home, other_author in pairs
+        for member_id, home, entered_in, other_home, other_entered_in in pairs
         if tree.within(other_home, unit or ROOT)
-        and (other_author in (None, author) or tree.within(home, other_author))
+        and (other_entered_in in (None, entered_in) or tree.within(home, other_entered_in))
     }
 
 
 def is_shared(session: Session, member_id: UUID) -> bool:
+    """Return whether another member in the caller's units has this member's e-mail address."""
     return bool(find_sharing(session, [member_id], context.current().unit))

@@ -3,8 +3,8 @@
 The nominator writes a name, and the nominating committee links it to a member, so a nominator never
 learns who is a member.
 
-The link reveals the nominee's contact details, so it is final, and the nominator may not make it.
-Otherwise one nomination could be used to read every member's contact details.
+The link reveals the nominee's contact details, so it is final, and the nominator may make it only
+with `membership:contacts`. Otherwise nominations could be used to read everybody's contact details.
 """
 
 from collections.abc import Mapping

@@ -87,13 +87,13 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
     if member.confirmed_at is None:
         return []
     own = get_visibility(session, member.id)
-    is_mutual = own.shows_phone or own.shows_email
+    shows_own_details = own.shows_phone or own.shows_email
     query = select(Mentorship).where(involves(member.id), Mentorship.ended_on.is_(None))
     contacts = []
     for each in session.scalars(query.order_by(Mentorship.started_on, Mentorship.id)).all():
         is_mentee = each.mentee_id == member.id
         details = visible_details(session, vault, each.mentor_id if is_mentee else each.mentee_id)
-        if not is_mutual:
+        if not shows_own_details:
             details |= {"phone": None, "email": None}
         contacts.append(OwnContact(relation="mentor" if is_mentee else "mentee", **details))
     local = [code for code in tree.path(member.unit) if tree.check_known(code).kind in HOME_KINDS]
@@ -103,7 +103,10 @@ def list_contacts(session: Session, vault: Vault, tree: Tree, member: Member) ->
 def officers_to_ask(
     session: Session, vault: Vault, tree: Tree, units: Sequence[str]
 ) -> list[OwnContact]:
-    """Return the welcome officers and chair who share their details, from the nearest unit."""
+    """Return the welcome officers and chair who show at least one detail, such as their name.
+
+    Each role is taken from the first of `units` in which it has such a holder.
+    """
     query = select(HeldRole).where(
         HeldRole.unit.in_(units),
         HeldRole.role.in_(CONTACT_ROLES),

@@ -169,9 +169,7 @@ def end_mentorship(
 ) -> tuple[Mentorship, bool]:
     """End a mentorship. Return (mentorship, changed).
 
-    `changed` is False if the mentorship had already ended on that day.
-
-    The mentorship must be locked.
+    `changed` is False if the mentorship had already ended on that day. Lock the mentorship first.
     """
     new = mentorship.end(ended_on)
     if new:
@@ -198,8 +196,8 @@ def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict
     query = select(Mentorship).where(involves(member_id), Mentorship.ended_by_departure == left_on)
     for mentorship in session.scalars(query.order_by(Mentorship.id).with_for_update()).all():
         both = Member.id.in_((mentorship.mentor_id, mentorship.mentee_id))
-        is_member = select(func.count()).where(both, Member.status == "member")
-        if session.scalar(is_member) != 2:
+        current_member_count = select(func.count()).where(both, Member.status == "member")
+        if session.scalar(current_member_count) != 2:
             refusals[mentorship.id] = "The other member has left."
         elif _has_mentor(session, mentorship):
             refusals[mentorship.id] = "The mentee has another mentor."

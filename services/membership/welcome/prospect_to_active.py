@@ -128,11 +128,11 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
     As in the recruitment goal, somebody who left and rejoined in the same year is not new.
     """
     first, last = date(year, 1, 1), date(year, 12, 31)
-    counts = (Member.status != "merged") & ~Member.has_code_name
+    is_counted = (Member.status != "merged") & ~Member.has_code_name
     latest = select(
         Member.id, Member.joined_unit.label("unit"), Member.joined_on, _is_imported(Member)
     ).where(
-        counts,
+        is_counted,
         is_within(Member.joined_unit, tree, unit),
         Member.joined_on.between(first, last),
         or_(Member.previous_left_on.is_(None), Member.previous_left_on < first),
@@ -144,7 +144,7 @@ def _new_memberships(tree: Tree, unit: str, year: int) -> Subquery:
     ended = (
         select(past.member_id, past.unit, past.joined_on, _is_imported(past))
         .join(Member, Member.id == past.member_id)
-        .where(counts, is_within(past.unit, tree, unit))
+        .where(is_counted, is_within(past.unit, tree, unit))
         .where(past.joined_on.between(first, last), ~has_left)
     )
     return union_all(latest, ended).subquery()

@@ -106,7 +106,7 @@ class LifeTable:
         self.departures[end] += count * has_left
 
     def step(self, after: int, until: int) -> Numbers:
-        """Return how many memberships have data in months `(after, until]`, and how many ended."""
+        """Count the memberships with data in months `(after, until]`, and their departures."""
         entered = sum(count for month, count in self.entries.items() if month < until)
         gone = sum(count for month, count in self.exits.items() if month <= after)
         return entered - gone, sum(self.departures[month] for month in range(after + 1, until + 1))
@@ -246,6 +246,7 @@ def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -
     part = _sql_part(spells.part, tree, ROOT, tree.path(unit)) if by == "unit" else spells.part
     age, wait = (_position(as_of) - spells.joined) // 31, spells.imported - spells.joined
     is_imported, entry = wait > NEW_AT_IMPORT_MONTHS * 31, (wait + 30) // 31
+    # Imported members are followed for whole years only. `_cut_to_whole_years` says why.
     followed = case((is_imported, entry + (age - entry) // 12 * 12), else_=age)
     # The division truncates, so that leaving on the day of joining falls in the first month.
     ended = (spells.ended - spells.joined - 1) // 31 + 1

@@ -79,6 +79,7 @@ def recount_commitments(session: Session) -> list[Increment]:
 
 
 def fulfilled_commitments(session: Session, units: UnitStates) -> list[Increment]:
+    """Return counter changes: +1 when a commitment is fulfilled, and -1 when it stops counting."""
     counts: dict[tuple[str, str, str], dict[date, int]] = defaultdict(dict)
     query = select(
         CountedCommitment.unit,

@@ -70,10 +70,7 @@ def store_latest(
 
 
 def _lock(session: Session, model: type[Base], ids: Collection[UUID]) -> Sequence[Row[Any]]:
-    """Lock the stored states for update and return them as plain rows.
-
-    Plain rows are cheaper than thousands of ORM instances.
-    """
+    """Lock the stored states, and return plain rows, which are cheaper than ORM instances."""
     if not ids:
         return []
     table = model.__table__

@@ -121,6 +121,7 @@ def apply_merges(session: Session, merges: Sequence[Event[MergeData]]) -> list[I
 
 
 def counted_leaders(session: Session, members: Collection[UUID]) -> list[Increment]:
+    """Return everything that these members' stored offices and offers add to the counters."""
     first_days: dict[UUID, dict[Measure, date]] = defaultdict(dict)
     query = select(CountedOffer.member_id, CountedOffer.offered_on, CountedOffer.completed_on)
     for member_id, *days in session.execute(query.where(CountedOffer.member_id.in_(members))):

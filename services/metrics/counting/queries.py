@@ -29,7 +29,7 @@ OF_DECISION_MEETINGS = frozenset(
 
 
 def matches(measure: str, names: Collection[str]) -> bool:
-    """Return whether `measure` is in `names`. Names that end with a dot match as prefixes."""
+    """Return whether `names` has the measure or, unless it counts formal meetings, its prefix."""
     if measure in names:
         return True
     return measure[: measure.find(".") + 1] in names and measure not in OF_DECISION_MEETINGS
@@ -50,8 +50,8 @@ def values_in_year(
 ) -> dict[str, Measures]:
     """Return the year's counter values by unit and measure.
 
-    The `stocks` argument names the measures that are running totals. These are returned as of the
-    end of the year. All other measures are summed over that year only.
+    `stocks` names the running totals to return, as of the end of the year. With `flows`, the year's
+    sums of the measures that are not running totals are returned too, except for `first_task.*`.
     """
     values: dict[str, Measures] = {unit: defaultdict(int) for unit in units}
     query = _values_in_year(frozenset(stocks), flows)

@@ -41,7 +41,7 @@ class Difference(NamedTuple):
 
 
 def increments_of(event: Event[Any]) -> Iterable[Increment]:
-    """Return what an event with unvalidated data will add to the core counters, among others."""
+    """Validate an event in CORE_EVENTS and return all its increments. Other events have none."""
     if event.type not in CORE_EVENTS:
         return []
     data = loader_of(CORE_EVENTS[event.type])(event.data)
@@ -66,16 +66,16 @@ def find_differences(
     for day, rows in groupby(heapq.merge(stored, records, key=by_day), by_day):
         counted: Sums = Counter()
         recorded: Sums = Counter()
-        year, whole, own = str(day.year), str(day), f"{day}, without the units below"
+        year, subtree_label, own_label = str(day.year), str(day), f"{day}, without the units below"
         for row in rows:
             if isinstance(row, Increment):
-                recorded[row.unit, row.measure, own] += row.amount
+                recorded[row.unit, row.measure, own_label] += row.amount
                 for unit in history.path(row.unit, day):
-                    recorded[unit, row.measure, whole] += row.amount
+                    recorded[unit, row.measure, subtree_label] += row.amount
                     recorded_years[unit, row.measure, year] += row.amount
             else:
-                counted[row.unit, row.measure, own] = row.own
-                counted[row.unit, row.measure, whole] = row.value
+                counted[row.unit, row.measure, own_label] = row.own
+                counted[row.unit, row.measure, subtree_label] = row.value
         yield from _compare(counted, recorded)
     years = session.execute(
         select(YearCounter.__table__).where(YearCounter.measure.startswith(prefix))

@@ -173,11 +173,12 @@ class GoalReader:
         flows = goal is None or not stocks or goal.must_grow
         stocks |= MEMBERS.stocks | {LAPSED}
         measures = values_in_year(self.session, units, year, stocks=stocks, flows=flows)
-        later = set(stocks)
+        cut_off_at_day = set(stocks)
+        # Subtract changes dated after `day`: always from stocks, and from flows only if `past`.
         if past:
-            later.update(*measures.values())
-        if later and year == day.year:
-            for unit, measure, count in changes_after(self.session, units, later, day):
+            cut_off_at_day.update(*measures.values())
+        if cut_off_at_day and year == day.year:
+            for unit, measure, count in changes_after(self.session, units, cut_off_at_day, day):
                 measures[unit][measure] -= count
         first, last = date(year, 1, 1), day if past else date(year, 12, 31)
         for kind in WITH_DEADLINE:
@@ -232,13 +233,13 @@ class GoalReader:
         targets: EffectiveTargets,
         pace: Pace,
     ) -> Pace:
-        """Take back a survey goal's verdict, if the year's answers cannot support it."""
+        """Replace the status if the year has no survey, or if chance could explain the result."""
         if targets.last_wave_on and targets.last_wave_on.year < self.period.year:
             return replace(pace, status="not_measured")
         good, answers = (measures.get(f"{goal.part}.{name}", 0) for name in ("good", "answers"))
         if answers and pace.expected and targets.is_within_chance(goal, unit, good, answers):
-            is_change = targets.origin(goal, unit) == "baseline"
-            return replace(pace, status="no_clear_change" if is_change else "too_close")
+            is_from_baseline = targets.origin(goal, unit) == "baseline"
+            return replace(pace, status="no_clear_change" if is_from_baseline else "too_close")
         return pace
 
     def _counts_units(self, goal: Goal, unit: str) -> bool:

@@ -393,6 +393,7 @@ class GoalEntrypoints(WithLag):
         return f"officer:{caller.unit}:{caller.logged_as}" if caller.person else caller.logged_as
 
     def _check_above(self, tree: Tree, unit: str) -> None:
+        """Raise Forbidden unless the caller has access to the unit's parent, or to the party."""
         if not self.caller.reaches(tree, tree.check_known(unit).parent or ROOT):
             raise based_on_copy(
                 Forbidden(

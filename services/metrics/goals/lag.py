@@ -37,7 +37,7 @@ class LagWatch:
         self._seconds: dict[str, float] = {}
 
     def may_be_behind(self) -> bool:
-        """Return whether events may be waiting to be counted. A cached lag is measured again."""
+        """Return whether counting may lag. If the cached result says so, measure again first."""
         return not (self.lag.current or self.look().current)
 
     def look(self) -> LagSummary:

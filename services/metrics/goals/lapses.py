@@ -1,4 +1,4 @@
-"""Allows for lapsed members in the goals. They count as members until an officer ends them."""
+"""Adjusts goals for lapsed members, who have stopped paying but are not yet recorded as left."""
 
 from collections.abc import Mapping
 
@@ -25,7 +25,7 @@ def status_without_lapsed(
 ) -> str:
     """Return the status that the goal would have if the lapsed memberships were ended.
 
-    `origin` is the target's origin. A target that is last year's number of members falls too.
+    If the target's `origin` is last year's member count, earlier years' lapses lower it too.
     """
     value, lapsed = goal.value(measures) or 0, count_lapsed(goal, measures)
     if goal.kind is Kind.CEILING:

@@ -99,7 +99,8 @@ def pace_of_goal(
 ) -> Pace:
     """Return the goal's status and pace as of `today`.
 
-    The status is `no_target` if the target is zero or the goal has no value.
+    The status is `no_target` if the target is zero or None, or if the goal has no value. It is
+    `no_baseline` instead if the target is None and would be derived from a baseline.
     """
     days, total = elapsed_days(year, today)
     forecast = None

@@ -19,7 +19,7 @@ WITH_DEADLINE = [kind for kind in PROGRAMME.obligations if kind != LEADER_EDUCAT
 
 
 def last_settled_day(kind: str) -> date:
-    """Return the last day in the counters of an obligation whose deadlines have all passed.
+    """Return the latest counter date for which this kind of obligation is past its deadline.
 
     A welcome call is counted on the member's joining day, and a course offer on its deadline.
     """

@@ -1,4 +1,4 @@
-"""The personal data in the metrics service: only what it needs to count each office holder once."""
+"""The personal data that this service needs to count each office holder and prospect once."""
 
 from sqlalchemy import select
 

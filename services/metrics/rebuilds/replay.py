@@ -128,7 +128,7 @@ class RebuildJob:
             self._swap(shadow, subscription, known_feeds)
 
     def _read_feeds(self, subscription: Subscription) -> bool:
-        """Read every feed to its current head.
+        """Replay every feed up to its current head, and record the progress.
 
         Returns True if any feed was more than one batch behind, so another round is needed.
         """
@@ -190,10 +190,10 @@ class RebuildJob:
             for source_name, _ in handled.keys() - known_feeds - read_feeds:
                 raise _new_epoch(source_name)
             for source in self._sources:
-                goal = handled.get((source.name, source.epoch), 0)
-                while source.position < goal:
+                live_position = handled.get((source.name, source.epoch), 0)
+                while source.position < live_position:
                     page = source.feed.read(source.position, BATCH_SIZE)
-                    self._process(subscription, source, page, goal)
+                    self._process(subscription, source, page, live_position)
             self._check_dead_letters(session, shadow)
             shadow.replace_live_tables(session, self._plan.models)
             with shadow.database.read_only() as rebuilt:

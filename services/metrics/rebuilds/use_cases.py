@@ -91,7 +91,7 @@ class Rebuilds:
         return rebuild
 
     def stop(self) -> None:
-        """Cancel this process's rebuild, leaving the live tables unchanged."""
+        """Cancel this process's rebuild and wait for it. One that is nearly done may finish."""
         self._stopping = True
         if self._thread is not None:
             self._thread.wait()

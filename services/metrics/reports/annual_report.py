@@ -104,8 +104,8 @@ def find_last_report(session: Session, tree: Tree, unit: str, today: date) -> La
     if not _has_data(GoalReader(session, tree, Period(year, today)), unit):
         return None
     is_final = FrozenReport.frozen_at >= datetime(today.year, 1, 1, tzinfo=clock.TIME_ZONE)
-    is_own = (FrozenReport.unit == unit) & (FrozenReport.year == year)
-    frozen_at = session.scalar(select(func.min(FrozenReport.frozen_at)).where(is_own, is_final))
+    of_unit = (FrozenReport.unit == unit) & (FrozenReport.year == year)
+    frozen_at = session.scalar(select(func.min(FrozenReport.frozen_at)).where(of_unit, is_final))
     return LastReport(frozen_on=clock.day_of(frozen_at) if frozen_at else None)
 
 
@@ -126,6 +126,7 @@ def _has_data(reader: GoalReader, unit: str) -> bool:
 
 
 def _reported(goal: Goal, value: float | None) -> float | None:
+    """Turn zero into None ("not reported"), unless the goal is counted from the register."""
     return value if value or COUNTERS[goal.counter].from_register else None
 
 

@@ -37,7 +37,7 @@ class FrozenReport(Base):
 def find_frozen_report(
     session: Session, request: schemas.FrozenReportRequest, by: str
 ) -> FrozenReport | None:
-    """Return the frozen report with the request's id. Raises Conflict if its request differed."""
+    """Return the report with this id, if any. Raises Conflict if unit, years or author differ."""
     frozen_report = session.get(FrozenReport, request.id)
     replay = (request.unit, request.first_year or request.year, request.year, by)
     if (

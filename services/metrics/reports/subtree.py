@@ -44,8 +44,8 @@ def moves(
         parents = [parent.name for each in (*old[1:2], *new[1:2]) if (parent := tree.get(each))]
         if node is None or len(parents) != 2:
             continue
-        is_shown_inside = code == unit or node.kind == "branch"
-        if unit in (set(old) | set(new) if is_shown_inside else set(old) ^ set(new)):
+        show_internal_move = code == unit or node.kind == "branch"
+        if unit in (set(old) | set(new) if show_internal_move else set(old) ^ set(new)):
             move = schemas.AnnualReportMove(
                 unit=code,
                 name=node.name,

@@ -45,7 +45,7 @@ def goal_series(
     """Return a goal's time series, with one point per day, week or month.
 
     The `span` argument is (first day, last day, step). The step is "day", "week" or "month". Future
-    points have no value.
+    points have no value, except that a percentage with deadlines counts what was done in advance.
 
     If the goal is summed over the year, each point holds the step's sum and the year-to-date total.
     If the goal is a running total, each point holds the value at the end of the step. If the goal
@@ -154,7 +154,7 @@ class StepReader:
         return values
 
     def _due(self, kind: str) -> list[int | None]:
-        """Count an obligation's members per step, except those who can still get it in time."""
+        """Count the members due in each step, leaving out those still waiting and not overdue."""
         due, on_time = (self._running_totals(f"{kind}.{name}") for name in ("due", "on_time"))
         counts: list[int | None] = []
         for step in self.steps:

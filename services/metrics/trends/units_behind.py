@@ -66,7 +66,7 @@ def units_behind_target(
     """Return the units that are behind on a goal, furthest behind first.
 
     Units without members are left out. If `with_peers` is set, units without a target are compared
-    with their peers.
+    with units of similar size, but only on yearly sums and after the year's first four weeks.
     """
     check_counted(goal)
     nodes = [node for node in reader.units_below(query.unit, query.level) if node.open]

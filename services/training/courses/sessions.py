@@ -151,7 +151,7 @@ class SessionCancelled(SessionFact, subject="session/{session_id}"):
 
 
 def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[CourseSession]:
-    """Return a page of course sessions in a unit and its sub-units, earliest first."""
+    """Return a page of a subtree's sessions, earliest first, or latest first for stage `begun`."""
     course_sessions = select(CourseSession).where(
         is_within(CourseSession.unit, tree, query.unit),
         CourseSession.starts_on.between(query.from_ or date.min, query.to or date.max),

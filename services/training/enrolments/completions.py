@@ -107,20 +107,20 @@ def complete_course(
     nothing.
     """
     member_id = resolve_merged_ids(session, [request.member_id])[request.member_id]
-    is_own = _is_within_reach(session, reaches, member_id)
-    if course_session.always_open and not (is_own or reaches(course_session.unit)):
+    reaches_member = _is_within_reach(session, reaches, member_id)
+    if course_session.always_open and not (reaches_member or reaches(course_session.unit)):
         raise unknown_member("member_id")
-    _check_reach(reaches, course_session, is_own)
+    _check_reach(reaches, course_session, reaches_member)
     check_not_future("completed_on", request.completed_on)
-    if not is_own:
+    if not reaches_member:
         # Check enrolment first. Otherwise the errors below would reveal which courses a member of
         # another unit has completed.
-        _check_participant(session, course_session, member_id, request, is_own)
+        _check_participant(session, course_session, member_id, request, reaches_member)
     earlier = _completion_in_year(session, member_id, course_session, request.completed_on)
     if earlier is not None:
         _check_replay(earlier, course_session, request)
         return earlier, False
-    _check_participant(session, course_session, member_id, request, is_own)
+    _check_participant(session, course_session, member_id, request, reaches_member)
     course = get_row(session, Course, course_session.course_id)
     completion = Completion(
         id=request.id or new_id(),

@@ -99,9 +99,9 @@ def create_introduction(session: Session) -> None:
 
 
 def read_texts(session: Session) -> IntroductionResponse:
-    own = {each.language: each.text for each in session.scalars(select(IntroductionText))}
+    edits = {each.language: each.text for each in session.scalars(select(IntroductionText))}
     return IntroductionResponse(
-        texts={language: own.get(language, text) for language, text in _programme_texts().items()}
+        texts={language: edits.get(language, text) for language, text in _programme_texts().items()}
     )
 
 

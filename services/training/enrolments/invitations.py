@@ -86,10 +86,10 @@ def list_upcoming(
     These are the sessions of the unit, its ancestors and descendants that the caller may access,
     and sessions that are open to all units and held nearby, by the district or by the party.
     """
-    is_own = is_related(CourseSession.unit, tree, query.unit) & is_within(
+    is_accessible = is_related(CourseSession.unit, tree, query.unit) & is_within(
         CourseSession.unit, tree, caller_unit
     )
-    statement = select_upcoming().where(is_open_around(tree, query.unit) | is_own)
+    statement = select_upcoming().where(is_open_around(tree, query.unit) | is_accessible)
     key = (CourseSession.starts_on, CourseSession.id)
     sessions = page(session, statement, key, query, ascending=True)
     return Page(describe_upcoming(session, tree, query.unit, sessions.items), sessions.next)
@@ -160,6 +160,7 @@ def _branch_of(tree: Tree, unit: str) -> str | None:
 
 
 def participants_of(session: Session, course_session: CourseSession) -> Participants:
+    """Return who has a seat and who is waiting, or who did when the session was cancelled."""
     ids: dict[str, list[UUID]] = {"enrolled": [], "waiting": []}
     state = func.coalesce(Enrolment.state_at_cancellation, Enrolment.state)
     query = select(Enrolment.member_id, state).where(

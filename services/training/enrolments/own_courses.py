@@ -135,6 +135,8 @@ def _own_sessions(session: Session, tree: Tree, member_id: UUID, unit: str) -> l
 
 
 def _next_education(sessions: Sequence[OwnSession]) -> UUID | None:
+    """Suggest a session of the basic course: the member's own, or else the nearest available."""
+
     def rank(each: OwnSession) -> tuple[bool, bool, bool, int]:
         return each.state != "enrolled", each.state is None, each.km is None, each.km or 0
 
@@ -213,7 +215,7 @@ def _lock_enrolled(
     session: Session, member_id: UUID, session_id: UUID
 ) -> tuple[UUID, CourseSession]:
     member_id, course_session = _lock(session, member_id, session_id)
-    unit_of_member(session, member_id)
+    unit_of_member(session, member_id)  # Raises Forbidden if the member has left.
     if enrolment_of(session, course_session, member_id) is None:
         raise NotFound("You are not enrolled in the session.")
     return member_id, course_session

@@ -72,8 +72,8 @@ def enrol_members(
 ) -> list[Enrolment]:
     """Enrol members atomically, and return their enrolments in the order given.
 
-    Members who do not get a seat go on the waiting list. The caller must hold the row locks on the
-    members and the course session.
+    Members who do not get a seat go on the waiting list. Unless the session is over, a seat is also
+    recorded as an offer of training that is owed. The members and the session must be locked.
     """
     course_session.check_planned()
     enrolments = {

@@ -116,6 +116,7 @@ The period starts on the session's last day, or for a self-paced course at the e
 
 
 def find_seats(session: Session, request: SeatsRequest) -> Seats:
+    """Return which of the requested members have a seat whose NAMED_FOR period has not expired."""
     held = session.get(CourseSession, request.session_id)
     if held is None:
         return Seats(unit=None, members=[])

@@ -281,14 +281,11 @@ def _new_offer(obligation: Obligation, request: OfferRequest) -> Offer:
 def _insert(
     session: Session, offers: Sequence[Offer], obligations: Collection[Obligation]
 ) -> dict[UUID, Offer]:
-    """Insert and return the new training offers, and recompute the obligations.
-
-    Offers whose ids already exist are skipped.
-    """
+    """Insert and return the offers whose ids are new, and recompute the obligations."""
     now = clock.now()
     for index, offer in enumerate(offers):
-        # Give each offer a distinct timestamp to preserve the batch order. The earliest offer is
-        # the one that fulfils the obligation.
+        # Give each offer a distinct timestamp to preserve the batch order. The offer recorded
+        # first is the one that fulfils the obligation.
         offer.recorded_at = now + index * timedelta.resolution
     new = insert_ignore(session, Offer, offers)
     recompute_obligations(session, obligations)

@@ -139,7 +139,7 @@ def describe_obligations(
 def units_of_members(session: Session, members: Collection[UUID]) -> dict[UUID, str]:
     """Return the unit of each member's latest membership.
 
-    Erased members are left out, as are members whose `member_joined` event has not arrived.
+    Former members are included. Erased members and members without a MembershipStart are not.
     """
     left, transfers = departure_days(session, members), transfers_of(session, members)
 

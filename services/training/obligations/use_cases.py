@@ -78,10 +78,7 @@ def recompute_obligations(
 def lock_obligations(
     session: Session, members: Collection[UUID]
 ) -> defaultdict[UUID, list[Obligation]]:
-    """Lock the members' obligations until the commit.
-
-    Returns the obligations grouped by member, oldest first.
-    """
+    """Lock the members' obligations until the commit, and return them by member, oldest first."""
     query = select(Obligation).where(Obligation.member_id.in_(members)).order_by(*LOCK_ORDER)
     obligations: defaultdict[UUID, list[Obligation]] = defaultdict(list)
     for obligation in session.scalars(query.with_for_update()):
@@ -98,7 +95,8 @@ ID_NAMESPACE = UUID("6f1c1f6e-3d0b-5c0e-9d55-2f5a3c1c7b10")
 def open_obligations(session: Session, starts: Sequence[Event[JoinedSourceData]]) -> None:
     """Store each `member_joined` event and create its training obligations, idempotently.
 
-    The result does not depend on the order in which a member's events arrive.
+    The result does not depend on the order in which a member's events arrive. An event about a
+    pseudonymised member stores no membership, and an unknown joining date creates no obligations.
     """
     lock_members(session, {start.data.member_id for start in starts})
     store_revisions(session, starts)

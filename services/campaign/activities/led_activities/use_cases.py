@@ -132,6 +132,7 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
 def answer_request(
     session: Session, member_id: UUID, activity_id: UUID, request: LeaderAnswerRequest
 ) -> Activity:
+    """Store the answer. `series` includes the leader's later dates that had the same answer."""
     first = _get_led(session, member_id, activity_id)
     first.check_planned()
     later = lock_later_dates(session, first) if request.series else []
@@ -146,7 +147,7 @@ def answer_request(
 
 
 def get_sheet(session: Session, request: SheetRequest) -> Sheet:
-    """Return the names on an activity's attendance sheet: the leader, then those who signed up."""
+    """Return the ids of the leader and those signed up, or no entries if the sheet is closed."""
     activity = session.scalar(_select_led(request.leader_id).filter_by(id=request.activity_id))
     if activity is None or not _has_sheet(activity):
         return Sheet(unit=None, entries=[], guests=0)
@@ -170,7 +171,7 @@ def get_sheet(session: Session, request: SheetRequest) -> Sheet:
 def report_sheet(
     session: Session, member_id: UUID, activity_id: UUID, report: SheetReport
 ) -> Activity:
-    """Record who came, as the leader reports. Attendees missing from the leader's list are kept."""
+    """Record who on the sheet came or was absent. Attendees who are not on the sheet are kept."""
     activity = _get_led(session, member_id, activity_id)
     if not _has_sheet(activity) or activity.starts_at > clock.now():
         raise Conflict(

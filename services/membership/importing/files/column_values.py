@@ -126,7 +126,6 @@ def judge_columns(
 
 
 def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) -> Topic:
-    """Return which of TOPICS a column seems to hold."""
     words = fold_header(header)
     if not values or WORDS["irrelevant"].search(words):
         return IRRELEVANT
@@ -183,6 +182,7 @@ def _branch_stems() -> set[str]:
 
 
 def _is_own(header: str) -> bool:
+    """Return whether the header is about the member, rather than about another person."""
     return not OTHER_PERSON.search(header)
 
 

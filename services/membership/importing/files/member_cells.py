@@ -223,7 +223,7 @@ class Cells:
         )
 
     def _settle(self, cause: str, field: str, header: str, reading: Reading, text: str = "") -> str:
-        """Store what a cell means, after asking the uploader unless it is certain. Returns that."""
+        """Store and return what a cell means, after asking the uploader unless it is certain."""
         meaning = reading.meaning
         if reading.certainty == "doubtful" and not self._matters(reading):
             return NOTHING
@@ -254,8 +254,8 @@ class Cells:
         if care_of:
             self.values.setdefault("care_of", care_of[0])
         last, _, first = name.strip(" ,").partition(", ")
-        is_turned = first and "," not in first and not first.endswith(".")
-        self.read_plain(field, f"{first} {last}" if is_turned else name.strip(" ,"))
+        is_surname_first = first and "," not in first and not first.endswith(".")
+        self.read_plain(field, f"{first} {last}" if is_surname_first else name.strip(" ,"))
 
     def read_number(self, field: str, text: str) -> None:
         # Refuse a word such as "new", or all rows with that word would match the same member.

@@ -122,7 +122,7 @@ class MemberRows:
             yield row
 
     def _survey(self) -> tuple[Days, list[Row]]:
-        """Pre-scan the file. Returns a parser for its date format, and the rows that list roles."""
+        """Resolve the file's unit names, and return its date parser and the rows with roles."""
         dated = [header for header, field in self._plain if field in (*DATE_FIELDS, "reason")]
         pairs, days, holders = Counter[tuple[str, str]](), set[str](), []
         for row in self._records():

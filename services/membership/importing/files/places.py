@@ -70,7 +70,7 @@ class Places:
         """Find the unit for each pair of unit and association names that occurs in the file."""
         names = {association for _, association in cells}
         if len(names) > max(FEW_ASSOCIATIONS, cells.total() / 2):
-            self._choices.reverse()
+            self._choices.reverse()  # The column is probably wrong, so SKIP becomes the default.
         stems = Counter[str]()
         for (_, name), rows in cells.items():
             stems[stem_of(name)] += rows
@@ -179,6 +179,7 @@ class Places:
         return code
 
     def _create(self, code: str | None) -> Place:
+        """Ask whether to create the planned association. A `code` of None gives a warning."""
         if code is None:
             return Place(None, (Finding("unreadable", "association"),), is_lost=True)
         name = self.new[code]["name"]

@@ -37,7 +37,7 @@ def abbreviates(short: str, name: str) -> bool:
 
 
 def expand(short: str, known: Mapping[str, str]) -> str | None:
-    """Look up an abbreviation among the keys of `known`. Returns None if it is ambiguous."""
+    """Return the value whose key `short` abbreviates, or None unless exactly one value fits."""
     values = {value for name, value in known.items() if abbreviates(short, name)}
     return values.pop() if len(values) == 1 else None
 

@@ -24,7 +24,7 @@ from services.membership.register.lists.search import may_have_name
 
 
 class FeesImport(RegisterImport):
-    """Imports fee payments. A row's name is used only to find a member who has no member number."""
+    """Imports fee payments. A row's name only finds or verifies the member, and renames nobody."""
 
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         lock_identities(self.session)

@@ -74,10 +74,10 @@ def find_members(
             visible = [(index, m) for index, m in candidates if reaches(m.unit)]
             members.append(_choose(tree, row, visible))
     unmatched = [n for n, each in enumerate(members) if each is None]
-    for first in find_awaiting(session, [row_indexes[n] for n in unmatched]):
+    for chair in find_awaiting(session, [row_indexes[n] for n in unmatched]):
         for n in unmatched:
-            if members[n] is None and reaches(first.unit) and is_first_row(vault, first, rows[n]):
-                members[n] = first
+            if members[n] is None and reaches(chair.unit) and is_first_row(vault, chair, rows[n]):
+                members[n] = chair
     return members
 
 

@@ -50,7 +50,7 @@ class NewMembers:
     def preview(self, requests: Requests, holders: Collection[int]) -> Outcomes:
         """Return each row's outcome as if its member were created. The caller must roll back.
 
-        `holders` has the keys of the rows that also give the member a role.
+        `holders` has the keys of the rows with roles, whose members must be inserted to get them.
         """
         outcomes = self._accept_strangers({n: requests[n] for n in requests if n not in holders})
         rules, others = self._judge({n: requests[n] for n in requests if n not in outcomes})

@@ -157,6 +157,7 @@ class RegisterImport:
     def _join(
         self, rows: dict[int, RegisterRow], lookup: Lookup | None = None
     ) -> dict[int, Outcome[Member]]:
+        """Create a member for each row, and retry a refused row without its faulty cells."""
         outcomes: dict[int, Outcome[Member]] = {}
         requests = {}
         for n, row in rows.items():
@@ -189,7 +190,10 @@ class RegisterImport:
         return outcomes | self._join(again)
 
     def _with_departure(self, n: int, row: RegisterRow, member: Member | None) -> RegisterRow:
-        """Fill in row `n`'s missing leaving date or reason, from the stored member if possible."""
+        """Fill in row `n`'s missing leaving date or reason from the member, or else with defaults.
+
+        The uploader is asked before an existing member leaves, and can have the departure ignored.
+        """
         if not (row.left_on or row.reason or row.has_left):
             return row
         left_on, reason = row.left_on, row.reason
@@ -323,9 +327,9 @@ class RegisterImport:
             return []
         personal = self.vault.decrypt(member.personal)
         fields = differences(member, personal, row)
-        is_first = is_first_row(self.vault, member, row)
+        is_first_chair = is_first_row(self.vault, member, row)
         if fields:
-            check_applicable(member, personal, row, is_identified=is_first)
+            check_applicable(member, personal, row, is_identified=is_first_chair)
             self._check_not_erased(member, row)
         return fields
 

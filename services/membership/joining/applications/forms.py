@@ -146,6 +146,7 @@ def decline(session: Session, application: Application) -> None:
 
 
 def delete_expired(session: Session) -> None:
+    """Delete the expired forms, and clear the hashed IP addresses that no rate limit needs."""
     session.execute(delete(Application).where(Application.expires_at <= clock.now()))
     is_old = Application.sent_at <= clock.now() - RETENTION.forms
     indexed = update(Application).where(is_old, Application.client_index.is_not(None))
@@ -173,8 +174,8 @@ def erase_applications(session: Session, vault: Vault, person: Member | Prospect
     # A member who joined with a proof may have changed their name or e-mail address since.
     is_source = (Application.id == person.id) & Application.used_proof
     forms = update(Application).where(has_sender(vault, person) | is_source)
-    if top := caller_unit():
-        forms = forms.where(is_within(Application.unit, load_tree(session), top))
+    if callers_unit := caller_unit():
+        forms = forms.where(is_within(Application.unit, load_tree(session), callers_unit))
     session.execute(
         forms.values(
             personal=None,
@@ -195,11 +196,11 @@ def lock_by_token(session: Session, token: str) -> Application | None:
 def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -> None:
     """Raise TooManyRequests if this IP address has too many unconfirmed forms in a day."""
     is_open = Application.status == "unconfirmed"
-    is_full = (
+    is_unit_full = (
         _count_recent_forms(session, is_open & (Application.unit == unit))
         >= MAX_UNCONFIRMED_PER_UNIT
     )
-    limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_full else MAX_UNCONFIRMED_PER_CLIENT
+    limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_unit_full else MAX_UNCONFIRMED_PER_CLIENT
     if _count_recent_forms(session, is_open & (Application.client_index == client_index)) >= limit:
         error = TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
         error.headers["Retry-After"] = str(RETRY_SECONDS)

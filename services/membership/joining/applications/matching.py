@@ -50,11 +50,11 @@ def find_member(
     """
     details = details_of(vault, application)
     query = select(Member).where(Member.email_index == blind_index_of_email(vault, details))
-    top = caller_unit()
+    callers_unit = caller_unit()
     members = [
         member
         for member in session.scalars(query.order_by(Member.id))
-        if top is None or tree.within(member.unit, top)
+        if callers_unit is None or tree.within(member.unit, callers_unit)
     ]
     name = fold_name(details["name"])
     namesakes = [each for each in members if fold_name(_name(vault, each.personal)) == name]
@@ -80,9 +80,9 @@ def lock_own_prospects(session: Session, vault: Vault, details: Details) -> list
     email_index = blind_index_of_email(vault, details)
     is_same = Prospect.email_index == email_index
     if token := details["interest_token"]:
-        is_own = InterestToken.digest == bytes.fromhex(token)
-        sent = select(InterestToken.prospect_id).where(is_own)
-        has_others = exists().where(InterestToken.prospect_id == Prospect.id, ~is_own)
+        has_token = InterestToken.digest == bytes.fromhex(token)
+        sent = select(InterestToken.prospect_id).where(has_token)
+        has_others = exists().where(InterestToken.prospect_id == Prospect.id, ~has_token)
         is_same |= Prospect.id.in_(sent) & ~has_others & ~Prospect.confirmed
     query = select(Prospect).where(is_same, Prospect.personal.is_not(None)).order_by(Prospect.id)
     first_name = fold_name(details["name"]).split()[:1]
@@ -130,7 +130,7 @@ def find_similar_names(
 
 
 def _members_of(tree: Tree, unit: str) -> Select[Member]:
-    """Select the present and former members of a unit and its descendants."""
+    """Select the present and former members in a unit and below, except pseudonymised members."""
     return select(Member).where(
         Member.status.in_(("member", "left")),
         ~Member.has_code_name,
@@ -161,9 +161,9 @@ def _compare(details: Details, known: PersonalData, *, is_in_branch: bool) -> li
     is_namesake = _is_part_of(typed, stored) or _is_part_of(stored, typed)
     shares_word = words_of_name(typed) & words_of_name(stored)
     street = typed_words(details["street"] or "")
-    code = _compact(details["postal_code"])
+    postal_code = _compact(details["postal_code"])
     is_neighbour = (street and street == typed_words(known.get("street") or "")) or (
-        code and code == _compact(known.get("postal_code"))
+        postal_code and postal_code == _compact(known.get("postal_code"))
     )
     evidence: dict[Reason, object] = {
         "name_and_birth_date": shares_word if isinstance(born, date) else born and is_namesake,

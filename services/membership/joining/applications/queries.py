@@ -108,15 +108,16 @@ def export_applications(
 ) -> list[Mapping[str, object]]:
     """Return the joining forms that a person has sent, for their personal data export.
 
-    Forms match by e-mail address and first name. An officer gets only the forms of their own units.
+    Forms match by id, or by e-mail address and first name where `is_trusted_in` allows it. Unless
+    the person exports their own data (`is_own`), only forms in the caller's units are returned.
     """
-    tree, top = load_tree(session), None if is_own else caller_unit()
-    author = person.identified_by if isinstance(person, Member) else None
+    tree, callers_unit = load_tree(session), None if is_own else caller_unit()
+    entering_unit = person.identified_by if isinstance(person, Member) else None
     forms = select(Application).where((Application.id == person.id) | has_sender(vault, person))
     rows: list[Mapping[str, object]] = []
     for form in session.scalars(forms.order_by(Application.id)):
-        is_trusted = form.id == person.id or is_trusted_in(tree, author, form.unit)
-        if is_trusted and tree.within(form.unit, top or ROOT):
+        is_trusted = form.id == person.id or is_trusted_in(tree, entering_unit, form.unit)
+        if is_trusted and tree.within(form.unit, callers_unit or ROOT):
             details = dict(details_of(vault, form))
             details.pop("interest_token", None)
             details.pop("via", None)

@@ -117,15 +117,20 @@ def erase_signatures(session: Session, vault: Vault, person: Member | Prospect) 
 def export_signatures(
     session: Session, vault: Vault, person: Member | Prospect, *, is_own: bool = False
 ) -> list[Mapping[str, object]]:
-    """Return a person's petition signatures for a data export, matched by e-mail and first name."""
-    tree, top = load_tree(session), None if is_own else caller_unit()
-    author = person.identified_by if isinstance(person, Member) else None
+    """Return a person's confirmed signatures for a data export, matched by e-mail and first name.
+
+    If a unit's officer entered the member's details, only petitions within that unit are searched.
+    Unless the person exports their own data (`is_own`), the caller's units limit the search too.
+    """
+    tree, callers_unit = load_tree(session), None if is_own else caller_unit()
+    entering_unit = person.identified_by if isinstance(person, Member) else None
     query = select(Signature, Petition).join(Petition, Petition.id == Signature.petition_id)
     query = query.where(has_sender(vault, person, Signature), IS_SIGNED).order_by(Signature.id)
     return [
         {"title": petition.title, "unit": petition.unit, **vars(describe_own(session, vault, each))}
         for each, petition in session.execute(query).all()
-        if is_trusted_in(tree, author, petition.unit) and tree.within(petition.unit, top or ROOT)
+        if is_trusted_in(tree, entering_unit, petition.unit)
+        and tree.within(petition.unit, callers_unit or ROOT)
     ]
 
 

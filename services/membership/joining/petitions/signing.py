@@ -166,8 +166,8 @@ def try_signature_code(
     elif form and not request.form_id:
         where = AWAITS_CODE & (Signature.petition_id == form.petition_id)
         where &= Signature.email_index == form.email_index
-        is_own = Signature.id == form.id
-        mailed = try_code(session, Signature, code, vault.index, where=where, is_own=is_own)
+        is_this_form = Signature.id == form.id
+        mailed = try_code(session, Signature, code, vault.index, where=where, is_own=is_this_form)
     else:
         return None
     if form is None or mailed is None:

@@ -49,7 +49,7 @@ def is_on_mail_list(session: Session, tree: Tree, request: AudienceRequest) -> C
 
 
 def withdraw_consent(session: Session, prospect: Prospect) -> None:
-    """Erase every prospect with this e-mail address, and block the address from resubscribing.
+    """Erase every prospect with this e-mail address, and block resubscribing for a period.
 
     Unverified prospects with a variant of the address (see `mailbox_of`) are erased too.
     """

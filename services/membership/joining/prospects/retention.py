@@ -58,10 +58,7 @@ def delete_old_prospects(session: Session, before: date, limit: int = 500) -> in
 
 
 def withdraw_prospect(session: Session, prospect_id: UUID) -> None:
-    """Erase a prospect's personal data and exclude the prospect from statistics.
-
-    The caller must hold the row lock.
-    """
+    """Erase a locked prospect's personal data, and exclude the prospect from statistics."""
     _erase(session, [prospect_id], status=WITHDRAWN)
 
 
@@ -116,11 +113,11 @@ def export_prospects(session: Session, _: Vault, member_id: UUID) -> list[Mappin
 
 def _erase(session: Session, prospects: Collection[UUID], **others: Any) -> None:
     erase_prospect_names(session, prospects)
-    own_ids = without_members(session, prospects)
-    delete_flags(session, own_ids)
+    non_member_ids = without_members(session, prospects)
+    delete_flags(session, non_member_ids)
     # A withdrawal publishes ProspectWithdrawn instead.
     if others.get("status") != WITHDRAWN:
-        outbox.append(session, *(ProspectErased(prospect_id=each) for each in own_ids))
+        outbox.append(session, *(ProspectErased(prospect_id=each) for each in non_member_ids))
     session.execute(delete(InterestToken).where(InterestToken.prospect_id.in_(prospects)))
     session.execute(
         update(Prospect)

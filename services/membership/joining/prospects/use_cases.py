@@ -235,7 +235,7 @@ def change_prospect(
 
 
 def _ask_to_confirm_again(session: Session, prospect: Prospect) -> None:
-    """Discard the confirmation of a replaced e-mail address, and have the new address asked."""
+    """Reset the confirmations of a replaced e-mail address, and request a new one if needed."""
     requests = update(InterestToken).filter_by(prospect_id=prospect.id, wants_mail=True)
     reset = requests.values(confirmed_at=None, confirmed_notice_version=None)
     wants_mail = session.scalars(reset.returning(InterestToken.digest)).all()
@@ -249,8 +249,8 @@ def lock_prospects(session: Session, ids: set[UUID | None], reaches: Reaches) ->
     query = select(Prospect.id, Prospect.unit, Prospect.member_id, Prospect.joined_on)
     ordered = query.where(Prospect.id.in_(ids - {None})).order_by(Prospect.id)
     # Skip a prospect who was given a member's id, or joining would take that member's choices.
-    is_own_id = Prospect.joined_on.is_not(None) | ~exists().where(Member.id == Prospect.id)
-    rows = session.execute(ordered.where(Prospect.status != WITHDRAWN, is_own_id).with_for_update())
+    can_claim = Prospect.joined_on.is_not(None) | ~exists().where(Member.id == Prospect.id)
+    rows = session.execute(ordered.where(Prospect.status != WITHDRAWN, can_claim).with_for_update())
     # If the prospect became a member who was later erased, the member id is gone. Use the
     # prospect's id as a placeholder, so that no other member can claim the prospect.
     return {

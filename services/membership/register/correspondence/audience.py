@@ -28,7 +28,7 @@ from services.membership.register.lists.named_lists import has_words, lists_of_c
 from services.membership.roles.models import HeldRole
 
 MAX_INDEXED_UNITS = 50
-"""Above this many units, scanning all members by id is faster than using the index on the unit."""
+"""Above this many units, scanning members by id is faster, so `unit + ""` disables the index."""
 
 
 def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudiencePage:

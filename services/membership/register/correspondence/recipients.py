@@ -113,7 +113,7 @@ def address_id(person_id: UUID, email_index: bytes) -> UUID:
 def get_recipients(
     session: Session, vault: Vault, request: RecipientsRequest, who: str
 ) -> RecipientsResponse:
-    """Return the requested people's e-mail addresses, and write to each member's access log."""
+    """Return people's e-mail addresses. If `request.is_logged`, write to members' access logs."""
     people = find_people(
         session,
         request.person_ids,

@@ -67,6 +67,7 @@ class RetiredNumber(Base):
 
 
 def blind_index_of(vault: Vault, member_id: UUID, field: str, value: object) -> str:
+    """Return the value's keyed hash or, for PLAIN_FIELDS, the value itself as text."""
     if field in PLAIN_FIELDS:
         return str(value or "")
     text = orjson.dumps((sorted(value) if isinstance(value, list) else value) or None).decode()

@@ -227,7 +227,7 @@ def find_running(session: Session) -> LapseEnding | None:
 
 
 def advance_endings(session: Session, tree: Tree) -> bool:
-    """End or restore the next batch of memberships. Return False once an ending is complete."""
+    """End or restore a batch of memberships. Return False if there was no batch to process."""
     lock_identities(session)
     if (ending := find_running(session)) is None:
         return False

@@ -69,7 +69,8 @@ def read_roll(
         select(on_day, Member.unit, Member.status, Member.confirmed_at, Member.personal)
         .join(Member, Member.id == on_day.c.id)
         .where(on_day.c.home.in_(tree.subtree(query.unit)), Member.status != "merged")
-        # A pseudonymised member's erased record never left, and their code name counts instead.
+        # Pseudonymising leaves an erased record without `left_on`. Skip it, because the same
+        # person is listed through a second record, which has their code name.
         .where((Member.status != "erased") | Member.left_on.is_not(None))
     )
     rows = session.execute(statement.limit(MAX_EXPORTED_MEMBERS + 1)).all()
@@ -97,14 +98,15 @@ def read_roll(
 
 def _latest_memberships(day: date) -> Select[UUID, str, Any]:
     # A departure whose day has passed, but which waits for a chair, has not taken effect.
+    """Select (member id, unit on `day`, paid until) for latest memberships that cover `day`."""
     ends_on = func.coalesce(
         Member.left_on, case((Member.leaves_on > clock.today(), Member.leaves_on))
     )
     moved_from = case(
         (Member.moved_on > day, _unit_left_after(day, Transfer.member_id == Member.id))
     )
-    home = func.coalesce(moved_from, Member.unit).label("home")
-    return select(Member.id, home, Member.paid_until).where(
+    unit_on_day = func.coalesce(moved_from, Member.unit).label("home")
+    return select(Member.id, unit_on_day, Member.paid_until).where(
         Member.joined_on <= day, or_(ends_on.is_(None), ends_on > day)
     )
 
@@ -112,12 +114,14 @@ def _latest_memberships(day: date) -> Select[UUID, str, Any]:
 def _earlier_memberships(day: date) -> Select[UUID, str, Any]:
     """Select the memberships of people who have since rejoined. Their fees are no longer known."""
     past = PastMembership
-    is_own = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
-    home = func.coalesce(_unit_left_after(day, is_own), past.left_unit)
-    return select(past.member_id, home, null()).where(past.joined_on <= day, past.left_on > day)
+    is_members_transfer = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
+    unit_on_day = func.coalesce(_unit_left_after(day, is_members_transfer), past.left_unit)
+    return select(past.member_id, unit_on_day, null()).where(
+        past.joined_on <= day, past.left_on > day
+    )
 
 
 def _unit_left_after(day: date, is_own: ColumnElement[bool]) -> ColumnElement[str]:
-    """SQL expression: the unit that a member left with their first transfer after `day`."""
+    """SQL expression: the unit left in the first transfer after `day` that matches `is_own`."""
     moves = select(Transfer.from_unit).where(is_own, Transfer.on > day)
     return moves.order_by(Transfer.on, Transfer.id).limit(1).scalar_subquery()

@@ -238,7 +238,7 @@ def can_replace(published: Iterable[Numbers], current: Numbers, moves: int) -> b
 
     The counts must all rise, or all fall, by at least MIN_PEOPLE. A smaller difference could
     reveal, for example, that a known new member is in a trade union. `moves` is the net change in
-    the number of members since an update was last attempted.
+    the number of members since their total was last published.
     """
     if not current or min(current) < MIN_PEOPLE:
         return False

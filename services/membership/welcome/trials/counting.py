@@ -85,11 +85,11 @@ def erase_random_assignments(session: Session, member_id: UUID) -> None:
         cleared = dict.fromkeys(("member_id", "number", "enrolled_on", "last_day"))
         session.execute(update(RandomAssignment).filter_by(id=person.id).values(**flags, **cleared))
     if assignments:
-        later = (
+        extra_from_merges = (
             RandomAssignment.id.in_([assignment_id for assignment_id, _ in assignments]),
             RandomAssignment.member_id.is_not(None),
         )
-        session.execute(delete(RandomAssignment).where(*later))
+        session.execute(delete(RandomAssignment).where(*extra_from_merges))
 
 
 def _read_people(
@@ -110,6 +110,7 @@ def _read_people(
     )
     people: dict[UUID, Person] = {}
     for row in session.execute(query.where(*conditions)):
+        # A merge can give a person several assignments. An opt-out wins, or else the earliest.
         if row.member_id not in people or row.opted_out > people[row.member_id].opted_out:
             people[row.member_id] = row
     return list(people.values())

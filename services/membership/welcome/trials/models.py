@@ -17,6 +17,7 @@ class Trial(Replayable):
     """A randomised trial, which enrols `size` new members and observes each for `days` days.
 
     `ends_on` is set once the trial is full or stopped. `groups` holds each arm's final counts.
+    `hoped_points` is the smallest worthwhile difference between the arms, in percentage points.
     """
 
     __tablename__ = "trial"

@@ -77,6 +77,7 @@ def advance_trials(session: Session) -> None:
 
 
 def _freeze(session: Session, trial: Trial, status: Status, groups: list[Group]) -> None:
+    """Store the trial's final counts, and delete the record of who was in which arm."""
     trial.status, trial.groups = status, [asdict(group) for group in groups]
     session.execute(delete(RandomAssignment).filter_by(trial_id=trial.id))
 

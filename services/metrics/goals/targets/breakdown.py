@@ -188,21 +188,21 @@ def _store(
     before = {child.unit: child.target for child in current.children if child.target is not None}
     values = {code: parts.get(code) for code in reader.tree.children(current.unit)}
     use_cases.set_targets(session, goal, year, values, local=False, how="broken_down", by=by)
-    is_confirmed = any(child.carried_from for child in current.children)
-    if parts and (parts != before or is_confirmed):
+    replaces_carried_over = any(child.carried_from for child in current.children)
+    if parts and (parts != before or replaces_carried_over):
         outbox.append(session, TargetBrokenDown(goal=goal.key, unit=current.unit, year=year))
 
 
 def _check_remainder(reader: GoalReader, goal: Goal, unit: str, value: float) -> None:
-    above = reader.tree.check_known(unit).parent
-    if above is None:
+    parent = reader.tree.check_known(unit).parent
+    if parent is None:
         return
-    siblings = [code for code in reader.tree.children(above) if code != unit]
-    targets = reader.targets([above, unit, *siblings], goal)
-    left = targets.remainder(goal, above, siblings)
-    if left is None:
+    siblings = [code for code in reader.tree.children(parent) if code != unit]
+    targets = reader.targets([parent, unit, *siblings], goal)
+    unassigned = targets.remainder(goal, parent, siblings)
+    if unassigned is None:
         return
-    limit = max(left, targets.target(goal, unit) or 0)
+    limit = max(unassigned, targets.target(goal, unit) or 0)
     if value > limit:
         message = f"Must be at most {limit}, which is left of the target above. Or send `force`."
         conflict = Conflict(

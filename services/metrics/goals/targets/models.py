@@ -289,9 +289,9 @@ def latest_targets(
     exempt = {goal.key: goal.years_without_target for goal in goals if goal.applies_in(year)}
     query = select(Target.goal, Target.unit, Target.local, Target.value, Target.year, Target.set_at)
     query = query.where(Target.unit.in_(units), Target.goal.in_(exempt)).order_by(Target.year)
-    in_time = Target.year < year if only_earlier else Target.year <= year
+    year_filter = Target.year < year if only_earlier else Target.year <= year
     targets: StoredTargets = {}
-    for key, unit, local, value, set_for, set_at in session.execute(query.where(in_time)):
+    for key, unit, local, value, set_for, set_at in session.execute(query.where(year_filter)):
         if set_for == year or not (year in exempt[key] or set_for in exempt[key]):
             number = None if value is None else as_number(value)
             targets[key, unit, local] = StoredTarget(number, set_for, set_at)
@@ -301,13 +301,15 @@ def latest_targets(
 def _hand_over(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit]) -> None:
     """Add each merged unit's target to its successor's, unless that was set after the merge."""
     for merge in merges:
-        part = targets.pop((goal.key, merge.unit, ASSIGNED), None)
-        if part and part.value:
+        merged = targets.pop((goal.key, merge.unit, ASSIGNED), None)
+        if merged and merged.value:
             key = (goal.key, merge.successor, ASSIGNED)
-            own = targets.get(key, part._replace(value=0))
-            if own.set_at <= merge.merged_at:
-                total = (own.value or 0) + part.value
-                targets[key] = StoredTarget(total, max(own.year, part.year), own.set_at)
+            successor = targets.get(key, merged._replace(value=0))
+            if successor.set_at <= merge.merged_at:
+                total = (successor.value or 0) + merged.value
+                targets[key] = StoredTarget(
+                    total, max(successor.year, merged.year), successor.set_at
+                )
 
 
 def _drop_outgrown(targets: StoredTargets, goal: Goal, merges: Sequence[MergedUnit]) -> None:

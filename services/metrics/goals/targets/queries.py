@@ -100,6 +100,7 @@ def year_to_set_targets(reader: GoalReader, unit: str) -> int | None:
 def has_divided_targets(reader: GoalReader, unit: str, year: int) -> bool | None:
     """Return whether the party or a district has divided its main goals' targets for a year.
 
+    A target counts as divided once any open child unit has had a target set for that very year.
     Returns None for a unit that has nothing to divide, such as a district without its own part.
     """
     today, tree = reader.period.day, reader.tree

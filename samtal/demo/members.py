@@ -34,7 +34,8 @@ LATEST_JOINING_DAYS = (-1, -3, -6)
 
 WELCOME_DAYS = 7
 WAITING = "welcome_call.waiting"
-"""The name of the counter of new members who are still waiting for their welcome call."""
+"""The counter of uncalled new members. Only its last WELCOME_DAYS are read, so late calls need
+not be subtracted."""
 
 INVOICE_DAYS, MEAN_PAYING_DAYS = 45, 50
 """How long before New Year the fee for a calendar year is invoiced, and how long paying takes."""

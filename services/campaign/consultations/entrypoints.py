@@ -269,7 +269,8 @@ class ConsultationEntrypoints(Service):
     def _answer(
         self, consultation_id: UUID, body: schemas.ConsultationAnswerRequest, member_id: UUID
     ) -> Created[schemas.ConsultationAnswerResponse]:
-        # An answer cannot be taken back, so it must not overtake the event of a changed address.
+        # Whoever changes a member's e-mail address could answer in their name, so such an answer is
+        # refused. Wait for the news of that change, because an answer cannot be taken back.
         self.event_wait.require_current("membership")
         with self.database.transaction() as session:
             tree = self.units.tree(session)

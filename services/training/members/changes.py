@@ -35,7 +35,7 @@ from services.training.members.restorations import (
 from services.training.members.seats import erase_participants, reassign_enrolments
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.offers import erase_offer_details
-from services.training.obligations.records import Offer, store_records
+from services.training.obligations.records import Offer, remember_owners
 from services.training.obligations.use_cases import recompute_leader_education, recompute_members
 
 
@@ -129,7 +129,7 @@ def _move_to_survivors(session: Session, causes: Mapping[UUID, Event[MergeData]]
     """Move the records of those members who are merged, and recompute all their obligations."""
     current_ids = resolve_merged_ids(session, causes)
     lock_members(session, set(current_ids.values()))
-    store_records(session, current_ids, *RECORDS)
+    remember_owners(session, current_ids, *RECORDS)
     reassign_enrolments(session, current_ids)
     for merged, current in current_ids.items():
         values = {"member_id": current}

@@ -14,7 +14,7 @@ from infra.events.event import Event
 from services.training.courses.models import OBLIGATION_KINDS, Course, CourseSession
 from services.training.known_members import erased_members, lock_members, resolve_merged_ids
 from services.training.obligations.offers import erase_offer_details
-from services.training.obligations.records import Offer, store_records
+from services.training.obligations.records import Offer, remember_owners
 from services.training.obligations.use_cases import recompute_members
 
 
@@ -49,7 +49,7 @@ def store_mailed_offers(
         session.execute(standing.values(withdrawn_at=clock.now()))
     erased = erased_members(session, {*members, *current_ids.values()})
     if merged := {old: new for old, new in current_ids.items() if old != new}:
-        store_records(session, {old: merged[old] for old in merged.keys() - erased}, Offer)
+        remember_owners(session, {old: merged[old] for old in merged.keys() - erased}, Offer)
         for old, new in merged.items():
             session.execute(update(Offer).where(Offer.member_id == old).values(member_id=new))
     erase_offer_details(session, erased)

@@ -127,7 +127,7 @@ def _count_for(members: Collection[UUID]) -> tuple[ColumnElement[bool], ...]:
     return Completion.member_id.in_(members), Completion.voided_at.is_(None)
 
 
-def store_records(session: Session, current_ids: Mapping[UUID, UUID], *models: Any) -> None:
+def remember_owners(session: Session, current_ids: Mapping[UUID, UUID], *models: Any) -> None:
     """Save who owns each row of `models` before members are merged, so the merge can be undone."""
     for model in models:
         query = select(model.id.label("record_id"), model.member_id)

@@ -33,7 +33,7 @@ log = structlog.get_logger(__name__)
 
 CHECK_INTERVAL_SECONDS = 5.0
 RESTING_INTERVAL_SECONDS = 30.0
-"""The time between two checks while the service writes nothing and has no gap."""
+"""The time between two checks while the service receives nothing and has no gap."""
 
 CATCH_UP_RETRY_SECONDS = 1.0
 
@@ -111,7 +111,7 @@ class FeedRepair:
         self._checked_at = time.monotonic()
 
     def _is_check_due(self) -> bool:
-        is_active = self._gaps or self._database.written_at > self._checked_at
+        is_active = self._gaps or self._subscription.received_at > self._checked_at
         interval = CHECK_INTERVAL_SECONDS if is_active else RESTING_INTERVAL_SECONDS
         return time.monotonic() - self._checked_at >= interval
 

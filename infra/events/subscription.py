@@ -73,6 +73,8 @@ class Subscription:
     database: Database
     handlers: dict[str, Handler] = field(default_factory=dict)
     batch_size: int = BATCH_SIZE
+    received_at: float = 0.0
+    """When this process last handled a batch, according to `time.monotonic()`."""
 
     def add(self, handler: Handler) -> None:
         self.handlers[handler.type] = handler
@@ -122,6 +124,7 @@ class Subscription:
         Returns the events that took effect, which excludes duplicates. Afterwards, all the messages
         can be acknowledged. Raises one of `DATABASE_ERRORS` if the database is unavailable.
         """
+        self.received_at = time.monotonic()
         events = []
         for message in messages:
             if isinstance(message, UndecodableMessage):

@@ -78,12 +78,12 @@ class FeedRepair:
                 is_behind = True
             if self._stopping:
                 return
+            if not (is_behind or self._is_check_due()):
+                continue
             try:
+                is_behind = not self.catch_up()
                 if self._is_check_due():
-                    is_behind = not self.catch_up()
                     self.check()
-                elif is_behind:
-                    is_behind = not self.catch_up()
             except DATABASE_ERRORS as error:
                 database.failed(error, self)
                 is_behind, self._checked_at = True, -math.inf

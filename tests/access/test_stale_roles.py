@@ -48,7 +48,7 @@ def test_dead_letter_about_a_role_stops_grants_but_not_revocations(
         ("POST", f"{path}/secret", {}),
         ("POST", f"{path}/webhook", webhook),
         ("PUT", f"{path}/webhook", webhook),
-        ("POST", f"{path}/webhook/secret", {}),
+        ("POST", f"{path}/webhook/secret", {"overlap_seconds": 0}),
         ("POST", "/invitations", {"member_id": chair.member_id}),
     ]
     for method, url, body in grants:

@@ -6,12 +6,18 @@ from tests.support.operating_guide import BLOCK, FOLDER, shell_blocks
 
 GUIDE = "\n".join(path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md")))
 COMMAND = r"(?:samtal|docker|git|scripts/\w+)\b"
+RUN_BLOCKS = {
+    *shell_blocks().values(),
+    *shell_blocks(["one-service"]).values(),  # tests/containers/test_service_image.py
+}
 RUN_ELSEWHERE = {
     "docker compose build",  # tests/containers/test_restarts.py
     "docker compose down --volumes",  # tests/containers/test_restarts.py
     "docker compose stop gateway",  # tests/containers/test_second_year.py
+    "samtal acknowledge-loss SERVICE",  # tests/samtal/doctor/test_lost_events.py
     "samtal begin-epoch",  # tests/deploy/test_restore.py
     "samtal connection change",  # tests/samtal/integrations/test_connection.py
+    "samtal doctor --all",  # tests/chaos/copies.py
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
     "samtal token",  # tests/deploy/test_tutorial.py
     "samtal training open-obligations",  # tests/samtal/party/test_open_obligations.py
@@ -23,9 +29,9 @@ def test_every_block_of_commands_is_run() -> None:
     untested = [
         (language, block)
         for language, block in BLOCK.findall(GUIDE)
-        if block not in shell_blocks().values() and "kubectl" not in block
+        if block not in RUN_BLOCKS and "kubectl" not in block
     ]
-    assert {language for language, _ in untested} <= {"text", "csv"}
+    assert {language for language, _ in untested} <= {"text", "csv", "ini", "yaml"}
     assert [block for _, block in untested if re.search(rf"(?m)^ *{COMMAND} ", block)] == []
 
 

@@ -1,6 +1,7 @@
 """Reads the commands of docs/operating."""
 
 import re
+from collections.abc import Sequence
 
 from tests.support.process import PROJECT
 
@@ -21,11 +22,11 @@ PAGES = (
 BLOCK = re.compile(r"^ *```(\w*)\n(.*?)```", re.DOTALL | re.MULTILINE)
 
 
-def shell_blocks() -> dict[str, str]:
+def shell_blocks(pages: Sequence[str] = PAGES) -> dict[str, str]:
     """Return the shell blocks by page and number, but not those that need a Kubernetes cluster."""
     return {
         f"{page}-{number}": block
-        for page in PAGES
+        for page in pages
         for number, (language, block) in enumerate(
             BLOCK.findall((FOLDER / f"{page}.md").read_text("utf-8")), 1
         )

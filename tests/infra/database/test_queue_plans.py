@@ -15,7 +15,7 @@ from infra.events import dead_letters, feed_table, outbox
 from services.access.webhooks.deliverer import PAGE_SIZE
 from services.mail.messages import deliveries
 from services.mail.messages.deliveries import Delivery
-from services.mail.messages.kinds import BULK, CODE, INVITATION, TIMELY
+from services.mail.messages.kinds import BULK, CODE, OTHER_SECRET, TIMELY
 from services.mail.sending.preparation import find_due_messages
 from services.membership.importing.chunks import next_rows
 from services.membership.importing.comparison import count_absent
@@ -81,7 +81,7 @@ def mailing(request: pytest.FixtureRequest, filled: Filled) -> Database:
     return filled("mail", earlier, [MESSAGE, waiting])
 
 
-SECRETS, IS_CHOSEN = (CODE, INVITATION), Delivery.id == ID
+SECRETS, IS_CHOSEN = (CODE, OTHER_SECRET), Delivery.id == ID
 SENDING_STEPS: dict[str, Callable[[Session], object]] = {
     "find mail": partial(deliveries.first_due_priority, priorities=(TIMELY, BULK), where=true()),
     "find code": partial(deliveries.first_due_priority, priorities=SECRETS, where=true()),

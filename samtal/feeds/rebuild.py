@@ -29,7 +29,7 @@ def command() -> None:
                     tasks[name] = bars.add_task(f"Counting {name}")
                 bars.update(tasks[name], completed=source["position"], total=source["head"])
     if state["id"] != rebuild_id:
-        raise click.ClickException("Another rebuild has started since. This one had no effect.")
+        raise click.ClickException("Another rebuild has started, so this one's result is unknown.")
     if state["state"] != "done":
         raise click.ClickException(f"The counters are unchanged. {state['error']}")
     events = sum(source["position"] for source in state["sources"])

@@ -41,6 +41,7 @@ class OccasionDetails:
 
     `later_dates` lists the remaining dates of a repeating activity. `is_formal` marks a meeting
     that takes decisions. `leader_id` is set only if the activity's leader may be named in public.
+    `open` marks a public activity, or a course session that admits members of other units.
     """
 
     id: UUID

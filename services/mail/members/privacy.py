@@ -1,4 +1,4 @@
-"""The mail service's part of a person's data export and history. Secrets are left out."""
+"""The mail service's part of a person's data export and history."""
 
 from collections.abc import Collection
 from uuid import UUID

@@ -147,7 +147,7 @@ def void_departure(
 
 
 def void_rejoin(session: Session, member: Member) -> None:
-    """Undo a member's return to the party, making them a former member again. Lock them first."""
+    """Make a member a former member again, as when a merge is undone. Lock them first."""
     past = select(PastMembership).where(PastMembership.member_id == member.id)
     earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
     today = clock.today()

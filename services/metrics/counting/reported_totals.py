@@ -24,6 +24,8 @@ YEARLY_TOTALS = ("volunteers", "workplaces_reached")
 
 
 class ReportedSegment(Base):
+    """A count for the party or a district. For privacy, it lags until enough members change."""
+
     __tablename__ = "reported_segment"
 
     day: Mapped[date] = mapped_column(primary_key=True)

@@ -410,6 +410,24 @@ def test_protected_row_is_dropped(database: Database, vault: Vault, header: str,
     assert "Sara" not in str(stored)
 
 
+@pytest.mark.parametrize(
+    "content",
+    [
+        "Vem;Bor\nSara Dold;Skyddad identitet\nBo;Storgatan 1",
+        f"{line('1', 'Sara Dold')};Skyddad identitet\n{HEADER};Adress\n{line('2')};Torget 2",
+    ],
+    ids=["unknown header", "above the header"],
+)
+def test_file_is_refused_if_a_protected_row_could_be_its_header(
+    database: Database, vault: Vault, content: str
+) -> None:
+    upload = Upload(database, vault, content=content.encode())
+    assert upload.state.problem.kind == "protected"
+    assert "Sara" not in str(upload.state)
+    with database.read_only() as session:
+        assert session.scalars(select(Import.is_file_erased)).one()
+
+
 def test_protected_row_leaves_the_stored_file(database: Database, vault: Vault) -> None:
     content = f"Lista;Malmö;;;;;;;\n{HEADER};Sekretess\n{line('1', 'Sara Dold')};X\n{line('2')};"
     upload = Upload(database, vault, content=content.encode())

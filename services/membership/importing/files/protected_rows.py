@@ -30,6 +30,11 @@ DROPPED = (
     "details outside Samtal. If the person is registered, pseudonymise them on their page."
 )
 
+UNCLEAR = (
+    "Row {row} mentions protected personal details, and could be a person or the header. Remove "
+    "protected people and any column that marks them, and upload the file again."
+)
+
 PLACEHOLDER = ["-"]
 """Replaces the row of a person with a protected identity, so the import can report the removal."""
 
@@ -60,6 +65,8 @@ def _marked_rows(sheet: Sheet, is_header: IsHeader) -> Iterator[int]:
         if number <= header.row or (is_guess and not marking and not re.search(r"\d", line)):
             # A title is alone in its row, and is no header.
             if sum(map(bool, texts)) > 1:
+                if MARKING_TEXT.search(line) and (is_guess or number < header.row):
+                    raise TableError("protected", UNCLEAR.format(row=number))
                 marking |= {n for n, text in enumerate(texts) if MARKING_HEADER.search(text)}
         elif MARKING_TEXT.search(line) or any(
             texts[n] not in NOT_MARKED for n in marking if n < len(texts)

@@ -139,7 +139,8 @@ class FileReader:
         return find_table(self._file, self._sheets, self._is_header, self._layout)
 
     def _failure(self, error: TableError) -> dict[str, Any]:
-        can_retry = (bool(self._sheets) and error.kind != "bank_file") or error.kind == "encoding"
+        may_be_kept = error.kind not in ("bank_file", "protected")
+        can_retry = (bool(self._sheets) and may_be_kept) or error.kind == "encoding"
         problem = {"kind": error.kind, "detail": error.message, "can_retry": can_retry}
         return {"table": self._outline, "problem": problem, "copy": self._copy}
 

@@ -80,7 +80,7 @@ class SegmentEntrypoints(EntrypointsBase):
 
     @job(20, at_start=False)
     def count_segments_soon(self) -> bool:
-        """Count the young members and union members ahead of schedule, such as after an import.
+        """Start today's count of young members and union members early, if it has not run yet.
 
         Counting starts only when the number of members has stopped changing.
         """

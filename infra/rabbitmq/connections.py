@@ -37,12 +37,10 @@ class Nodes:
         self._uris = [part for part in uri.split(";") if part]
         self._unreachable: set[str] = set()
         self._tries = 0
-        self.at = self._uris[0]
-        """The URI of the most recently connected node."""
 
-    def connect(self) -> amqp.Connection:
+    def connect(self, heartbeat: int = 0) -> amqp.Connection:
         """Open a connection for kombu to the first node that responds."""
-        return self.connect_with(lambda uri, seconds: connect(uri, seconds=seconds))
+        return self.connect_with(lambda uri, seconds: connect(uri, heartbeat, seconds))
 
     def connect_with(self, open_connection: Callable[[str, float], Opened]) -> Opened:
         """Call `open_connection(uri, seconds)` until a node responds, or raise the last error.
@@ -66,7 +64,6 @@ class Nodes:
                     self._unreachable.discard(uri)
                     self._uris.remove(uri)
                     self._uris.append(uri)
-                    self.at = uri
                     return connection
         raise last_error
 

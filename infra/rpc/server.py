@@ -29,7 +29,6 @@ from infra.rabbitmq.connections import (
     AMQP_ERRORS,
     ChannelPool,
     Nodes,
-    connect,
     declare_exchange,
     time_limit,
 )
@@ -96,9 +95,7 @@ class RpcServer(SharedExtension):
     def _run(self) -> None:
         while not self._stopping:
             try:
-                # Find a responsive node, then reconnect to it with heartbeats enabled.
-                self._nodes.connect().collect()
-                connection = connect(self._nodes.at, HEARTBEAT_SECONDS)
+                connection = self._nodes.connect(HEARTBEAT_SECONDS)
                 try:
                     self._consume(connection)
                 finally:

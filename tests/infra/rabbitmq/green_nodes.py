@@ -7,9 +7,10 @@ import infra.startup.runner  # noqa: F401, I001  it patches the standard library
 
 import sys
 
-from infra.rabbitmq.connections import Nodes
+from infra.rabbitmq.connections import Nodes, connect
 
 nodes = Nodes(sys.argv[1])
 for _ in range(int(sys.argv[2])):
-    nodes.connect().collect()
-    print(nodes.at)
+    reached, connection = nodes.connect_with(lambda uri, seconds: (uri, connect(uri, 0, seconds)))
+    connection.collect()
+    print(reached)

@@ -5,8 +5,8 @@ It opens transactions with `self.database.transaction()` and `self.database.read
 """
 
 from infra.service.base import Service
-from infra.service.dependencies import Provider
+from infra.service.dependencies import Provider, Shared
 from infra.service.subscribe import subscribe
 from infra.service.token_revocations import TokenRevocations
 
-__all__ = ["Provider", "Service", "TokenRevocations", "subscribe"]
+__all__ = ["Provider", "Service", "Shared", "TokenRevocations", "subscribe"]

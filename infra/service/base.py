@@ -26,9 +26,8 @@ from infra.service.dependencies import (
     DatabaseProvider,
     EventWaitProvider,
     RelayProvider,
-    SettingsProvider,
+    Shared,
     SubscriptionProvider,
-    TokensProvider,
     UnitsProvider,
 )
 from infra.service.job_monitor import JobMonitor, JobsReport
@@ -84,8 +83,8 @@ class Service(DeadLetters, UnitAccess):
     database = DatabaseProvider()
     caller = CallerProvider()
     units = UnitsProvider()
-    tokens = TokensProvider()
-    settings = SettingsProvider()
+    tokens = Shared(lambda resources: resources.tokens)
+    settings = Shared(lambda resources: resources.settings)
     relay = RelayProvider()
     subscription = SubscriptionProvider()
     event_wait = EventWaitProvider()

@@ -1,15 +1,15 @@
 """The nameko dependency providers that every service uses."""
 
 import time
+from collections.abc import Callable
 from contextlib import suppress
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 import eventlet
 from nameko.extensions import DependencyProvider, SharedExtension
 
 from infra import context
 from infra.api.event_wait import EventWait
-from infra.config import Config
 from infra.context import Context
 from infra.database import DATABASE_ERRORS, Database, migrate, restarts
 from infra.domain.organisation.units import TREE_CHANGED, Units
@@ -17,13 +17,14 @@ from infra.errors import ConfigError, Unavailable
 from infra.events import local_bus
 from infra.events.relay import Relay
 from infra.rabbitmq.publisher import Publisher
-from infra.security.auth import Tokens
 from infra.security.caller import Caller
 from infra.service.subscribe import SubscriptionRunner
 from infra.workers import Resources, spawn_thread
 
 PREPARE_RETRY_SECONDS = 1.0
 RECORD_STOP_SECONDS = 2.0
+
+Value = TypeVar("Value")
 
 
 class Provider(DependencyProvider):
@@ -32,14 +33,17 @@ class Provider(DependencyProvider):
     resources = Resources()
 
 
-class SettingsProvider(Provider):
-    def get_dependency(self, worker_ctx: Any) -> Config:
-        return self.resources.settings
+class Shared(Provider, Generic[Value]):
+    """Provides one object to all of a service's workers. `build` is called once, at start-up."""
 
+    def __init__(self, build: Callable[[Resources], Value]) -> None:
+        self._build = build
 
-class TokensProvider(Provider):
-    def get_dependency(self, worker_ctx: Any) -> Tokens:
-        return self.resources.tokens
+    def setup(self) -> None:
+        self._value = self._build(self.resources)
+
+    def get_dependency(self, worker_ctx: Any) -> Value:
+        return self._value
 
 
 class DatabaseProvider(Provider):

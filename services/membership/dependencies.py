@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
-from nameko.extensions import DependencyProvider
 from sqlalchemy.orm import Session
 
 from infra import context
@@ -16,7 +15,8 @@ from infra.errors import Unavailable
 from infra.http import Route
 from infra.rpc.client import RpcClient
 from infra.security.encryption import Cipher
-from infra.service import Provider, Service
+from infra.service import Service, Shared
+from infra.workers import Resources
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.identities import Duplicate
 from services.membership.member_details.permissions import PERSONAL_SCOPE
@@ -26,35 +26,18 @@ from services.membership.member_details.views import MemberView
 CALL_TIMEOUT_SECONDS = 8.0
 
 
-class VaultsProvider(Provider):
-    """Provides `self.vaults`, which encrypts personal data with the configured keys."""
-
-    def setup(self) -> None:
-        settings = self.resources.settings
-        self._vaults = Vaults(Cipher(settings.secrets.data_keys), settings.single_sign_on_field)
-
-    def get_dependency(self, worker_ctx: Any) -> Vaults:
-        return self._vaults
-
-
-class TreeProvider(DependencyProvider):
-    """Provides `self.tree`, a cache of the unit tree.
-
-    The membership service owns the tree, so it reads its own tables.
-    """
-
-    def setup(self) -> None:
-        self._tree = VersionCache(load_tree)
-
-    def get_dependency(self, worker_ctx: Any) -> VersionCache[Tree]:
-        return self._tree
+def _build_vaults(resources: Resources) -> Vaults:
+    settings = resources.settings
+    return Vaults(Cipher(settings.secrets.data_keys), settings.single_sign_on_field)
 
 
 class EntrypointsBase(Service):
     """Base class that gives entrypoints the vault, the unit tree and clients for other services."""
 
-    vaults = VaultsProvider()
-    tree = TreeProvider()
+    vaults = Shared(_build_vaults)
+    """Encrypts personal data with the configured keys."""
+    tree = Shared(lambda _: VersionCache(load_tree))
+    """A cache of the unit tree. This service owns the tree, so it reads its own tables."""
 
     rpc = RpcClient(CALL_TIMEOUT_SECONDS)
 

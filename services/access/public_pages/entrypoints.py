@@ -4,9 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
-from typing import Annotated, Any
-
-from nameko.extensions import DependencyProvider
+from typing import Annotated
 
 from infra.domain.public_pages import (
     GET_PUBLIC_DETAILS,
@@ -17,7 +15,7 @@ from infra.errors import Problem
 from infra.http import Raw, route
 from infra.rpc.call import Call, Request, Response
 from infra.rpc.client import RpcClient
-from infra.service import Service
+from infra.service import Service, Shared
 from infra.validation.fields import Text
 from services.access.pages import files
 from services.access.pages.branding import read_organisation
@@ -39,18 +37,8 @@ class PageHeaders:
     languages: Annotated[str, Text(0, 2000, data_key="Accept-Language")] = ""
 
 
-class CacheProvider(DependencyProvider):
-    """Provides `self.page_cache`, which all workers of a process share."""
-
-    def setup(self) -> None:
-        self._cache = PageCache[Raw]()
-
-    def get_dependency(self, worker_ctx: Any) -> PageCache[Raw]:
-        return self._cache
-
-
 class PublicPageEntrypoints(Service):
-    page_cache = CacheProvider()
+    page_cache = Shared(lambda _: PageCache[Raw]())
     page_rpc = RpcClient(CALL_TIMEOUT_SECONDS)
 
     def invalidate_caches(self) -> None:

@@ -1,6 +1,5 @@
 from dataclasses import replace
 from functools import cache, partial
-from typing import Any
 
 from sqlalchemy.orm import Session
 
@@ -12,7 +11,7 @@ from infra.http import route
 from infra.observability import outages
 from infra.rpc.internal import internal
 from infra.security.loopback import HostHeader, is_local_demo
-from infra.service import Provider
+from infra.service import Shared
 from infra.service.job import job
 from services.mail.dependencies import MailBase
 from services.mail.lookups import Lookups
@@ -35,14 +34,6 @@ _probe = SmtpRelayProbe()
 _backoff_until: dict[str, float] = {}
 
 
-class RateLimiterProvider(Provider):
-    def setup(self) -> None:
-        self._limiter = RateLimiter(self.resources.settings.mail.rate)
-
-    def get_dependency(self, worker_ctx: Any) -> RateLimiter:
-        return self._limiter
-
-
 BATCHES_PER_LOGIN = 25
 
 _mailbox_of = cache(Mailbox)
@@ -50,7 +41,7 @@ _mailbox_of = cache(Mailbox)
 
 
 class SendingEntrypoints(MailBase):
-    limiter = RateLimiterProvider()
+    limiter = Shared(lambda resources: RateLimiter(resources.settings.mail.rate))
 
     @route("GET", "/status", "ops", polled=True)
     def get_mail_status(self) -> StatusResponse:

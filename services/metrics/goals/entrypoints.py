@@ -20,7 +20,7 @@ from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, based_on_copy, invalid
 from infra.http import Raw, exports, route
 from infra.rpc.internal import internal
-from infra.service import Provider
+from infra.service import Shared
 from infra.service.job import job
 from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import UNSET, from_attributes
@@ -73,22 +73,6 @@ EXPORTED_COLUMNS = ("unit", "name", "kind", "parent", "year", *EXPORTED_GOAL)
 UNITS_PER_EXPORT_PAGE = 20
 
 
-class BoardCacheProvider(Provider):
-    def setup(self) -> None:
-        self._cache = BoardCache(self.resources.database)
-
-    def get_dependency(self, worker_ctx: Any) -> BoardCache:
-        return self._cache
-
-
-class LastCheckProvider(Provider):
-    def setup(self) -> None:
-        self._check = statuses.LastCheck()
-
-    def get_dependency(self, worker_ctx: Any) -> statuses.LastCheck:
-        return self._check
-
-
 TARGET_URL = "/targets/<key>/<int:year>/<unit>"
 
 
@@ -104,8 +88,8 @@ TARGET_GAUGE = Gauge("samtal_goal_target", "This year's target of a goal", ["goa
 
 
 class GoalEntrypoints(WithLag):
-    boards = BoardCacheProvider()
-    last_check = LastCheckProvider()
+    boards = Shared(lambda resources: BoardCache(resources.database))
+    last_check = Shared(lambda _: statuses.LastCheck())
 
     @route("GET", "/goals", "metrics:read", checks_itself=ANY_UNIT, public=True)
     def get_goals(self, query: BoardQuery) -> BoardResponse:

@@ -1,7 +1,8 @@
 """Mail's RPC calls to the other services."""
 
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
@@ -12,12 +13,7 @@ from infra.domain.correspondence import occasions, recipients, weeks
 from infra.domain.correspondence.party import GET_PARTY, PartyRequest
 from infra.domain.correspondence.recipients import (
     MAX_IDS,
-    AddressCode,
-    AddressCodeRequest,
     AnswerLinksRequest,
-    ApplicantLetter,
-    ApplicantRequest,
-    AudienceCounts,
     AudiencePage,
     AudienceRequest,
     AuthorsRequest,
@@ -28,17 +24,14 @@ from infra.domain.correspondence.recipients import (
     Recipient,
     RecipientsRequest,
     RecipientsResponse,
-    SendersRequest,
     SignerLetter,
     SignersRequest,
 )
 from infra.domain.privacy.leaders import GET_BYLINE, BylineRequest
-from infra.errors import Unavailable
+from infra.errors import Invalid, Unavailable
 from infra.rpc.call import Call, CallFailed, Request, Response
-from infra.rpc.client import Name, Rpc, gather
+from infra.rpc.client import Rpc
 from infra.validation.schema import UNSET
-
-WeekCall = Call[weeks.WeekRequest, Any]
 
 
 @dataclass(frozen=True)
@@ -54,7 +47,7 @@ class Lookups:
     backoff_until: dict[str, float] = field(default_factory=dict)
 
     def audience_page(self, request: AudienceRequest) -> AudiencePage:
-        return self._ask(recipients.LIST_AUDIENCE, request)
+        return self.ask(recipients.LIST_AUDIENCE, request)
 
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
         """Return which of `ids` still match an audience's units, role, board or prospect list.
@@ -73,123 +66,81 @@ class Lookups:
             members |= dict.fromkeys(page.reachable, True)
         return members
 
-    def audience_counts(self, request: AudienceRequest) -> AudienceCounts:
-        """Count a mailing's recipients. Raises Invalid for an unknown interest or competence."""
-        return self._ask(recipients.COUNT_AUDIENCE, request)
-
-    def senders(self, member_id: UUID) -> list[str]:
-        request = SendersRequest(member_id=member_id)
-        return self._ask(recipients.LIST_SENDERS, request).units
-
-    def recipients(
-        self,
-        person_ids: Sequence[UUID],
-        purpose: str,
-        *,
-        despite_bounce: bool = False,
-        despite_departure: bool = False,
-        despite_death: bool = False,
-        sending_unit: str | None = None,
-    ) -> RecipientsResponse:
-        request = RecipientsRequest(
-            person_ids=[*person_ids],
-            purpose=purpose,
-            despite_bounce=despite_bounce,
-            despite_departure=despite_departure,
-            despite_death=despite_death,
-            sending_unit=sending_unit,
-        )
-        return self._ask(recipients.GET_RECIPIENTS, request)
+    def recipients(self, request: RecipientsRequest) -> RecipientsResponse:
+        return self.ask(recipients.GET_RECIPIENTS, request)
 
     def party_name(self, default: str) -> str:
         """Return the party's name, or `default` if the name is unset or cannot be fetched."""
         try:
-            return self._ask(GET_PARTY, PartyRequest()).name or default
+            return self.ask(GET_PARTY, PartyRequest()).name or default
         except (Unavailable, CallFailed):
             return default
 
-    def applicant_letter(self, application_id: UUID) -> ApplicantLetter:
-        request = ApplicantRequest(application_id=application_id)
-        return self._ask(recipients.GET_APPLICANT_LETTER, request)
-
     def signer_letters(self, signature_ids: Sequence[UUID]) -> list[SignerLetter]:
         request = SignersRequest(signature_ids=[*signature_ids])
-        return self._ask(recipients.GET_SIGNER_LETTERS, request).letters
+        return self.ask(recipients.GET_SIGNER_LETTERS, request).letters
 
     def authors(self, proposal_ids: Sequence[UUID]) -> dict[UUID, Recipient]:
         """Return the proposals' authors who can get mail, by proposal id. This is not logged."""
         request = AuthorsRequest(proposal_ids=[*proposal_ids])
-        ids = self._ask(recipients.GET_AUTHORS, request).member_ids
+        ids = self.ask(recipients.GET_AUTHORS, request).member_ids
         if not ids:
             return {}
         people = RecipientsRequest(person_ids=[*ids.values()], purpose="Proposal", is_logged=False)
-        found = self._ask(recipients.GET_RECIPIENTS, people).recipients
+        found = self.recipients(people).recipients
         # A member with several of the proposals is returned once, and so gets one mail.
         proposal_of = {member_id: UUID(proposal_id) for proposal_id, member_id in ids.items()}
         return {proposal_of[each.person_id]: each for each in found}
 
     def former_address(self, change_id: UUID) -> FormerAddress:
         request = FormerAddressRequest(change_id=change_id)
-        return self._ask(recipients.GET_FORMER_ADDRESS, request)
-
-    def address_code(self, request_id: UUID) -> AddressCode:
-        request = AddressCodeRequest(request_id=request_id)
-        return self._ask(recipients.GET_ADDRESS_CODE, request)
+        return self.ask(recipients.GET_FORMER_ADDRESS, request)
 
     def question(self, source: str, question_id: UUID) -> Question:
         request = QuestionRequest(id=question_id)
-        return self._ask(recipients.GET_QUESTION[source], request)
+        return self.ask(recipients.GET_QUESTION[source], request)
 
     def answer_paths(self, source: str, question_id: UUID, ids: Sequence[UUID]) -> dict[UUID, str]:
         """Map member ids to new personal URL paths for answering a consultation or a survey."""
         request = AnswerLinksRequest(question_id=question_id, member_ids=[*ids])
         service = "access" if source == "campaign" else source
-        response = self._ask(recipients.CREATE_ANSWER_LINKS[service], request)
+        response = self.ask(recipients.CREATE_ANSWER_LINKS[service], request)
         return {link.member_id: link.path for link in response.links}
 
     def occasion(self, source: str, occasion_id: UUID) -> occasions.OccasionDetails:
         request = occasions.OccasionRequest(id=occasion_id)
-        return self._ask(occasions.GET_OCCASION[source], request)
+        return self.ask(occasions.GET_OCCASION[source], request)
 
     def byline(self, leader_id: UUID) -> str | None:
         request = BylineRequest(member_id=leader_id)
-        return self._ask(GET_BYLINE, request).text
+        return self.ask(GET_BYLINE, request).text
 
     def participants(self, source: str, occasion_id: UUID) -> occasions.Participants:
         request = occasions.OccasionRequest(id=occasion_id)
-        return self._ask(occasions.LIST_PARTICIPANTS[source], request)
+        return self.ask(occasions.LIST_PARTICIPANTS[source], request)
 
     def occasions_on(self, source: str, day: date) -> list[UUID]:
         request = occasions.DayRequest(day=day)
-        return self._ask(occasions.LIST_OCCASIONS[source], request).ids
+        return self.ask(occasions.LIST_OCCASIONS[source], request).ids
 
     def welcome_occasion(self, source: str, unit: str) -> occasions.OccasionDetails | None:
         request = occasions.WelcomeRequest(unit=unit)
-        response = self._ask(occasions.GET_WELCOME_OCCASION[source], request)
+        response = self.ask(occasions.GET_WELCOME_OCCASION[source], request)
         return response.occasion
-
-    def own_activities(self, request: occasions.OwnActivitiesRequest) -> occasions.OwnActivities:
-        return self._ask(occasions.LIST_OWN_ACTIVITIES, request)
-
-    def own_courses(self, member_id: UUID, since: date) -> list[occasions.OccasionDetails]:
-        request = occasions.OwnOccasionsRequest(member_id=member_id, since=since)
-        return self._ask(occasions.LIST_OWN_OCCASIONS, request).items
 
     def week(self, call: Call[weeks.WeekRequest, Response], request: weeks.WeekRequest) -> Response:
         """Fetch the data that one service contributes to a unit's weekly mail."""
-        try:
-            return self._ask(call, request)
-        except CallFailed:
-            if not request.skip_branch_work:
-                raise
-        # A service of version 1.0.0rc1 accepts only the plain request.
-        return self._ask(call, replace(request, skip_branch_work=UNSET))
+        if request.skip_branch_work:
+            # Version 1.0.0rc1 accepts only the plain request, so its refusal is not logged.
+            with suppress(Invalid, CallFailed):
+                return self.ask(replace(call, raises=(*call.raises, Invalid)), request)
+        return self.ask(call, replace(request, skip_branch_work=UNSET))
 
     def officers(self, unit: str) -> list[weeks.Officer]:
         request = weeks.OfficersRequest(unit=unit)
-        return self._ask(weeks.LIST_OFFICERS, request).items
+        return self.ask(weeks.LIST_OFFICERS, request).items
 
-    def _ask(self, call: Call[Request, Response], request: Request) -> Response:
+    def ask(self, call: Call[Request, Response], request: Request) -> Response:
         started = time.monotonic()
         if started < self.backoff_until.get(call.service, 0):
             raise Unavailable(f"{call.service} does not answer. Try again in a few seconds.")
@@ -199,10 +150,3 @@ class Lookups:
             now = time.monotonic()
             self.backoff_until[call.service] = now + (now - started)
             raise
-
-
-def gather_week(
-    lookups: Lookups, calls: Mapping[Name, WeekCall], request: weeks.WeekRequest
-) -> dict[Name, Any]:
-    """Make each service's call in parallel, and leave out the services that are down."""
-    return gather(list(calls), lambda service: lookups.week(calls[service], request))

@@ -1,7 +1,7 @@
 """Runs mail's senders in the test's own process, against scripted answers of the other services."""
 
 import json
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
@@ -19,6 +19,7 @@ from infra.domain.correspondence.recipients import (
     AudienceRequest,
     FormerAddress,
     Recipient,
+    RecipientsRequest,
     RecipientsResponse,
     Unreachable,
 )
@@ -94,15 +95,8 @@ class FakeLookups:
     def remaining(self, audience: object, ids: Collection[UUID]) -> dict[UUID, bool]:
         return {each: each not in self.bounced for each in ids if each not in self.gone}
 
-    def recipients(
-        self,
-        ids: Iterable[UUID],
-        purpose: str,
-        despite_bounce: bool,
-        despite_departure: bool,
-        despite_death: bool,
-        sending_unit: str | None,
-    ) -> RecipientsResponse:
+    def recipients(self, request: RecipientsRequest) -> RecipientsResponse:
+        ids, despite_bounce = request.person_ids, request.despite_bounce
         if self.is_down:
             raise Unavailable
         self.read_ids += ids
@@ -111,7 +105,8 @@ class FakeLookups:
         reached = [self.people[each] for each in ids if each not in obstacles]
         return RecipientsResponse(
             recipients=[
-                replace(e, reply_to=self.contacts.get(sending_unit or e.unit)) for e in reached
+                replace(e, reply_to=self.contacts.get(request.sending_unit or e.unit))
+                for e in reached
             ],
             unreachable=[Unreachable(person_id=e, obstacle=why) for e, why in obstacles.items()],
         )

@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from infra.chunks import in_chunks
 from infra.database import Database
-from infra.domain.correspondence.recipients import MAX_IDS, AudienceRequest
+from infra.domain.correspondence.recipients import COUNT_AUDIENCE, MAX_IDS, AudienceRequest
 from infra.errors import invalid
 from services.mail.choices.preferences import Choice
 from services.mail.lookups import Lookups
@@ -31,7 +31,7 @@ def check_audience(lookups: Lookups, audience: AudienceRequest) -> None:
     """Raise Invalid if a mailing's filters are unknown, or it names members it cannot go to."""
     if not (audience.member_ids or audience.interest or audience.competence):
         return
-    counts = lookups.audience_counts(audience)
+    counts = lookups.ask(COUNT_AUDIENCE, audience)
     missing = len(audience.member_ids or ()) - sum(vars(counts).values())
     if missing > 0:
         # One error for all causes, so that it reveals nothing about other units' members.
@@ -45,14 +45,14 @@ def count_audience(
     database: Database, lookups: Lookups, audience: AudienceRequest
 ) -> dict[str, int]:
     """Count the members who would get a mailing, and those who would not, by reason."""
-    counts = lookups.audience_counts(audience)
+    counts = lookups.ask(COUNT_AUDIENCE, audience)
     query = select(Choice.person_id).where(Choice.name == KINDS["mailing"].choice, ~Choice.wanted)
     if audience.member_ids:
         query = query.where(Choice.person_id.in_(audience.member_ids))
     with database.read_only() as session:
         opted_out = session.scalars(query).all()
     unsubscribed = sum(
-        lookups.audience_counts(replace(audience, member_ids=ids)).reachable
+        lookups.ask(COUNT_AUDIENCE, replace(audience, member_ids=ids)).reachable
         for ids in in_chunks(opted_out, MAX_IDS)
     )
     return {

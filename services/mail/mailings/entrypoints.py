@@ -8,7 +8,13 @@ from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.languages import LANGUAGES
-from infra.domain.correspondence.recipients import GET_PAPER_COPY, PaperRequest, PaperResponse
+from infra.domain.correspondence.recipients import (
+    GET_PAPER_COPY,
+    LIST_SENDERS,
+    PaperRequest,
+    PaperResponse,
+    SendersRequest,
+)
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.tree import Tree
@@ -100,7 +106,8 @@ class MailingEntrypoints(MailBase):
 
         A member who joined online gets none until the party has verified them.
         """
-        units = self.lookups().senders(self.caller.require_person().member_id)
+        request = SendersRequest(member_id=self.caller.require_person().member_id)
+        units = self.lookups().ask(LIST_SENDERS, request).units
         with self.database.read_only() as session:
             return Page(news.list_news(session, tree, units), None)
 

@@ -8,8 +8,11 @@ from infra import clock
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
 from infra.domain.correspondence.occasions import (
     HISTORY_PERIOD,
+    LIST_OWN_ACTIVITIES,
+    LIST_OWN_OCCASIONS,
     OccasionDetails,
     OwnActivitiesRequest,
+    OwnOccasionsRequest,
 )
 from infra.domain.texts import TEXTS
 from infra.formats import ical
@@ -31,9 +34,9 @@ def fetch_own_occasions(lookups: Lookups, request: OwnActivitiesRequest) -> list
 
     Raises Unavailable if either service is down, because a calendar app deletes what is left out.
     """
-    activities = lookups.own_activities(request)
-    courses = lookups.own_courses(activities.member_id, clock.today() - HISTORY_PERIOD)
-    return activities.items + courses
+    activities = lookups.ask(LIST_OWN_ACTIVITIES, request)
+    own = OwnOccasionsRequest(member_id=activities.member_id, since=clock.today() - HISTORY_PERIOD)
+    return activities.items + lookups.ask(LIST_OWN_OCCASIONS, own).items
 
 
 def render_own_calendar(occasions: Iterable[OccasionDetails]) -> bytes:

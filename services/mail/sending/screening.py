@@ -11,7 +11,16 @@ from cryptography.fernet import InvalidToken
 
 from infra import clock
 from infra.domain.correspondence.languages import known_language
-from infra.domain.correspondence.recipients import Recipient, RecipientsResponse, Unreachable
+from infra.domain.correspondence.recipients import (
+    GET_ADDRESS_CODE,
+    GET_APPLICANT_LETTER,
+    AddressCodeRequest,
+    ApplicantRequest,
+    Recipient,
+    RecipientsRequest,
+    RecipientsResponse,
+    Unreachable,
+)
 from infra.domain.mailed_codes import clean_code
 from infra.domain.texts import ADDRESSES
 from infra.domain.tree import ROOT
@@ -172,7 +181,7 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
     screening = Screening()
     for each in application_ids:
         try:
-            letter = reader.lookups.applicant_letter(each)
+            letter = reader.lookups.ask(GET_APPLICANT_LETTER, ApplicantRequest(application_id=each))
         except NotFound:
             screening.suppress(each, "outdated")
         else:
@@ -225,15 +234,16 @@ def _screen_authors(reader: ContentReader, proposal_ids: Sequence[UUID]) -> Scre
 def _find_recipients(lookups: Lookups, message: Message, ids: list[UUID]) -> RecipientsResponse:
     if message.kind not in TO_FORMER_ADDRESSES.values():
         purpose = f"Sending mail: {message.kind}"
-        return lookups.recipients(
-            ids,
-            purpose,
+        request = RecipientsRequest(
+            person_ids=[*ids],
+            purpose=purpose,
             despite_bounce=KINDS[message.kind].is_security,
             despite_departure=message.kind in (*CANCELLATIONS, "recipient_reset"),
             # Otherwise a chair could suppress the notice by recording a death during the reset.
             despite_death=message.kind == "recipient_reset",
             sending_unit=find_sending_unit(lookups, message),
         )
+        return lookups.recipients(request)
     try:
         former = [lookups.former_address(each).recipient for each in ids]
     except NotFound:
@@ -246,7 +256,7 @@ def _screen_address_code(reader: ContentReader, request_id: UUID, ids: Sequence[
     screening = Screening()
     for person_id in ids:
         try:
-            letter = reader.lookups.address_code(request_id)
+            letter = reader.lookups.ask(GET_ADDRESS_CODE, AddressCodeRequest(request_id=request_id))
         except NotFound:
             screening.suppress(person_id, "outdated")
         else:

@@ -119,6 +119,14 @@ def test_leader_above_branches_skips_their_work_unless_a_service_refuses(
     assert sent == [{"unit": unit, "children": False, **each} for each in options]
 
 
+def test_refusal_by_an_older_service_is_not_logged(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("infra.rpc.client.log", log := Mock())
+    lookups = Lookups(Rpc(Mock(side_effect=[Invalid, {"items": []}]), lambda: "token"))
+    request = weeks.WeekRequest(unit="SE", skip_branch_work=True)
+    assert lookups.week(weeks.GET_METRICS_WEEK, request).items == []
+    log.error.assert_not_called()
+
+
 def test_only_leaders_get_the_chores() -> None:
     assert adapt_week(WEEK, "branch", ["vice_chair"]).chores == WEEK.chores
     assert adapt_week(WEEK, "branch", ["treasurer"]).chores == []

@@ -16,9 +16,6 @@ from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.fernet import Fernet
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import (
-    Encoding,
-    NoEncryption,
-    PrivateFormat,
     load_pem_private_key,
 )
 
@@ -75,12 +72,6 @@ class Secrets:
         _check_fernet("SAMTAL_DATA_KEY", self.data_keys)
         _check_fernet("SAMTAL_WEBHOOK_KEY", self.webhook_keys)
         return self
-
-
-def new_private_key() -> str:
-    """Generate an Ed25519 private key for signing tokens, in PEM format."""
-    key = Ed25519PrivateKey.generate()
-    return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
 
 def derive_webhook_keys(data_keys: Iterable[str]) -> tuple[str, ...]:

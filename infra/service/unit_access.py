@@ -63,9 +63,9 @@ class UnitAccess:
         self.authorise_unit(session, row.unit)
         return row
 
-    def authorise_unit(self, session: Session, unit: str, *, lock: bool = False) -> Tree:
+    def authorise_unit(self, session: Session, unit: str) -> Tree:
         """Check that the unit exists and the caller's token covers it. Returns the unit tree."""
-        tree = self.unit_tree(session, lock=lock)
+        tree = self.unit_tree(session)
         self.caller.must_reach(tree, unit)
         tree.check_known(unit)
         return tree

@@ -1,6 +1,6 @@
 """Finds and lists members. Filtering by trade union requires decrypting each member's data."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated, TypeVar
@@ -20,7 +20,6 @@ from infra.validation.query_strings import Paging, UnitPageQuery
 from services.membership.member_details.member import (
     STATUSES,
     Member,
-    personal_values,
 )
 from services.membership.member_details.permissions import CONTACTS_SCOPE, PERSONAL_SCOPE
 from services.membership.member_details.vault import PersonalData, Vault
@@ -136,11 +135,6 @@ def lock_eligible_member(
     check_not_future("started_on", started_on)
     check_not_before("started_on", started_on, member.joined_on, "the member joined")
     return member
-
-
-def decrypt_member(vault: Vault, member: Member) -> Mapping[str, object]:
-    """Return a member's personal data by field. All values are None after erasure."""
-    return personal_values(vault.decrypt(member.personal))
 
 
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:

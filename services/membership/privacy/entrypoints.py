@@ -64,7 +64,6 @@ from services.membership.privacy.erasure import (
     erase_prospect,
 )
 from services.membership.privacy.export import (
-    OTHER_SERVICES,
     ExportResponse,
     ProspectExportResponse,
     all_ids_of,
@@ -468,7 +467,7 @@ class PrivacyEntrypoints(EntrypointsBase):
 
     def _export_from_others(self, request: PersonRequest) -> Mapping[str, object]:
         replies = self.rpc.ask_each(EXPORT_PERSON, request)
-        if missing := [name for name in OTHER_SERVICES if name not in replies]:
+        if missing := [name for name in EXPORT_PERSON if name not in replies]:
             raise Unavailable(
                 f"The export would be incomplete, because {', '.join(missing)} did not answer. "
                 "Try again in a few minutes."

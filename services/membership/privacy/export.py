@@ -7,10 +7,9 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from infra.config import SERVICES
 from infra.database import Base
 from infra.database.queries import get_row
-from infra.domain.privacy.schemas import PersonRequest, Rows
+from infra.domain.privacy.schemas import EXPORT_PERSON, PersonRequest, Rows
 from infra.domain.privacy.sections import Section, by_day, read_sections
 from infra.domain.tree import Tree
 from infra.errors import Conflict
@@ -33,9 +32,9 @@ from services.membership.member_details.member import (
     Member,
     PastMembership,
     Transfer,
+    personal_values,
 )
 from services.membership.member_details.officer_names import export_officer_name
-from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.vault import Vault
 from services.membership.panel.use_cases import export_panel
 from services.membership.privacy.readers import export_accesses, is_by_officer
@@ -79,10 +78,9 @@ PROSPECT_SECTIONS = {
 FORMS = {"applications": export_applications, "signatures": export_signatures}
 """The functions that export the joining forms and petition signatures that a person has sent."""
 
-OTHER_SERVICES = tuple(name for name in SERVICES if name != "membership")
 
 _OF_EVERY_EXPORT = [
-    *((name, Mapping[str, Rows]) for name in OTHER_SERVICES),
+    *((name, Mapping[str, Rows]) for name in EXPORT_PERSON),
     ("unit_names", Mapping[str, str]),
 ]
 
@@ -225,7 +223,7 @@ def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
     return {
         **{name: getattr(member, name) for name in names},
         "joined_on": member.joined,
-        "personal": decrypt_member(vault, member),
+        "personal": personal_values(vault.decrypt(member.personal)),
     }
 
 

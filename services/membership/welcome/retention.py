@@ -242,7 +242,7 @@ def _is_publishable(step: Numbers) -> bool:
 
 def _count(session: Session, tree: Tree, unit: str, by: Grouping, as_of: date) -> Sequence[Any]:
     """Count memberships by group, first and last month with data, and whether the member left."""
-    spells = _spells(by, as_of).c
+    spells = _spells(by).c
     part = _sql_part(spells.part, tree, ROOT, tree.path(unit)) if by == "unit" else spells.part
     age, wait = (_position(as_of) - spells.joined) // 31, spells.imported - spells.joined
     is_imported, entry = wait > NEW_AT_IMPORT_MONTHS * 31, (wait + 30) // 31
@@ -278,7 +278,7 @@ def _tables(
     return whole, groups
 
 
-def _spells(by: Grouping, as_of: date) -> CTE:
+def _spells(by: Grouping) -> CTE:
     """Select one row per period of membership, so a member who rejoined has several rows."""
 
     def select_spells(

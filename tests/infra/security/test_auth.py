@@ -17,7 +17,7 @@ from jwt.utils import base64url_encode
 
 from infra.domain.tree import Node, Tree
 from infra.errors import ConfigError, Forbidden, Unauthorized
-from infra.secrets import Secrets, new_private_key
+from infra.secrets import Secrets
 from infra.security import public_keys
 from infra.security.auth import Tokens
 from infra.security.caller import Caller, LinkSession
@@ -233,6 +233,11 @@ def test_symmetric_key_in_remote_jwks_is_ignored(
     token = Tokens(Secrets(token_key=TOKEN_KEY)).sign("kim", "ops", "SE", 60)
     with pytest.raises(Unauthorized):
         service.caller(f"Bearer {token}")
+
+
+def new_private_key() -> str:
+    key = ed25519.Ed25519PrivateKey.generate()
+    return key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 
 
 SERVICE_KEYS = {"mail": new_private_key(), "metrics": new_private_key()}

@@ -12,9 +12,13 @@ from sqlalchemy.orm import Session
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, NotFound
-from services.membership.member_details.member import PERSONAL_FIELDS, Member, Transfer
+from services.membership.member_details.member import (
+    PERSONAL_FIELDS,
+    Member,
+    Transfer,
+    personal_values,
+)
 from services.membership.member_details.permissions import reaches_all
-from services.membership.member_details.queries import decrypt_member
 from services.membership.member_details.schemas import MemberRequest
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
@@ -86,7 +90,7 @@ def test_erasure_removes_personal_data_and_keeps_statistics(
     assert (row.personal, row.digest) == (b"", None)
     assert (row.interests, row.competences) == ([], [])
     assert (row.recruited_by, row.prospect_id, row.paid_until) == (None, None, None)
-    assert decrypt_member(vault, row) == dict.fromkeys(PERSONAL_FIELDS)
+    assert personal_values(vault.decrypt(row.personal)) == dict.fromkeys(PERSONAL_FIELDS)
     assert (row.unit, row.source, row.joined_on) == ("1280", "digital", date(2024, 5, 6))
     assert (row.left_on, row.departure_reason) == (date(2024, 9, 1), "own_request")
     assert erasures(any_database, member_id) == [str(member_id)]
@@ -108,7 +112,10 @@ def test_current_member_cannot_be_erased(database: Database, vault: Vault) -> No
     with pytest.raises(Conflict):
         erase(database, vault, member_id)
 
-    assert decrypt_member(vault, stored_member(database, member_id))["name"] is not None
+    assert (
+        personal_values(vault.decrypt(stored_member(database, member_id).personal))["name"]
+        is not None
+    )
     assert erasures(database, member_id) == []
 
 
@@ -190,7 +197,10 @@ def test_erasing_merged_duplicate_leaves_target_member_intact(
 
     assert (first[1], second[1]) == (True, False)
     assert stored_member(database, mistake).status == "merged"
-    assert decrypt_member(vault, stored_member(database, member_id))["name"] is not None
+    assert (
+        personal_values(vault.decrypt(stored_member(database, member_id).personal))["name"]
+        is not None
+    )
     assert erasures(database, member_id, mistake) == [str(mistake)]
 
 
@@ -254,7 +264,10 @@ def test_member_who_rejoins_concurrently_is_not_erased(postgresql: Database, vau
         return erase_member(session, vault, locked(session, Member, member_id), reaches_all)
 
     assert isinstance(during(postgresql, come_back, work).exception(), Conflict)
-    assert decrypt_member(vault, stored_member(postgresql, member_id))["name"] is not None
+    assert (
+        personal_values(vault.decrypt(stored_member(postgresql, member_id).personal))["name"]
+        is not None
+    )
 
 
 def test_repeated_erase_request_returns_same_response(membership: Client) -> None:

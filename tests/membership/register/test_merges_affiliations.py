@@ -4,8 +4,7 @@ import pytest
 
 from infra.database import Database
 from infra.database.queries import get_row
-from services.membership.member_details.member import Member
-from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
 from services.membership.register.merges import merge_members
@@ -23,4 +22,6 @@ def test_merge_keeps_affiliations_of_either_member(
             join(session, tree, join_request(affiliations=each), vault)[0].id for each in known
         )
         merge_members(session, vault, mistake, into, lambda _: None)
-        assert decrypt_member(vault, get_row(session, Member, into))["affiliations"] == ["ssu"]
+        assert personal_values(vault.decrypt(get_row(session, Member, into).personal))[
+            "affiliations"
+        ] == ["ssu"]

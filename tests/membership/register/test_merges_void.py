@@ -9,8 +9,7 @@ from infra import clock
 from infra.database import Database
 from infra.database.queries import get_row
 from infra.errors import Conflict, Forbidden
-from services.membership.member_details.member import Member
-from services.membership.member_details.queries import decrypt_member
+from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.units import lock_tree
@@ -56,7 +55,9 @@ def state(database: Database, vault: Vault, member_id: UUID) -> dict[str, object
     with database.read_only() as session:
         row = get_row(session, Member, member_id)
         names = ("status", "unit", "joined_on", "interests", "recruited_by", "paid_until")
-        return {name: getattr(row, name) for name in names} | decrypt_member(vault, row)
+        return {name: getattr(row, name) for name in names} | personal_values(
+            vault.decrypt(row.personal)
+        )
 
 
 def test_target_has_a_voidable_merge_until_it_is_voided(database: Database, vault: Vault) -> None:

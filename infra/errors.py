@@ -46,10 +46,11 @@ Refusal = TypeVar("Refusal", bound=Problem)
 
 
 def based_on_copy(problem: Refusal, owner: str = "membership") -> Refusal:
-    """Mark an error as possibly caused by outdated data from the service `owner`, and return it.
+    """Mark a refusal as decided from this service's copy of `owner`'s data, and return it.
 
-    Before an authenticated request fails with a marked error, it waits for pending events from
-    `owner` and is retried. The mark has no effect in the service `owner` itself.
+    Events update the copy, so it may lack a member who has just joined. Before an authenticated
+    request fails with a marked error, it therefore waits for pending events from `owner` and is
+    retried. The mark has no effect in the service `owner` itself.
     """
     problem.owner = owner
     return problem

@@ -53,7 +53,7 @@ class Thing:
     for `catch_up` it is how many are needed each week to reach `goal`. `day` is the action's key
     date, such as a deadline, and `year` is the year of the report or the targets.
 
-    `is_undone` is true once the action has waited for more than a week, or is past its deadline.
+    `is_undone` means overdue: the action has waited for more than a week, or is past its deadline.
     `may_act` says whether one of the reader's roles allows it.
     """
 

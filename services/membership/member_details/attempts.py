@@ -14,10 +14,10 @@ GMAIL_DOMAINS = ("gmail.com", "googlemail.com")
 
 
 class FormAttempt(Base):
-    """One form submission that counts towards a daily rate limit.
+    """Either a form submission that counts towards a daily limit, or a withdrawal of consent.
 
-    `blind_index` is a keyed hash of the limit's name and of who is limited. The table also holds a
-    row, for a year, for each mailbox whose owner has withdrawn consent to be contacted.
+    For a submission, `blind_index` is a keyed hash of the limit's name and of who is limited. For a
+    withdrawal, which is kept for a year, it is that of the mailbox whose owner wants no contact.
     """
 
     __tablename__ = "form_attempt"

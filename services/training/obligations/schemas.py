@@ -102,6 +102,12 @@ class OpeningResponse:
 
 @dataclass(frozen=True, kw_only=True)
 class JoinedSourceData(JoinedData):
+    """A `member_joined` event, with the fields that decide what training is owed, and by when.
+
+    `source` is how the member was recruited. A membership counts as imported if that is `import`,
+    or if `imported` or `imported_on` is set. A member with a code name is owed no training.
+    """
+
     source: Annotated[str, Text(1, 40)]
     has_code_name: bool | None = None
     imported: bool | None = None

@@ -13,6 +13,7 @@ from infra.domain.correspondence.recipients import (
     LIST_SENDERS,
     PaperRequest,
     PaperResponse,
+    RecipientsRequest,
     SendersRequest,
 )
 from infra.domain.organisation.roles import boards_of_caller
@@ -57,11 +58,13 @@ class MailingEntrypoints(MailBase):
         with self.database.read_only() as session:
             templates = {each: template_for(session, "mailing", each) for each in LANGUAGES}
         ids = [self.caller.require_person().member_id]
-        own = (
-            self.lookups()
-            .recipients(ids, "Sending mail: test", despite_bounce=True, sending_unit=body.unit)
-            .recipients
+        request = RecipientsRequest(
+            person_ids=ids,
+            purpose="Sending mail: test",
+            despite_bounce=True,
+            sending_unit=body.unit,
         )
+        own = self.lookups().recipients(request).recipients
         if not own:
             raise Conflict("email_address_unreachable", use_cases.UNREACHABLE)
         language, party = own[0].language, self.lookups().party_name(self.settings.mail.party)

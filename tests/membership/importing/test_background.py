@@ -24,7 +24,7 @@ from infra.validation.schema import load
 from services.membership.importing import chunks, queries, schemas, use_cases
 from services.membership.importing.files import reader
 from services.membership.importing.files.member_rows import restore_row
-from services.membership.importing.models import FILE_ERASED, ImportPiece, ImportRow
+from services.membership.importing.models import FILE_ERASED, Import, ImportPiece, ImportRow
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member

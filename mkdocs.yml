@@ -104,6 +104,7 @@ nav:
       - How-to guides:
           - calling.md
           - subscribing.md
+          - keep-a-copy.md
           - exports.md
       - Reference:
           - events.md

@@ -1,4 +1,4 @@
-"""Stores each reported conversation once, even after a crash or an outage. Uses FastStream."""
+"""Counts conversations exactly, despite corrections, crashes and outages. Uses FastStream."""
 
 import asyncio
 import os
@@ -6,17 +6,24 @@ import sqlite3
 import sys
 
 import requests
-from faststream import AckPolicy, FastStream
+from faststream import AckPolicy
 from faststream.rabbit import Channel, RabbitBroker, RabbitQueue
 
+CATCH_UP_SECONDS = int(os.environ.get("CATCH_UP_SECONDS", "30"))
+
 db = sqlite3.connect("conversations.db")
-db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
+db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, held_on, count)")
 db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, position, epoch)")
 
 
-def keep(event):  # A duplicate has the same id, and changes nothing.
+def keep(event):  # A voided report stays, with the count 0, so order and duplicates don't matter.
+    data = event["data"]
     if event["type"] == "campaign.conversation_logged.v1":
-        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
+        db.execute(
+            "INSERT OR IGNORE INTO conversation VALUES (:conversation_id, :held_on, :count)", data
+        )
+    elif event["type"] == "campaign.conversation_voided.v1":
+        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :held_on, 0)", data)
 
 
 def read_feed(after=0, epoch=None):
@@ -64,4 +71,12 @@ async def handle(event: dict):
         keep(event)
 
 
-asyncio.run(FastStream(broker, after_startup=[catch_up]).run())
+async def main():
+    async with broker:
+        await broker.start()
+        while True:
+            await catch_up()  # Repeat this, because nothing tells you that the queue was purged.
+            await asyncio.sleep(CATCH_UP_SECONDS)
+
+
+asyncio.run(main())

@@ -1,24 +1,32 @@
-"""Stores each reported conversation once, even after a crash or an outage. Uses kombu."""
+"""Counts conversations exactly, despite corrections, crashes and outages. Uses kombu."""
 
 import os
 import sqlite3
 import sys
 import time
 from contextlib import suppress
+from urllib.parse import urlsplit
 
 import requests
 from amqp import AMQPError
 from kombu import Connection, Queue
 from kombu.exceptions import OperationalError
 
+CATCH_UP_SECONDS = int(os.environ.get("CATCH_UP_SECONDS", "30"))
+
 db = sqlite3.connect("conversations.db")
-db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
+db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, held_on, count)")
 db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, position, epoch)")
 
 
-def keep(event):  # A duplicate has the same id, and changes nothing.
+def keep(event):  # A voided report stays, with the count 0, so order and duplicates don't matter.
+    data = event["data"]
     if event["type"] == "campaign.conversation_logged.v1":
-        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
+        db.execute(
+            "INSERT OR IGNORE INTO conversation VALUES (:conversation_id, :held_on, :count)", data
+        )
+    elif event["type"] == "campaign.conversation_voided.v1":
+        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :held_on, 0)", data)
 
 
 def read_feed(after=0, epoch=None):
@@ -53,15 +61,17 @@ def handle(event, message):
 def subscribe():
     uri, queue = os.environ["AMQP_URI"], Queue(os.environ["AMQP_QUEUE"], no_declare=True)
     # With this, kombu checks that the broker's certificate has the host name of the URI.
-    ssl = {"server_hostname": None} if uri.startswith("amqps:") else False
+    ssl = {"server_hostname": urlsplit(uri).hostname} if uri.startswith("amqps:") else False
     with Connection(uri, ssl=ssl, heartbeat=60) as broker:
         broker.connect()
-        catch_up()  # Connect first, so that no event falls between the feed and the queue.
         broker.Consumer(queue, callbacks=[handle], prefetch_count=100).consume()
         while True:
-            with suppress(TimeoutError):
-                broker.drain_events(timeout=1)
-            broker.heartbeat_check()
+            catch_up()  # Repeat this, because nothing tells you that the queue was purged.
+            catch_up_at = time.monotonic() + CATCH_UP_SECONDS
+            while time.monotonic() < catch_up_at:
+                with suppress(TimeoutError):
+                    broker.drain_events(timeout=1)
+                broker.heartbeat_check()
 
 
 while True:

@@ -1,4 +1,4 @@
-"""Stores each reported conversation once, even after a crash or an outage. Uses nameko."""
+"""Counts conversations exactly, despite corrections, crashes and outages. Uses nameko."""
 
 import eventlet
 
@@ -8,6 +8,7 @@ import os
 import sqlite3
 import sys
 import time
+from urllib.parse import urlsplit
 
 import requests
 from amqp import AMQPError
@@ -15,15 +16,23 @@ from kombu import Queue
 from kombu.exceptions import OperationalError
 from nameko.cli.run import run
 from nameko.messaging import Consumer, QueueConsumer
+from nameko.timer import timer
+
+CATCH_UP_SECONDS = int(os.environ.get("CATCH_UP_SECONDS", "30"))
 
 db = sqlite3.connect("conversations.db")
-db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
+db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, held_on, count)")
 db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, position, epoch)")
 
 
-def keep(event):  # A duplicate has the same id, and changes nothing.
+def keep(event):  # A voided report stays, with the count 0, so order and duplicates don't matter.
+    data = event["data"]
     if event["type"] == "campaign.conversation_logged.v1":
-        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
+        db.execute(
+            "INSERT OR IGNORE INTO conversation VALUES (:conversation_id, :held_on, :count)", data
+        )
+    elif event["type"] == "campaign.conversation_voided.v1":
+        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :held_on, 0)", data)
 
 
 def read_feed(after=0, epoch=None):
@@ -69,10 +78,14 @@ class Conversations:
         with db:
             keep(event)
 
+    @timer(CATCH_UP_SECONDS)
+    def catch_up_regularly(self):  # Nothing tells you that the queue was purged.
+        catch_up()
+
 
 uri = os.environ["AMQP_URI"]
 # With this, nameko checks that the broker's certificate has the host name of the URI.
-ssl = {"server_hostname": None} if uri.startswith("amqps:") else False
+ssl = {"server_hostname": urlsplit(uri).hostname} if uri.startswith("amqps:") else False
 # nameko reconnects by itself, unless the connection breaks while it acknowledges an event.
 while True:
     try:

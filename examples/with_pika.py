@@ -1,4 +1,4 @@
-"""Stores each reported conversation once, even after a crash or an outage. Uses pika."""
+"""Counts conversations exactly, despite corrections, crashes and outages. Uses pika."""
 
 import json
 import os
@@ -10,14 +10,21 @@ import pika
 import requests
 from pika.exceptions import AMQPError
 
+CATCH_UP_SECONDS = int(os.environ.get("CATCH_UP_SECONDS", "30"))
+
 db = sqlite3.connect("conversations.db")
-db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, count)")
+db.execute("CREATE TABLE IF NOT EXISTS conversation (id PRIMARY KEY, held_on, count)")
 db.execute("CREATE TABLE IF NOT EXISTS feed (id PRIMARY KEY, position, epoch)")
 
 
-def keep(event):  # A duplicate has the same id, and changes nothing.
+def keep(event):  # A voided report stays, with the count 0, so order and duplicates don't matter.
+    data = event["data"]
     if event["type"] == "campaign.conversation_logged.v1":
-        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :count)", event["data"])
+        db.execute(
+            "INSERT OR IGNORE INTO conversation VALUES (:conversation_id, :held_on, :count)", data
+        )
+    elif event["type"] == "campaign.conversation_voided.v1":
+        db.execute("REPLACE INTO conversation VALUES (:conversation_id, :held_on, 0)", data)
 
 
 def read_feed(after=0, epoch=None):
@@ -49,11 +56,16 @@ def subscribe():
         channel = broker.channel()
         channel.basic_qos(prefetch_count=100)
         print("Caught up with the feed. Waiting for new conversations ...", flush=True)
-        for delivery, _, body in channel.consume(os.environ["AMQP_QUEUE"]):
-            with db:
-                keep(json.loads(body))
-            channel.basic_ack(delivery.delivery_tag)
-            print(body.decode(), flush=True)
+        catch_up_at = time.monotonic() + CATCH_UP_SECONDS
+        for delivery, _, body in channel.consume(os.environ["AMQP_QUEUE"], inactivity_timeout=1):
+            if delivery:
+                with db:
+                    keep(json.loads(body))
+                channel.basic_ack(delivery.delivery_tag)
+                print(body.decode(), flush=True)
+            if time.monotonic() > catch_up_at:  # Nothing tells you that the queue was purged.
+                catch_up()
+                catch_up_at = time.monotonic() + CATCH_UP_SECONDS
 
 
 while True:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 
 from infra.ids import new_id
 from infra.security.caller import Person
+from infra.security.scopes import PUBLIC_ONLY
 
 # https://www.w3.org/TR/trace-context/#traceparent-header
 TRACEPARENT = re.compile(r"[0-9a-f]{2}-(?P<trace>[0-9a-f]{32})-[0-9a-f]{16}-[0-9a-f]{2}\Z")
@@ -51,6 +52,11 @@ class Context:
         A repeated create request counts as a replay only if this value is the same both times.
         """
         return None if self.caller is None else f"{self.caller}@{self.unit}"
+
+    @property
+    def is_connection(self) -> bool:
+        """Whether the caller is another system, which may keep a copy of what it reads."""
+        return PUBLIC_ONLY in self.scopes
 
     def of(
         self, caller: str, unit: str, person: Person | None = None, scopes: Collection[str] = ()

@@ -159,7 +159,7 @@ class Client:
             response = self._send(service, "GET", path, CONNECT_READ_TIMEOUTS, headers)
         except requests.RequestException as error:
             raise self._unreachable(service, error) from error
-        if not response.ok:
+        if response.status_code >= 300:
             raise Refused(service, f"GET {path}", response)
         return response.content
 
@@ -208,12 +208,15 @@ class Client:
         headers["X-Request-Id"] = f"{self._caller}-{uuid4()}"
         headers |= more_headers or {}
         url = self.settings.url(service) + path
+        # After a redirect, a POST would become a GET, and seem to have succeeded.
+        options["allow_redirects"] = False
         return self._session().request(method, url, headers=headers, timeout=timeout, **options)
 
     def _session(self) -> requests.Session:
         session: requests.Session | None = getattr(self._local, "session", None)
         if session is None:
             session = self._local.session = requests.Session()
+            session.headers["User-Agent"] = CALLER
             # Ignore this machine's proxy and .netrc.
             session.trust_env = False
         return session
@@ -230,7 +233,7 @@ def _retry_after_seconds(response: requests.Response) -> int:
 
 
 def _content(service: str, request: str, response: requests.Response) -> Json:
-    if response.status_code >= 400:
+    if response.status_code >= 300:
         raise Refused(service, request, response)
     try:
         content: Json = orjson.loads(response.content)

@@ -1,21 +1,28 @@
-// Stores each reported conversation once, even after a crash or an outage. Uses amqplib.
+// Counts conversations exactly, despite corrections, crashes and outages. Uses amqplib.
 const fs = require("node:fs");
 const { setTimeout: sleep } = require("node:timers/promises");
 const amqp = require("amqplib");
 
 const { AMQP_URI, AMQP_QUEUE, CAMPAIGN_URL, TOKEN_URL, CLIENT_ID, CLIENT_SECRET } = process.env;
+const CATCH_UP_SECONDS = Number(process.env.CATCH_UP_SECONDS ?? 30);
 const FILE = "conversations.jsonl"; // In place of a database; each line is a commit.
 const write = (line) => fs.appendFileSync(FILE, JSON.stringify(line) + "\n");
 const lines = fs.existsSync(FILE) ? fs.readFileSync(FILE, "utf8").trim().split("\n") : [];
 const written = lines.map((line) => JSON.parse(line));
-const known = new Set(written.map((line) => line.id));
+// A report's last line is current.
+const counts = new Map(written.filter((line) => line.id).map((line) => [line.id, line.count]));
 let place = written.findLast((line) => line.place)?.place ?? { after: 0 };
 
+function store({ conversation_id: id, held_on }, count) {
+  write({ id, held_on, count });
+  counts.set(id, count);
+}
+
+// A voided report stays, with the count 0, so order and duplicates don't matter.
 function keep({ type, data }) {
-  if (type === "campaign.conversation_logged.v1" && !known.has(data.conversation_id)) {
-    write({ id: data.conversation_id, count: data.count });
-    known.add(data.conversation_id);
-  }
+  const stored = counts.get(data.conversation_id);
+  if (type === "campaign.conversation_logged.v1" && stored === undefined) store(data, data.count);
+  if (type === "campaign.conversation_voided.v1" && stored !== 0) store(data, 0);
 }
 
 async function fetchJson(url, options) {
@@ -34,6 +41,7 @@ async function catchUp() {
     const headers = { Authorization: `Bearer ${access_token}` };
     page = await fetchJson(`${CAMPAIGN_URL}/events?${new URLSearchParams(place)}`, { headers });
     page.items.forEach(keep);
+    if (page.next === place.after && page.epoch === place.epoch) return;
     place = { after: page.next, epoch: page.epoch };
     write({ place });
   } while (page.next < page.head);
@@ -61,6 +69,8 @@ async function subscribe() {
 }
 
 async function main() {
+  // Nothing tells you that the queue was purged.
+  setInterval(() => catchUp().catch(console.error), CATCH_UP_SECONDS * 1000);
   for (;;) {
     await subscribe().catch((error) => console.error(`Connecting again after ${error}`));
     await sleep(2000);

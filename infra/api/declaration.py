@@ -1,14 +1,14 @@
 """The declaration of a route, and the checks that HTTP and RPC both apply to a request."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from dataclasses import KW_ONLY, dataclass
 from typing import Any
 
 from marshmallow import ValidationError
 
 from infra import context
-from infra.errors import Forbidden, Invalid, Problem, TooLarge
+from infra.errors import Forbidden, Invalid, Problem, TooLarge, invalid
 from infra.formats import json
 from infra.observability.refusals import describe_refusal
 from infra.security.caller import Caller
@@ -29,6 +29,17 @@ Even the largest batches have fewer.
 """
 
 PATH_VARIABLE = re.compile(r"<(?:(?P<kind>\w+):)?(?P<name>\w+)>")
+
+USE_REVISION = "To detect a concurrent change, send `revision` in the body, if the record has one."
+USE_ID = "To avoid a duplicate, choose the `id` of what you create, and send it in the body."
+UNSUPPORTED_HEADERS = {
+    "If-Match": USE_REVISION,
+    "If-Unmodified-Since": USE_REVISION,
+    "If-None-Match": USE_ID,
+    "Idempotency-Key": USE_ID,
+    "Content-Range": "Send the whole body in one request.",
+}
+"""The headers that a write must not ignore, because its sender relies on them, with remedies."""
 
 
 @dataclass(frozen=True)
@@ -83,6 +94,16 @@ class Route:
         if PUBLIC_ONLY in caller.scopes and not self.public:
             raise Forbidden("The operation is internal. A connection can call those at /docs.")
 
+    def check_headers(self, names: Container[str]) -> None:
+        """Raise Invalid if a write has an unsupported header. `names` are in lower case."""
+        if self.method == "GET" or (self.method == "POST" and not self.writes):
+            return
+        for name, remedy in UNSUPPORTED_HEADERS.items():
+            # Some versions of Firefox add a key to a page's requests without being asked.
+            is_from_browser = name == "Idempotency-Key" and "origin" in names
+            if name.lower() in names and not is_from_browser:
+                raise invalid(name, f"{name} is not supported, so leave it out. {remedy}")
+
     def load(
         self, caller: Caller | None, query: Mapping[str, str], headers: Mapping[str, str], body: Any
     ) -> dict[str, Any]:
@@ -105,7 +126,8 @@ class Route:
     def describe_refusal(self, problem: Problem) -> dict[str, Any]:
         """Return the log fields that say why a request to this route was refused."""
         path_names = [match["name"] for match in PATH_VARIABLE.finditer(self.url)]
-        return describe_refusal(problem, (self.query, self.headers, self.body), path_names)
+        names = [*path_names, *UNSUPPORTED_HEADERS]
+        return describe_refusal(problem, (self.query, self.headers, self.body), names)
 
 
 def _load_headers(cls: type[Any], headers: Mapping[str, str]) -> Any:

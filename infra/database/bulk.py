@@ -21,6 +21,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects import postgresql, sqlite
 from sqlalchemy.orm import Session
 
+from infra.database.changes import note_written
 from infra.database.columns import Base
 
 Row = Mapping[str, object]
@@ -46,14 +47,17 @@ def insert_ignore(
     ordered = _prepare(session, model, rows)
     statement = _insert_ignore(model, tuple(ordered[0]), key, _is_postgresql(session))
     connection = session.connection()
-    return {
+    inserted = {
         new for batch in _batches(session, ordered) for new in connection.scalars(statement, batch)
     }
+    note_written(session, model, (row for row in ordered if row[key] in inserted))
+    return inserted
 
 
 def insert_all(session: Session, model: type[Base], rows: Sequence[Row]) -> None:
     """Insert rows in this order. Their primary keys must be new."""
     if rows:
+        note_written(session, model, rows)
         statement = _insert(model, tuple(rows[0]), _is_postgresql(session))
         for batch in _batches(session, rows):
             session.connection().execute(statement, batch)
@@ -73,10 +77,17 @@ def upsert_all(
     _upsert_all(session, model, rows, columns, add=False)
 
 
-def update_all(session: Session, model: type[Base], rows: Sequence[Row], *columns: str) -> None:
-    """Update `columns` of existing rows by primary key. Missing rows are skipped."""
+def update_all(
+    session: Session, model: type[Base], rows: Sequence[Row], *columns: str, watched: bool = True
+) -> None:
+    """Update `columns` of existing rows by primary key. Missing rows are skipped.
+
+    In a watched table, every row counts as changed (see `changes.py`), unless `watched` is false.
+    """
     if not rows:
         return
+    if watched:
+        note_written(session, model, rows, columns)
     ordered = _prepare(session, model, rows)
     if _is_postgresql(session):
         for batch in _batches(session, ordered):
@@ -97,6 +108,8 @@ def _upsert_all(
 ) -> None:
     if rows:
         ordered = _prepare(session, model, rows)
+        note_written(session, model, ordered)
+        note_written(session, model, ordered, columns)
         statement = _upsert(model, tuple(ordered[0]), columns, add, _is_postgresql(session))
         for batch in _batches(session, ordered):
             session.connection().execute(statement, batch)

@@ -6,9 +6,10 @@ from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, TypeVarTuple
 
 import orjson
-from sqlalchemy import ColumnElement, Row, Select, tuple_
+from sqlalchemy import ColumnElement, Row, Select, inspect, tuple_
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
+from infra import context
 from infra.errors import invalid
 from infra.validation.query_strings import Paging
 
@@ -26,12 +27,24 @@ class Page(Generic[Item]):
 
 
 def page(
-    session: Session, statement: Select[Item], key: Key, paging: Paging, *, ascending: bool = False
+    session: Session,
+    statement: Select[Item],
+    key: Key,
+    paging: Paging,
+    *,
+    ascending: bool = False,
+    is_key_fixed: bool = False,
 ) -> Page[Item]:
     """Return the next page of `statement`, sorted by `key` (descending by default).
 
     The last column of `key` must be unique. Raises Invalid for a bad cursor.
+
+    A row whose key changes can move to a page that was already read, and a copy would then lack it.
+    A connection therefore gets the rows by primary key, unless `is_key_fixed` promises that no
+    column of `key` is ever updated.
     """
+    if context.current().is_connection and not is_key_fixed:
+        key = inspect(statement.column_descriptions[0]["entity"]).primary_key
     return _cut(session.scalars(_after(statement, key, paging, ascending)).all(), key, paging)
 
 
@@ -45,7 +58,7 @@ def page_of_rows(
 ) -> Page[Row[*Columns]]:
     """Like `page`, but for a statement that selects several columns.
 
-    The selected columns must include the sort key.
+    The selected columns must include the sort key, which must never change in a public list.
     """
     return _cut(session.execute(_after(statement, key, paging, ascending)).all(), key, paging)
 

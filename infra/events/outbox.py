@@ -18,6 +18,7 @@ from sqlalchemy.orm import Mapped, Session, SessionTransaction, mapped_column
 from infra import clock, context
 from infra.context import NOTHING, Context
 from infra.database import Base, BigKey, Instant, insert_all
+from infra.database.changes import CHANGED
 from infra.events import epochs, partitions
 from infra.events.event import Event, Fact
 from infra.events.feed_table import FEED, HEAD
@@ -84,8 +85,9 @@ def _drop_rolled_back(session: Session, rolled_back: SessionTransaction) -> None
     def is_undone(savepoint: SessionTransaction | None) -> bool:
         return savepoint is not None and (savepoint is rolled_back or is_undone(savepoint.parent))
 
-    if appended := session.info.get(APPENDED):
-        appended[:] = [each for each in appended if not is_undone(each[0])]
+    for key in (APPENDED, CHANGED):
+        if noted := session.info.get(key):
+            noted[:] = [each for each in noted if not is_undone(each[0])]
 
 
 @event.listens_for(Session, "after_commit")

@@ -117,11 +117,18 @@ class Application:
         """
         route = endpoint.route
         refusal = route.describe_refusal(problem) if route else describe_refusal(problem)
+        has_token = request.headers.get("Authorization", "").lower().startswith("bearer ")
+        if problem.status == 401:
+            challenge = 'Bearer error="invalid_token"' if has_token else "Bearer"
+            problem.headers["WWW-Authenticate"] = challenge
         is_browser = request.method == "GET" and "text/html" in request.headers.get("Accept", "")
-        if not is_browser or problem.status >= 500:
+        # Some HTTP libraries also accept HTML by default, but a link never sends a bearer token.
+        if not is_browser or has_token or problem.status >= 500:
             return problem_response(problem), refusal
         page = replace(self._find_page(request.path), status=problem.status, tag=None)
-        return response_to(request, page, None), refusal
+        response = response_to(request, page, None)
+        response.headers.update(problem.headers)
+        return response, refusal
 
     def _start_span(
         self, environ: WSGIEnvironment, endpoint: Any, seconds_ago: float = 0.0
@@ -162,7 +169,9 @@ class Application:
             # werkzeug also raises this when a value in the path is malformed.
             if environ["REQUEST_METHOD"] not in urls.allowed_methods():
                 methods = ", ".join(sorted(error.valid_methods or ()))
-                raise NotAllowed(f"This path accepts {methods}.") from None
+                problem = NotAllowed(f"This path accepts {methods}.")
+                problem.headers["Allow"] = methods
+                raise problem from None
         except (HTTPException, ValueError):
             # The path matches no route, or only after a redirect, or has an overlong number.
             pass

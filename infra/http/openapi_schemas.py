@@ -25,7 +25,7 @@ class Schemas(OpenAPIConverter):
     in_responses = False
     """Whether the schemas now being converted describe responses rather than requests."""
     describes = False
-    """Whether to add the fields' descriptions, which requires parsing the source code."""
+    """Whether this is the public document, whose fields get descriptions from the source code."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -34,7 +34,16 @@ class Schemas(OpenAPIConverter):
         self.map_to_openapi_type(PartialDay, "string", None)  # type: ignore[no-untyped-call]
 
     def reference(self, cls: type[Any]) -> JsonSchema:
-        reference: JsonSchema = self.resolve_nested_schema(schema_of(cls))  # type: ignore[no-untyped-call]
+        return self.resolve_nested_schema(schema_of(cls))
+
+    def resolve_nested_schema(self, schema: Any) -> JsonSchema:
+        reference: JsonSchema = super().resolve_nested_schema(schema)  # type: ignore[no-untyped-call]
+        # Samtal's own pages are released with the services, so only public responses are open.
+        if self.in_responses and self.describes and not isinstance(schema, str):
+            component = self.spec.components.schemas[reference["$ref"].rpartition("/")[2]]
+            component.pop("additionalProperties", None)
+            for field in component["properties"].values():
+                _open_enum(field)
         return reference
 
     def page(self, cls: type[Any]) -> JsonSchema:
@@ -113,6 +122,16 @@ class Schemas(OpenAPIConverter):
             names = [field.name for field in dataclass_fields(cls) if field.default is not UNSET]
             converted["required"] = [schema.fields[name].data_key or name for name in names]
         return converted
+
+
+def _open_enum(schema: JsonSchema) -> None:
+    """Let a field have values besides the listed ones, so that a new value breaks no client."""
+    if "enum" in schema:
+        known = [value for value in schema.pop("enum") if value is not None]
+        schema["anyOf"] = [{"enum": known}, {"type": schema.pop("type")}]
+    for part in ("items", "additionalProperties"):
+        if isinstance(schema.get(part), dict):
+            _open_enum(schema[part])
 
 
 def _add_note(schema: JsonSchema, note: str) -> None:

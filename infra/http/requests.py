@@ -21,7 +21,8 @@ def expected_size(request: Request, limit: int) -> int:
     is_chunked = "Transfer-Encoding" in request.headers
     size = limit if is_chunked else request.content_length or 0
     check_size(size, limit)
-    if size and (request.mimetype != "application/json" or request.headers.get("Content-Encoding")):
+    is_compressed = request.headers.get("Content-Encoding", "").lower() not in ("", "identity")
+    if size and (request.mimetype != "application/json" or is_compressed):
         raise Unsupported("The body must be application/json, without compression.")
     return size
 

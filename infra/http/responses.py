@@ -17,8 +17,6 @@ def problem_response(problem: Problem) -> Response:
     response.headers.update(problem.headers)
     if problem.status == 503:
         response.headers["Retry-After"] = "1"
-    if problem.status == 401:
-        response.headers["WWW-Authenticate"] = "Bearer"
     return response
 
 

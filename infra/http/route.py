@@ -146,6 +146,7 @@ class HttpEntrypoint(HttpRequestHandler):
     def _respond(self, request: Any, caller: Caller | None, body: bytes) -> Response:
         route = self.route
         parameters = read_parameters(request) if route.has_parameters else None
+        route.check_headers(request.headers)
         with self.admission.admit(route, len(body)) as pause:
             query = single_values(request) if route.query else {}
             headers = decoded_headers(request) if route.headers else {}

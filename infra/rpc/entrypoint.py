@@ -110,6 +110,7 @@ class RpcEntrypoint(Entrypoint):
             arguments = _path_values(route, kwargs)
             caller.check_resource(arguments.values())
             sent = {name.lower(): text for name, text in _texts(kwargs, "headers").items()}
+            route.check_headers(sent)
             arguments |= route.load(caller, _texts(kwargs, "query"), sent, kwargs.get("body", {}))
             stack = [] if route.anonymous else _call_ids(headers.get("nameko.call_id_stack"))
             self.container.service_cls.check_caller(self.resources.database, caller)
@@ -126,7 +127,7 @@ class RpcEntrypoint(Entrypoint):
         kwargs: dict[str, Any] = call["kwargs"]
         # `route` marks every argument as sensitive.
         names = sorted(self.sensitive_arguments)
-        if call.get("args") or kwargs.keys() - names:
+        if call.get("args") or kwargs.keys() - {*names, "headers"}:
             expected = ", ".join(names) or "none"
             raise IncorrectSignature(f"Send only these arguments, each by its name: {expected}.")
         return kwargs

@@ -15,7 +15,10 @@ class Paging:
     limit: Annotated[int, QueryCount(1, 500)] = 100
     """The maximum number of items on the page."""
     cursor: str | None = None
-    """The `next` value from the previous page. Leave it out to get the first page."""
+    """The `next` value from the previous page. Leave it out to get the first page.
+
+    If the list's stated order can change, a connection gets it by id instead, and misses no record.
+    """
 
 
 @dataclass(frozen=True, kw_only=True)

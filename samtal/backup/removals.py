@@ -1,4 +1,4 @@
-"""Repeats, after a restore, the erasures and revocations that were made since the backup.
+"""Repeats, after a restore, the erasures, opt-outs and revocations made since the backup.
 
 They are saved to an encrypted file in the data folder, so that they survive a failed restore.
 """
@@ -21,6 +21,7 @@ from infra.domain.organisation.units import load_tree
 from infra.domain.pictures import Picture
 from infra.events.feed_table import FeedHead
 from infra.security.encryption import Cipher
+from samtal.backup import opt_outs
 from samtal.backup.archive import move
 from samtal.installation.migrate import open_database
 from services.access.connections.models import Connection
@@ -77,6 +78,8 @@ class Removals(TypedDict):
     pictures: dict[str, dict[str, str]]
     valid_keys: list[str]
     connections: dict[str, tuple[str, str, str, str]]
+    recorded_opt_outs: opt_outs.Saved
+    choices: opt_outs.Saved | None
 
 
 def save(settings: Config) -> None:
@@ -136,6 +139,8 @@ def _read(settings: Config) -> Removals:
             pictures=_list_pictures(settings),
             valid_keys=[str(each) for each in keys],
             connections=connections,
+            recorded_opt_outs=opt_outs.read_recorded(settings),
+            choices=opt_outs.read_choices(settings),
         )
 
 
@@ -163,7 +168,7 @@ def _delete_pictures(settings: Config, service: str, kept: dict[str, str]) -> No
 
 def repeat(settings: Config, taken_at: datetime) -> str:
     """Redo the erasures and revocations made since the backup. Return a report for the operator."""
-    since = f"Erasures and resets from {clock.day_of(taken_at)} on"
+    since = f"Erasures, opt-outs and resets from {clock.day_of(taken_at)} on"
     removals = _load(settings)
     with open_database(settings, "membership") as database:
         with database.read_only() as session:
@@ -185,6 +190,10 @@ def repeat(settings: Config, taken_at: datetime) -> str:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
         _update_connections(session, removals, known_until)
     report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
+    choices = removals.get("choices")
+    opt_outs.repeat(settings, removals.get("recorded_opt_outs", []), choices or [])
+    if choices is None:
+        report += "\nPeople who unsubscribed may get mail again: their choices could not be read."
     unbroken_since = datetime.fromisoformat(removals["restored_at"] or removals["created_at"])
     # The removals are known to be complete only if the replaced data descends from this backup.
     if hasher and unbroken_since <= taken_at <= known_until:

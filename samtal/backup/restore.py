@@ -44,7 +44,9 @@ from services.access.connections.models import Connection
 @click.command("restore")
 @click.argument("path", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.option(
-    "--replace", is_flag=True, help="Delete the present data, and repeat its erasures and resets."
+    "--replace",
+    is_flag=True,
+    help="Delete the present data, and repeat its erasures, opt-outs and resets.",
 )
 @click.option("--subscribers-only", is_flag=True, help="Restore only the broker's subscribers.")
 def command(path: Path, replace: bool, subscribers_only: bool) -> None:

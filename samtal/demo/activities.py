@@ -241,7 +241,9 @@ def reports(
         size = 1 if branch.is_demo else 0.6
         present = _draw_members(rng, members[branch], day, subject.members * size)
         guests = round(subject.guests * size * rng.uniform(0.5, 1.5))
-        steps = [Request("campaign", f"{path}/attendance", {"members": present, "guests": guests})]
+        steps = [
+            Request("campaign", f"{path}/attendance", {"member_ids": present, "guests": guests})
+        ]
         if branch.is_demo and rng.random() < 0.15:
             evaluation = {"grade": rng.randint(3, 5), **EVALUATION}
             steps.append(Request("campaign", f"{path}/evaluation", evaluation))

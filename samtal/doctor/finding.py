@@ -101,7 +101,9 @@ def list_rows(findings: Iterable[Finding]) -> list[Finding]:
     for subject, own in by_subject.items():
         if summaries := [each.summary for each in own if each.summary]:
             summaries += [f"{each.kind} not ok" for each in own if not (each.ok or each.summary)]
-            rows.append(Finding(all(each.ok for each in own), subject, ", ".join(summaries)))
+            row = Finding(all(each.ok for each in own), subject, ", ".join(summaries))
+            has_note = row.ok and any(each.remark == "note" for each in own)
+            rows.append(row._replace(remark="note") if has_note else row)
     return rows
 
 

@@ -31,7 +31,9 @@ def findings(settings: Config) -> Iterator[Finding]:
                 f"stopped: {', '.join(stopped)}. Solve the problem, then run: "
                 f"samtal webhook replay {name}"
             )
-        yield Finding(not stopped, f"webhook {name}", text, summary=summary)
+        finding = Finding(not stopped, f"webhook {name}", text, summary=summary)
+        # Another system's short outage must not make Samtal itself count as unhealthy.
+        yield finding._replace(remark="note") if failing and not stopped else finding
 
 
 def _suspension(name: str, command: str) -> Finding:

@@ -9,6 +9,7 @@ from typing import Any
 
 from infra.config import SERVICES
 from infra.events.event import Fact, as_published
+from infra.events.public import PUBLIC_EVENTS
 from infra.rabbitmq.topology import exchange_of
 
 TYPE_NAMES = {"str": "text", "int": "whole number", "bool": "true or false", "date": "day"}
@@ -22,6 +23,12 @@ def facts() -> list[type[Fact]]:
         for module in walk_packages(package.__path__, f"{package.__name__}."):
             event_types.update(filter(_is_event, vars(import_module(module.name)).values()))
     return sorted(event_types, key=lambda fact: fact.type())
+
+
+def public_facts() -> list[type[Fact]]:
+    """The classes of the events that other systems can be granted, with the core events first."""
+    by_type = {fact.type(): fact for fact in facts()}
+    return [by_type[each] for each in PUBLIC_EVENTS]
 
 
 def summary(fact: type[Fact]) -> str:

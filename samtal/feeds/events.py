@@ -8,7 +8,7 @@ from rich.table import Table
 from infra import config
 from infra.config import SERVICES
 from samtal.client import Client
-from samtal.feeds.catalogue import describe, facts
+from samtal.feeds.catalogue import describe, facts, public_facts
 from samtal.terminal import stdout_console
 
 POLL_SECONDS = 0.5
@@ -50,8 +50,8 @@ def tail(types: tuple[str, ...], source: tuple[str, ...], from_start: bool) -> N
 @command.command("catalogue")
 @click.option("--json", "as_json", is_flag=True, help="Print JSON instead of a table.")
 def show_catalogue(as_json: bool) -> None:
-    """List the types of events, with their exchanges, routing keys and fields."""
-    events = [describe(fact) for fact in facts()]
+    """List the public events, with their exchanges, routing keys and fields."""
+    events = [describe(fact) for fact in public_facts()]
     if as_json:
         click.echo(orjson.dumps(events, option=orjson.OPT_INDENT_2))
         return

@@ -75,9 +75,9 @@ class Importer:
             if error.status != HTTPStatus.UNPROCESSABLE_ENTITY:
                 raise
             raise invalid("member_number", "Not a member number.") from error
-        if not response["members"]:
+        if not response["items"]:
             raise invalid("member_number", "No member has this number.")
-        return str(response["members"][0]["id"])
+        return str(response["items"][0]["id"])
 
     def _check_columns(self, table: Table, columns: Columns) -> None:
         if not set(columns.values()) & {*self._rules.keys}:

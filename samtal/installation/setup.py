@@ -218,7 +218,7 @@ def _chairs_in_access(client: Client) -> set[str]:
 
 
 def _search(client: Client, **criteria: str) -> list[Json]:
-    return list(client.post("membership", "/members/search", criteria, PURPOSE)["members"])
+    return list(client.post("membership", "/members/search", criteria, PURPOSE)["items"])
 
 
 def _describe(client: Client, member: Json) -> str:

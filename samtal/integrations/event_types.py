@@ -5,7 +5,7 @@ from typing import Any
 
 import click
 
-from samtal.feeds.catalogue import facts
+from infra.events.public import PUBLIC_EVENTS
 
 
 def option(purpose: str, *, required: bool = False) -> Callable[[Any], Any]:
@@ -16,7 +16,7 @@ def option(purpose: str, *, required: bool = False) -> Callable[[Any], Any]:
         multiple=True,
         callback=_find_types,
         help=f"{purpose} Name events such as campaign.conversation_logged, separated by commas, "
-        "or a service such as campaign for all of its present events.",
+        "or a service such as campaign for all of its present public events.",
     )
 
 
@@ -24,13 +24,13 @@ def _find_types(ctx: click.Context, parameter: click.Parameter, value: Sequence[
     selected: set[str] = set()
     for name in ",".join(value).split(",") if value else ():
         matching = {
-            fact.type()
-            for fact in facts()
-            if name in (fact.type(), fact.event_source, f"{fact.event_source}.{fact.routing_key()}")
+            each
+            for each in PUBLIC_EVENTS
+            if name in (each, each.removesuffix(".v1"), each.partition(".")[0])
         }
         if not matching:
             raise click.BadParameter(
-                f"no such event: {name}. List them with: samtal events catalogue"
+                f"no such event: {name}. List the public events with: samtal events catalogue"
             )
         selected |= matching
     return sorted(selected)

@@ -1,4 +1,5 @@
 import re
+import sys
 from datetime import timedelta
 from urllib.parse import quote
 
@@ -15,6 +16,20 @@ SECONDS_PER_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 MAX_SECONDS = 366 * 86400
 
 EVENTS = event_types.option("The events to send.", required=True)
+HEADER = click.option(
+    "--header", help="The name of a secret header to send. Type or pipe its value when asked."
+)
+
+
+def _read_header(name: str | None) -> Json:
+    """Return the request's `header`. As an argument, its value would be in the shell's history."""
+    if name is None:
+        return {}
+    if ":" in name:
+        raise click.UsageError("Give --header only the name. You will be asked for the value.")
+    is_typed = sys.stdin.isatty()
+    value = click.prompt(name, hide_input=True, err=True) if is_typed else sys.stdin.readline()
+    return {"header": {"name": name, "value": value.strip()}}
 
 
 def parse_duration(ctx: click.Context, parameter: click.Parameter, value: str) -> int:
@@ -37,10 +52,11 @@ def command() -> None:
 @click.argument("name")
 @click.argument("url")
 @EVENTS
+@HEADER
 @click.option("--from-start", is_flag=True, help="Start with the first event ever published.")
-def add(name: str, url: str, events: list[str], from_start: bool) -> None:
+def add(name: str, url: str, events: list[str], header: str | None, from_start: bool) -> None:
     """Send new events to URL, and print the signing secret."""
-    body = {"url": url, "events": events, "from_start": from_start}
+    body = {"url": url, "events": events, "from_start": from_start, **_read_header(header)}
     missing = f"There is no connection {name}. First run: samtal connection add {name}"
     click.echo(_call("POST", name, "", body, missing)["secret"])
 
@@ -49,9 +65,22 @@ def add(name: str, url: str, events: list[str], from_start: bool) -> None:
 @click.argument("name")
 @click.argument("url")
 @EVENTS
-def change(name: str, url: str, events: list[str]) -> None:
+@HEADER
+@click.option("--no-header", is_flag=True, help="Remove the present secret header.")
+def change(name: str, url: str, events: list[str], header: str | None, no_header: bool) -> None:
     """Replace a webhook's URL and event types. Its secret and undelivered events are kept."""
-    _call("PUT", name, "", {"url": url, "events": events})
+    removal = {"header": None} if no_header else {}
+    _call("PUT", name, "", {"url": url, "events": events, **removal, **_read_header(header)})
+
+
+@command.command("test")
+@click.argument("name")
+def send_test(name: str) -> None:
+    """Send a signed test event, and print the receiver's HTTP status."""
+    result = _call("POST", name, "/test", {})
+    if result["error"]:
+        raise click.ClickException(f"{name} did not accept the test event: {result['error']}")
+    click.echo(f"{name} accepted the test event: answered {result['status']}")
 
 
 @command.command("rotate-secret")

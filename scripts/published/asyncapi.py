@@ -1,4 +1,4 @@
-"""Generates the AsyncAPI 3.0 document of all events, with their publishers and subscribers."""
+"""Generates the AsyncAPI 3.0 document of the public events, their publishers and subscribers."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -12,7 +12,7 @@ from scripts.published.samples import bodies
 from scripts.published.schema import Schema
 
 ABOUT = """\
-The events that Samtal's services publish over RabbitMQ. Each service has a durable topic exchange,
+The public events that Samtal publishes over RabbitMQ. Each service has a durable topic exchange,
 `<service>.events`. The routing key is the event's name. Subscribers declare their own queues.
 
 Events are delivered at least once, and redelivered events can be out of order. Remember the `id`

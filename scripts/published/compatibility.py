@@ -13,8 +13,6 @@ from scripts.published.schema import Schema
 ANNOTATIONS = ("$schema", "title", "description", "examples")
 """JSON Schema keywords that can change without breaking compatibility."""
 
-RECORDED = re.compile(r"^event (\S+) (.+)$", re.MULTILINE)
-
 REMEDY = "Put it back, and publish the change as a new version beside this one."
 
 
@@ -30,17 +28,18 @@ def breaking_changes(published: Mapping[str, Schema], current: Mapping[str, Sche
     return messages
 
 
-def record_lines(schemas: Mapping[str, Schema]) -> list[str]:
-    """Return one line per event type for a release's record: `event TYPE SCHEMA`."""
+def record_lines(kind: str, schemas: Mapping[str, Schema]) -> list[str]:
+    """Return one line per event type for a release's record: `KIND TYPE SCHEMA`."""
     return [
-        f"event {event_type} {json.dumps(_constraints(schema), sort_keys=True)}"
+        f"{kind} {event_type} {json.dumps(_constraints(schema), sort_keys=True)}"
         for event_type, schema in sorted(schemas.items())
     ]
 
 
-def recorded_schemas(record: str) -> dict[str, Schema]:
-    """Return the schema of each event type in the text of a release's record."""
-    return {event_type: json.loads(schema) for event_type, schema in RECORDED.findall(record)}
+def recorded_schemas(kind: str, record: str) -> dict[str, Schema]:
+    """Return the schema of each event type in a release's record whose line begins with `kind`."""
+    lines = re.findall(rf"^{kind} (\S+) (.+)$", record, re.MULTILINE)
+    return {event_type: json.loads(schema) for event_type, schema in lines}
 
 
 def _compare(old: Schema, new: Schema) -> Iterator[str]:

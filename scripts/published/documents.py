@@ -7,7 +7,8 @@ from importlib import metadata
 from pathlib import Path
 from typing import Any
 
-from samtal.feeds.catalogue import facts, summary
+from infra.events.public import PUBLIC_EVENTS
+from samtal.feeds.catalogue import facts, public_facts, summary
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import asyncapi, events_markdown, log_events, metric_names, schema
 from scripts.published.schema import Schema
@@ -22,14 +23,14 @@ def schemas() -> dict[str, Schema]:
     return {"envelope": schema.envelope(), **{fact.type(): schema.of(fact) for fact in facts()}}
 
 
-def committed_schemas(root: Path) -> dict[str, Schema]:
-    paths = sorted((root / SCHEMAS).glob("*.json"))
-    return {path.stem: json.loads(path.read_text(encoding="utf-8")) for path in paths}
+def public_schemas() -> dict[str, Schema]:
+    return {name: each for name, each in schemas().items() if name in ("envelope", *PUBLIC_EVENTS)}
 
 
 def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
     """Return the content of every generated file, keyed by its path relative to `root`."""
-    events, subscribed, by_type = facts(), subscriptions(), schemas()
+    events, by_type = public_facts(), public_schemas()
+    subscribed = [each for each in subscriptions() if each.event_type in PUBLIC_EVENTS]
     document = asyncapi.document(events, by_type, subscribed, metadata.version("samtal"))
     operating = (root / OPERATING).read_text(encoding="utf-8")
     operating = _replace_table(operating, "log events", log_events.markdown_table())
@@ -53,7 +54,7 @@ def stale(root: Path, files: dict[Path, str]) -> list[Path]:
 
 
 def obsolete_schemas(root: Path, files: dict[Path, str]) -> list[Path]:
-    """Return the schema files on disk whose event no longer exists in the code."""
+    """Return the schema files on disk whose event is not a public event in the code."""
     paths = [path.relative_to(root) for path in sorted((root / SCHEMAS).glob("*.json"))]
     return [path for path in paths if path not in files]
 

@@ -5,16 +5,28 @@ from typing import Any
 
 import orjson
 
-from infra.events.event import Fact
+from infra.events.event import Fact, type_of
 from infra.validation import partial_dates
 from infra.validation.fields import CODE_PATTERN
 from samtal.feeds.catalogue import summary
 from samtal.feeds.subscriptions import Subscribed
+from scripts.published.corrections import CORRECTED_BY
 from scripts.published.samples import bodies
 from scripts.published.schema import MAX_INTEGER, Schema
 
 HEAD = """\
 # Events
+
+These are the public events, to which other systems can subscribe. The first three are the core
+events: a member joins, a volunteer reports conversations, and a member completes a course. To count
+an event, also subscribe to the events that [correct it](#corrections). To store members or other
+records, see [Keep a copy](keep-a-copy.md).
+
+| event | what happened | corrected or taken back by |
+| --- | --- | --- |
+"""
+EXPLANATION = """
+The services also exchange internal events, which cannot be granted and may change in any release.
 
 `scripts/generate-documents` makes this page from the services' `events.py`. For machines, there are
 [asyncapi.yaml](asyncapi.yaml) and a JSON Schema of each event's data in [events/](events).
@@ -43,23 +55,34 @@ still holds is published again after it.
 - If you count, subtract what the voided event added.
 - If you store states, compare the `revision` of events about a member or a role. Each
   correction raises it, and events with a lower one are void. Without the field, it is 0.
+- Of the events about one activity, unit or goal, the event with the highest `version` is current.
+- An event that has only an id, such as `member_changed`, needs no correction, because you fetch the
+  record as it is now.
 
-## All events
-
-| event | what happened |
-| --- | --- |
+A correction can arrive before the event that it takes back, so remember it even then.
 """
 FORMATS = {"uuid": "id (UUID)", "date": "day", "date-time": "instant"}
 
 
 def page(facts: list[type[Fact]], schemas: dict[str, Schema], subscribed: list[Subscribed]) -> str:
     lines = [
-        f"| [{fact.type()}](#{fact.type().replace('.', '')}) | {summary(fact)} |" for fact in facts
+        f"| {_link(fact.type(), fact.type())} | {summary(fact)} | {_corrections(fact)} |"
+        for fact in facts
     ]
+    lines.append(EXPLANATION.rstrip())
     for fact in facts:
         subscribers = [each for each in subscribed if each.event_type == fact.type()]
         lines += ["", *_section(fact, schemas[fact.type()], subscribers)]
     return HEAD + "\n".join(lines) + "\n"
+
+
+def _link(text: str, event_type: str) -> str:
+    return f"[{text}](#{event_type.replace('.', '')})"
+
+
+def _corrections(fact: type[Fact]) -> str:
+    keys = CORRECTED_BY[fact.routing_key()]
+    return ", ".join(_link(key, type_of(fact.event_source, key)) for key in keys) or "no event"
 
 
 def _section(fact: type[Fact], schema: Schema, subscribers: list[Subscribed]) -> Iterator[str]:
@@ -68,6 +91,7 @@ def _section(fact: type[Fact], schema: Schema, subscribers: list[Subscribed]) ->
     yield ""
     yield schema["description"]
     yield ""
+    yield f"- corrected or taken back by {_corrections(fact)}"
     yield f"- exchange `{fact.event_source}.events`, routing key `{fact.routing_key()}`"
     yield f"- subject `{fact.event_subject}`, schema [{file}](events/{file})"
     for each in subscribers:

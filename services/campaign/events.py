@@ -1,14 +1,14 @@
 """The events that the campaign service publishes, by the module that declares them.
 
-- `activities/events.py`: ActivityAttended, ActivityCancelled, ActivityHeld, ActivityMoved,
-  ActivityPlanned, ActivityReopened, AttendanceVoided, LeaderAsked, SeatAssigned, SeatReleased,
-  SignupRecorded
+- `activities/events.py`: ActivityAttended, ActivityCancelled, ActivityChanged, ActivityHeld,
+  ActivityMoved, ActivityPlanned, ActivityReopened, AttendanceVoided, LeaderAsked, SeatAssigned,
+  SeatReleased, SignupRecorded
 - `annual_plans/conferences.py`: ConferenceAttended
 - `areas/events.py`: AreaAssigned, AreaReleased
 - `campaigns/topics.py`: TopicAdded
 - `consultations/events.py`: BoardAnswerPublished, ConsultationClosed, ConsultationOpened,
   ConsultationWithdrawn
-- `conversations/events.py`: ConversationLogged, ConversationVoided
+- `conversations/events.py`: ConversationChanged, ConversationLogged, ConversationVoided
 - `conversations/yearly_counts.py`: YearCounted
 - `door_knocking/events.py`: VisitsLogged, VisitsVoided
 - `proposals/events.py`: ProposalAnswered, ProposalAuthorsAlerted, ProposalReceived

@@ -1,6 +1,6 @@
 """The events that the mail service publishes, by the module that declares them.
 
-- `choices/preferences.py`: CallChoiceChanged
+- `choices/preferences.py`: CallChoiceChanged, MailingChoiceChanged
 - `choices/unsubscribe_links.py`: ConsentWithdrawn
 - `messages/deliveries.py`: CourseOfferBounced, CourseOffered
 - `messages/returns.py`: AddressBounced

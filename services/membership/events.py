@@ -6,8 +6,8 @@
 - `joining/prospects/events.py`: ProspectAskVoided, ProspectAsked, ProspectErased, ProspectLinked,
   ProspectRegistered, SubscriptionRequested
 - `member_details/contact_flags.py`: OptOutRecorded
-- `member_details/events.py`: MemberConfirmed, MemberErased, MemberJoined, MemberLeft, MemberMerged,
-  MemberTransferred, MembershipVoided, MergeVoided
+- `member_details/events.py`: MemberChanged, MemberConfirmed, MemberErased, MemberJoined,
+  MemberLeft, MemberMerged, MemberTransferred, MembershipVoided, MergeVoided
 - `organisation/commitments.py`: CommitmentFulfilled, CommitmentReopened
 - `organisation/merges.py`: UnitMerged
 - `organisation/units.py`: UnitChanged, UnitRegistered
@@ -17,7 +17,7 @@
 - `register/addresses.py`: AddressChanged, AddressRequested
 - `register/lapses/counts.py`: LapsesCounted
 - `register/segments/published_numbers.py`: SegmentCounted
-- `roles/events.py`: RoleEnded, RoleStarted, RoleTermChanged, RoleVoided
+- `roles/events.py`: RoleChanged, RoleEnded, RoleStarted, RoleTermChanged, RoleVoided
 - `roles/oversight.py`: ListExported
 - `roles/report_recipients.py`: ReportRecipientChanged, ReportRecipientReset
 - `welcome/calls.py`: MemberWelcomed, WelcomeVoided

@@ -38,7 +38,11 @@ def test_dead_letter_about_a_role_stops_grants_but_not_revocations(
     path, webhook = f"/connections/{name}", {"url": "https://atlas.invalid/in", "events": events}
     fail_event(access, "unit_changed")
     ok(chair.call("POST", "access", "/connections", {"name": name, **rights}))
-    ok(chair.call("POST", "access", f"{path}/webhook", webhook))
+    ok(
+        chair.call(
+            "POST", "access", f"{path}/webhook", {**webhook, "events": ["campaign", "training"]}
+        )
+    )
 
     fail_event(access, "role_ended")
 
@@ -47,12 +51,16 @@ def test_dead_letter_about_a_role_stops_grants_but_not_revocations(
         ("PATCH", path, {"scopes": ["membership:read"]}),
         ("POST", f"{path}/secret", {}),
         ("POST", f"{path}/webhook", webhook),
-        ("PUT", f"{path}/webhook", webhook),
+        ("PUT", f"{path}/webhook", {**webhook, "events": ["membership"]}),
+        ("PUT", f"{path}/webhook", {**webhook, "url": "https://other.invalid/"}),
+        ("PUT", f"{path}/webhook", {**webhook, "header": {"name": "Key", "value": "new"}}),
         ("POST", f"{path}/webhook/secret", {"overlap_seconds": 0}),
         ("POST", "/invitations", {"member_id": chair.member_id}),
     ]
     for method, url, body in grants:
         assert chair.call(method, "access", url, body).status_code == 503, (method, url)
+    narrowed = ok(chair.call("PUT", "access", f"{path}/webhook", webhook))
+    assert [feed["source"] for feed in narrowed["feeds"]] == ["campaign"]
     ok(chair.call("DELETE", "access", f"{path}/webhook"))
     ok(chair.call("PATCH", "access", path, {"scopes": ["metrics:read"], "unit": "1280"}))
     assert chair.call("PATCH", "access", path, {"unit": "SE"}).status_code == 503

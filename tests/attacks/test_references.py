@@ -40,6 +40,7 @@ REFERENCES: dict[str, Callable[[Given], object]] = {
     "original_id": lambda given: given.campaign.proposal(),
     "outgoing": lambda given: given.membership.held_role(),
     "parent": lambda given: given.home,
+    "prospect_ids": lambda given: given.membership.prospect(),
     "prospects": lambda given: given.membership.prospect(),
     "required": lambda given: given.training.course(),
     "second": lambda given: given.membership.member(),
@@ -60,7 +61,7 @@ NO_REFERENCES = {
 OPEN = {
     "membership POST /names/search: members": "people of other units are left out",
     "membership POST /names/search: prospects": "people of other units are left out",
-    "campaign POST /activities/{activity_id}/attendance: members": "members go where they like",
+    "campaign POST /activities/{activity_id}/attendance: member_ids": "members go anywhere",
     "campaign POST /activities/{activity_id}/signups: activity_id": "the activity is open to all",
     "training POST /sessions/{session_id}/enrolments: session_id": "the session is open to all",
 }

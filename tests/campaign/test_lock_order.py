@@ -56,7 +56,7 @@ def locks(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
         ("change_activity", CHANGE),
         ("cancel_activity", CANCEL),
         ("restore_activity", schemas.ActivityUndoRequest()),
-        ("record_attendance", schemas.AttendanceRequest(members=[ANNA])),
+        ("record_attendance", schemas.AttendanceRequest(member_ids=[ANNA])),
         ("void_attendance", schemas.ActivityUndoRequest()),
         ("sign_up", SignupRequest(member_id=ANNA)),
         ("attend_conference", ConferenceRequest(units=["1280"])),

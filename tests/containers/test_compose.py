@@ -204,7 +204,8 @@ def test_kombu_example_reads_feed_and_queue(stack: Stack, caller: Caller, tmp_pa
 def test_stock_nameko_service_joins_and_is_removed(
     stack: Stack, caller: Caller, tmp_path: Path
 ) -> None:
-    grant = ("--trusted", "--events", "campaign.conversation_logged", "--scope", "membership:read")
+    events = "campaign.conversation_logged,campaign.conversation_voided"
+    grant = ("--trusted", "--events", events, "--scope", "membership:read")
     settings = add_subscriber(stack, "ticker", *grant)
     check_ticker(tmp_path, settings, lambda: caller.log(report(3)))
     stack.samtal("subscriber", "remove", "ticker")

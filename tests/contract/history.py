@@ -185,6 +185,9 @@ def _work(history: History) -> None:
     for version in (1, 2):
         add("campaign.year_counted", version=version, volunteers=version)
         add("mail.call_choice_changed", person_id=MOVER, do_not_call=version == 2, version=version)
+    for hours, wanted in enumerate((False, True, False)):
+        changed_at = history.time + timedelta(hours=hours)
+        add("mail.mailing_choice_changed", person_id=MOVER, wanted=wanted, changed_at=changed_at)
 
 
 def _seats(history: History) -> None:

@@ -68,6 +68,7 @@ NO_YEAR = ("1899", "3000", "0", "-1", "abc", "1.5", "1e3", "%D9%A1%D9%A2", "9" *
 OF_THE_PAST = {
     "campaign POST /areas/take-back",
     "campaign POST /conversations/void",
+    "membership POST /fees/search",
     "membership POST /members/search",
     "membership POST /member-list/search",
     "membership POST /names/search",

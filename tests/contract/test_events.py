@@ -41,7 +41,7 @@ from tests.servers import PostgresServer, RabbitServer
 from tests.support.answer_links import database_of
 from tests.support.harassment import send_morning_notices
 from tests.support.panel import answered_wave
-from tests.support.process import PROJECT, eventually
+from tests.support.process import eventually
 
 PATTERNS = {
     "id": r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}",
@@ -220,6 +220,7 @@ EVENTS: dict[str, Body] = {
     "membership.report_recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
     "membership.report_recipient_alerted.v1": {"member_id": "id"},
     "membership.report_recipient_reset.v1": {"member_id": "id", "partner_ids": list},
+    "membership.member_changed.v1": {"member_id": "id"},
     "membership.member_erased.v1": {"member_id": "id"},
     "membership.opt_out_recorded.v1": {
         "member_id": "id",
@@ -282,6 +283,7 @@ EVENTS: dict[str, Body] = {
         "uninvited?": bool,
         "veteran?": bool,
     },
+    "membership.role_changed.v1": {"role_id": "id"},
     "membership.role_ended.v1": {**HELD_ROLE, "ended_on": "day"},
     "membership.role_term_changed.v1": {
         "role_id": "id",
@@ -341,7 +343,9 @@ EVENTS: dict[str, Body] = {
     "campaign.proposal_answered.v1": {**PROPOSAL, "proposal_id": "id", "answered_on": "day"},
     "campaign.proposal_authors_alerted.v1": {"unit": "unit", "proposal_ids": list},
     "campaign.conference_attended.v1": {"activity_id": "id", "unit": "unit", "held_on": "day"},
+    "campaign.conversation_changed.v1": {"conversation_id": "id"},
     "campaign.conversation_voided.v1": CONVERSATION,
+    "campaign.activity_changed.v1": {"activity_id": "id"},
     "campaign.activity_planned.v1": ACTIVITY,
     "campaign.activity_held.v1": {**ACTIVITY, "corrected?": bool},
     "campaign.activity_reopened.v1": ACTIVITY,
@@ -373,8 +377,10 @@ EVENTS: dict[str, Body] = {
     "training.enrolment_recorded.v1": {**ENROLMENT, "waiting": bool},
     "training.seat_assigned.v1": ENROLMENT,
     "training.seat_released.v1": {**ENROLMENT, "seat_changes": int},
+    "training.session_changed.v1": {"session_id": "id"},
     "training.session_moved.v1": {"session_id": "id", "version": int},
     "training.session_cancelled.v1": {"session_id": "id", "version": int},
+    "training.completion_changed.v1": {"completion_id": "id"},
     "training.course_completed.v1": COMPLETION,
     "training.course_completion_voided.v1": COMPLETION,
     "access.address_confirmed.v1": {"member_id": "id", "address_id": "id"},
@@ -402,6 +408,7 @@ EVENTS: dict[str, Body] = {
     "access.passkey_registered.v1": {"passkey_id": "id", "member_id": "id", "unit": "unit"},
     "mail.address_bounced.v1": {"person_id": "id", "address_id": "id", "since": "instant"},
     "mail.call_choice_changed.v1": {"person_id": "id", "do_not_call": bool, "version": int},
+    "mail.mailing_choice_changed.v1": {"person_id": "id", "wanted": bool, "changed_at": "instant"},
     "mail.consent_withdrawn.v1": {"prospect_id": "id", "address_id": "id"},
     "mail.course_offered.v1": MAILED_OFFER,
     "mail.course_offer_bounced.v1": MAILED_OFFER,
@@ -868,8 +875,8 @@ def test_events_carry_trace_id_of_originating_request(given: Given, api: Api) ->
         return [event for event in api.feed("training") if event["correlationid"] == request_id]
 
     opened = eventually(caused, "the join opens obligations")
-    (joined,) = [e for e in api.feed("membership") if e.get("correlationid") == request_id]
-    assert joined["data"]["member_id"] == body["id"]
+    joined, changed = [e for e in api.feed("membership") if e.get("correlationid") == request_id]
+    assert joined["data"]["member_id"] == changed["data"]["member_id"] == body["id"]
     assert {event["type"] for event in opened} == {"training.obligation_opened.v1"}
     assert {event["causationid"] for event in opened} == {joined["id"]}
     assert {event["traceparent"] for event in [joined, *opened]} == {TRACE}
@@ -978,7 +985,7 @@ def test_event_envelopes_and_data_match_contract(driven: Given, api: Api, servic
 def test_every_event_matches_its_published_schema(driven: Given, api: Api, service: str) -> None:
     published = {
         name: Draft202012Validator(document, format_checker=FormatChecker())
-        for name, document in documents.committed_schemas(PROJECT).items()
+        for name, document in documents.schemas().items()
     }
     for event in api.feed(service):
         published["envelope"].validate(event)

@@ -21,6 +21,7 @@ RUN_ELSEWHERE = {
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
     "samtal token",  # tests/deploy/test_tutorial.py
     "samtal training open-obligations",  # tests/samtal/party/test_open_obligations.py
+    "samtal webhook test atlas",  # tests/samtal/integrations/test_webhook.py
     "samtal webhook replay atlas",  # tests/samtal/integrations/test_webhook.py
 }
 

@@ -51,4 +51,6 @@ def test_stock_nameko_service_works_with_one_user(
     ticker: dict[str, str], real: System, tmp_path: Path
 ) -> None:
     report = {"unit": "1280", "arena": "door", "held_on": "2026-05-01", "count": 3}
+    mistake = real.call("POST", "campaign", "/conversations", {**report, "count": 30}).json()
+    assert real.call("POST", "campaign", f"/conversations/{mistake['id']}/void", {}).ok
     check_ticker(tmp_path, ticker, lambda: real.call("POST", "campaign", "/conversations", report))

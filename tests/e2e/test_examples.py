@@ -7,6 +7,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
+from itertools import product
 from pathlib import Path
 from uuid import uuid4
 
@@ -24,7 +25,8 @@ from tests.support.ticker import read_settings
 
 pytestmark = pytest.mark.servers("node", "rabbitmq")
 
-LOGGED = "campaign.conversation_logged"
+EVENTS = "campaign.conversation_logged,campaign.conversation_voided"
+KEYS = ("conversation_logged", "conversation_voided")
 EXAMPLES = PROJECT / "examples"
 COMMANDS = {
     "with_pika": [sys.executable, str(EXAMPLES / "with_pika.py")],
@@ -42,10 +44,11 @@ class Example:
         self.name, self._folder, self._env = name, folder, env
         self._process: subprocess.Popen[bytes] | None = None
 
-    def start(self) -> None:
+    def start(self, catch_up_seconds: int = 3600) -> None:
+        env = self._env | {"CATCH_UP_SECONDS": str(catch_up_seconds)}
         with (self._folder / "log").open("ab") as log:
             self._process = subprocess.Popen(
-                COMMANDS[self.name], cwd=self._folder, env=self._env, stdout=log, stderr=log
+                COMMANDS[self.name], cwd=self._folder, env=env, stdout=log, stderr=log
             )
 
     def kill(self) -> None:
@@ -67,7 +70,9 @@ class Example:
         file = self._folder / "conversations.jsonl"
         lines = file.read_text("utf-8").splitlines() if file.exists() else []
         reports = [line for line in map(json.loads, lines) if "id" in line]
-        assert len({line["id"] for line in reports}) == len(reports), "one was kept twice"
+        assert len({(line["id"], line["count"]) for line in reports}) == len(reports), (
+            "one was kept twice"
+        )
         return {line["id"]: line["count"] for line in reports}
 
 
@@ -79,33 +84,47 @@ class Site:
         self.examples: list[Example] = []
         self._expected: dict[str, int] = {}
 
-    def add(self, name: str, events: str = LOGGED) -> dict[str, str]:
+    def add(self, name: str, events: str = EVENTS) -> dict[str, str]:
         printed = in_process.operate(self.running, "subscriber", "add", name, "--events", events)
         return read_settings(printed.stdout)
 
     def report(self) -> None:
-        """Log a conversation, and wait until the broker has routed its event."""
+        """Log 30 conversations, correct that, and wait until the broker has routed the events."""
+        mistake_id = str(uuid4())
+        self._expected[mistake_id] = 0
         body = {"id": str(uuid4()), "unit": "1280", "arena": "door", "held_on": "2026-05-04"}
         count = self._expected[body["id"]] = len(self._expected) + 1
         with pika.BlockingConnection(pika.URLParameters(self.broker.uri)) as connection:
             channel = connection.channel()
             queue = channel.queue_declare("", exclusive=True).method.queue
             channel.queue_bind(queue, "campaign.events", "conversation_logged")
-            response = self.running.call(
-                "POST", "campaign", "/conversations", {**body, "count": count}
-            )
-            assert response.status_code == 201, response.text
-            eventually(lambda: channel.basic_get(queue)[2], "the event is published")
+            for path, values in (
+                ("/conversations", {"id": mistake_id, "count": 30}),
+                (f"/conversations/{mistake_id}/correct", {"count": count}),
+            ):
+                response = self.running.call("POST", "campaign", path, {**body, **values})
+                assert response.status_code == 201, response.text
+                eventually(lambda: channel.basic_get(queue)[2], "the event is published")
+
+    def deliver_backwards(self) -> None:
+        """Put the whole feed in each queue, so that corrections come before their reports."""
+        feed = self.running.call("GET", "campaign", f"/events?names={','.join(KEYS)}").json()
+        properties = pika.BasicProperties(content_type="application/json")
+        with pika.BlockingConnection(pika.URLParameters(self.broker.uri)) as connection:
+            channel = connection.channel()
+            channel.confirm_delivery()
+            for name, event in product(COMMANDS, reversed(feed["items"])):
+                channel.basic_publish("", name, json.dumps(event), properties)
 
     def report_past_the_queues(self) -> None:
         """Log a conversation that only the feed has, as if the broker had dropped its event."""
         with pika.BlockingConnection(pika.URLParameters(self.broker.uri)) as connection:
             channel = connection.channel()
-            for name in COMMANDS:
-                channel.queue_unbind(name, "campaign.events", "conversation_logged")
+            for name, key in product(COMMANDS, KEYS):
+                channel.queue_unbind(name, "campaign.events", key)
             self.report()
-            for name in COMMANDS:
-                channel.queue_bind(name, "campaign.events", "conversation_logged")
+            for name, key in product(COMMANDS, KEYS):
+                channel.queue_bind(name, "campaign.events", key)
 
     def check_kept(self, what: str) -> None:
         for each in self.examples:
@@ -133,7 +152,7 @@ def site(databases: PostgresServer, tmp_path: Path) -> Iterator[Site]:
         site.report()
         for name in COMMANDS:
             (tmp_path / name).mkdir()
-            settings = site.add(name, f"{LOGGED},campaign.area_assigned")
+            settings = site.add(name, f"{EVENTS},campaign.activity_held")
             site.examples.append(
                 Example(name, tmp_path / name, {"PATH": os.environ["PATH"], **settings})
             )
@@ -148,6 +167,10 @@ def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
     for each in site.examples:
         each.start()
     site.check_kept("what was before it")
+    site.check_consuming()
+
+    site.report_past_the_queues()
+    site.deliver_backwards()
     site.check_consuming()
 
     site.report_past_the_queues()
@@ -168,5 +191,12 @@ def test_examples_miss_no_event_after_a_broker_restart_a_narrowing_or_a_crash(
         each.kill()
     site.report_past_the_queues()
     for each in site.examples:
-        each.start()
+        each.start(catch_up_seconds=1)
     site.check_kept("what it missed while it was down")
+    site.check_consuming()
+
+    site.report_past_the_queues()
+    site.check_kept("what its queue lost while it was connected")
+    System(dict.fromkeys(SERVICES, site.running), "real").settle()
+    goal = site.running.call("GET", "metrics", "/goals/conversations?unit=SE&year=2026").json()
+    assert {sum(each.kept().values()) for each in site.examples} == {goal["value"]}

@@ -56,7 +56,7 @@ def test_new_members_are_usable_at_once_and_counted_exactly(system: System) -> N
     courses = call(system, "training", "/courses?kind=member_education")["items"]
     course = next(each for each in courses if not each["required"])
     plan = {"course_id": course["id"], "unit": BRANCH, "starts_on": today, "mode": "physical"}
-    session_id = call(system, "training", "/sessions", plan | {"place": BRANCH})["id"]
+    session_id = call(system, "training", "/sessions", plan | {"municipality": BRANCH})["id"]
 
     def join_and_report(number: int) -> None:
         member_id = str(uuid4())

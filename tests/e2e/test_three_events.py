@@ -36,7 +36,7 @@ def test_three_core_events_count_once_for_branch_district_and_party(system: Syst
     course = {"kind": "member_education", "title": "Grundkurs"}
     course_id = post_twice(system, "training", "/courses", course)
     plan = {"course_id": course_id, "unit": branch, "starts_on": today, "mode": "physical"}
-    session_id = post_twice(system, "training", "/sessions", plan | {"place": branch})
+    session_id = post_twice(system, "training", "/sessions", plan | {"municipality": branch})
     system.settle()
     completion = {"member_id": member_id, "completed_on": today}
     post_twice(system, "training", f"/sessions/{session_id}/completions", completion)

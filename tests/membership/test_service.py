@@ -412,7 +412,7 @@ def test_accepted_member_survives_process_kill(tmp_path: Any) -> None:
         try:
             stored = after.call("GET", "membership", f"/members/{member['id']}").json()
             assert stored == member
-            assert after.feed_head() == 323
+            assert after.feed_head() == 324
             assert after.stop() == 0
         finally:
             after.close()

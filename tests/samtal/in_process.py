@@ -18,7 +18,12 @@ from tests.support.process import PROJECT, Running, environment
 
 
 def samtal(
-    arguments: Sequence[str], home: Path, env: Mapping[str, str], *, ok: bool | None = True
+    arguments: Sequence[str],
+    home: Path,
+    env: Mapping[str, str],
+    *,
+    ok: bool | None = True,
+    typed: str = "",
 ) -> CompletedProcess[str]:
     """Run a command like `fork_server.samtal`, and return its exit code and output.
 
@@ -29,7 +34,7 @@ def samtal(
     on_terminate, code = signal.getsignal(signal.SIGTERM), 0
     with (
         patch.object(sys, "argv", ["samtal", *arguments]),
-        CliRunner().isolation(env=variables) as streams,
+        CliRunner().isolation(typed, env=variables) as streams,
     ):
         try:
             main()

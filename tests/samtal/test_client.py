@@ -30,6 +30,9 @@ class Answering(BaseHTTPRequestHandler):
             Answering.busy_responses -= 1
             self.send_response(503)
             self.send_header("Retry-After", str(RETRY_AFTER_SECONDS))
+        elif self.path == "/moved":
+            self.send_response(301)
+            self.send_header("Location", "/")
         else:
             self.send_response(200)
         self.end_headers()
@@ -139,3 +142,8 @@ def test_client_does_not_repeat_request_that_timed_out(
     with silent, pytest.raises(Unreachable, match="timed out"):
         client.post("metrics", "/heavy", {})
     assert metrics.slept == []
+
+
+def test_redirect_is_a_refusal(metrics: Metrics) -> None:
+    with metrics.up(), pytest.raises(Refused, match="301"):
+        Client(config.load(), []).get("metrics", "/moved")

@@ -159,6 +159,7 @@ def test_catalogue_lists_published_event_types(tmp_path: Path) -> None:
     assert logged["fields"]["count"] == "whole number"
     assert logged["fields"]["campaign_id"] == "uuid?"
     assert "membership.member_joined.v1" in parsed
+    assert "campaign.area_assigned.v1" not in parsed
 
 
 def test_doctor_passes_on_healthy_installation(running: Running) -> None:

@@ -1,5 +1,6 @@
 """Runs the examples of a system that uses the broker, with the settings that it was given."""
 
+import json
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -61,3 +62,14 @@ def check_ticker(folder: Path, settings: Mapping[str, str], report: Callable[[],
         eventually(is_announced, "it handles our event, calls us and handles its own event")
         with stock_proxy(settings["AMQP_URI"], None, settings["RPC_EXCHANGE"]) as rpc:
             assert rpc.ticker.describe("1280", 5) == "5 conversations in Malmö"
+            eventually(lambda: rpc.ticker.total() == count_in_feed(settings), "its total is right")
+
+
+def count_in_feed(settings: Mapping[str, str]) -> int:
+    """Return the number of conversations that have been logged and not voided."""
+    headers = {"Authorization": f"Bearer {request_token(settings).json()['access_token']}"}
+    feed = requests.get(f"{settings['CAMPAIGN_URL']}/events.jsonl", headers=headers, timeout=60)
+    return sum(
+        event["data"]["count"] * (-1 if "voided" in event["type"] else 1)
+        for event in map(json.loads, feed.iter_lines())
+    )

@@ -20,7 +20,6 @@ from infra.domain.organisation.merges import MergeData
 from infra.domain.organisation.units import UnitData
 from infra.domain.tree import Tree
 from infra.events.event import Event
-from infra.events.outbox import OutboxRow
 from services.training.courses.catalogue import CourseRequest, create_course
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionRequest, plan_session
@@ -34,6 +33,7 @@ from services.training.obligations.offers import OfferRequest, record_offer
 from services.training.obligations.records import Completion
 from services.training.obligations.schemas import JoinedSourceData
 from services.training.service import TrainingService
+from tests.support.changed_records import OTHER_EVENTS
 from tests.support.databases import new_database
 from tests.support.typed_requests import request_of
 
@@ -203,8 +203,8 @@ def get_obligation(session: Session, kind: str, member_id: UUID = MEMBER) -> Obl
 
 
 def envelopes(session: Session) -> Iterator[dict[str, Any]]:
-    """The events in the outbox, in order."""
-    for row in session.scalars(select(OutboxRow).order_by(OutboxRow.id)):
+    """The events that use cases have published, in order."""
+    for row in session.scalars(OTHER_EVENTS):
         yield orjson.loads(row.body)
 
 

@@ -200,7 +200,7 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
     li, bo, ada = (add_member(embedded, unit, f"{name} Sund") for name in ("Li", "Bo", "Ada"))
     embedded.settle()
     earlier = create_activity(embedded, unit, "Vårfika", str(today() - WEEK))
-    call(embedded, f"{earlier}/attendance", {"members": [li, bo, ada]})
+    call(embedded, f"{earlier}/attendance", {"member_ids": [li, bo, ada]})
     path = create_activity(embedded, unit, "Höstfika", "2040-01-10")
     call(embedded, f"{path}/signups", {"member_id": li})
     call(embedded, path, just_ended(), "PATCH")
@@ -217,7 +217,7 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
     check(page)
     save(page, "2 kom")
 
-    assert call(embedded, f"{path}/attendance")["members"] == sorted([li, bo])
+    assert call(embedded, f"{path}/attendance")["member_ids"] == sorted([li, bo])
     expect(page.get_by_text("Att rapportera hos er")).to_have_count(0)
 
 
@@ -278,7 +278,7 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     field(page, "Gäster").fill("3")
     save(page, "5 kom")
     assert stored() == ["held", 1, 4, None]
-    came = {"members": [member_id], "prospects": [prospect_id]}
+    came = {"member_ids": [member_id], "prospect_ids": [prospect_id]}
     assert call(embedded, f"{path}/attendance") == came
     undo(page)
     assert stored() == ["planned", 0, 0, None]
@@ -293,7 +293,7 @@ def test_report_is_undone_corrected_evaluated_and_removed(page: Page, embedded: 
     save(page, "12 kom")
     assert stored() == ["held", 0, 12, None]
     undo(page)
-    assert call(embedded, f"{path}/attendance") == came | {"prospects": []}
+    assert call(embedded, f"{path}/attendance") == came | {"prospect_ids": []}
     press(page, "Utvärdera")
     field(page, "5 – Mycket bra").check()
     page.get_by_label("Det här fungerade").fill("Fikat.")

@@ -38,7 +38,7 @@ def fill_branch(system: System, member: Member) -> None:
     )
     day = str(today() + timedelta(days=14))
     seats = {"course_id": course, "capacity": 6, "mode": "physical", "starts_on": day}
-    create("training", "/sessions", unit=BRANCH, place=BRANCH, **seats)
+    create("training", "/sessions", unit=BRANCH, municipality=BRANCH, **seats)
     for days, title in enumerate(["Dörrkväll", "Vi pratar om bussarna", "Fika", "Torgmöte"], 1):
         start = now() + timedelta(days=days)
         times = {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=2))}

@@ -47,7 +47,7 @@ def plan_week(system: System) -> dict[str, str]:
     path = f"/units/{DISTRICT}/harassment-contacts"
     ok(system.call("PUT", "membership", path, {"members": recipients}))
     return {
-        "session": create("training", "/sessions", **seats, starts_on=day, place=BRANCH),
+        "session": create("training", "/sessions", **seats, starts_on=day, municipality=BRANCH),
         "activity": create(
             "campaign", "/activities", kind="theme_meeting", title=ACTIVITY, **times, **here
         ),

@@ -53,7 +53,7 @@ def hold_activity(system: System, template_id: str, guests: int) -> None:
     activity |= {"mode": "physical", "template_id": template_id}
     ok(system.call("POST", "campaign", "/activities", activity))
     path = f"/activities/{activity['id']}/attendance"
-    ok(system.call("POST", "campaign", path, {"members": [], "guests": guests}))
+    ok(system.call("POST", "campaign", path, {"member_ids": [], "guests": guests}))
 
 
 def test_curves_and_templates_reach_the_frozen_period_report(page: Page, system: System) -> None:

@@ -39,6 +39,8 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         expect(dialog).to_contain_text("måste driften tillåta först")
         check(page)
         dialog.get_by_label("Skickas till").fill(site.url)
+        dialog.get_by_label("Hemlig header").fill("X-Api-Key")
+        dialog.get_by_label("Headerns värde").fill("sesame")
         click(dialog, "Spara")
         site.secret, site.status = read_secret(dialog), 410
 
@@ -60,6 +62,12 @@ def test_chair_adds_webhook_and_retries_failed_delivery(
         click(dialog, "Spara")
         expect(card).to_contain_text("Senast levererat")
         expect(card).to_contain_text("Inget har skickats än.")
+        site.key = None
+        click(card, "Skicka testhändelse: atlas")
+        expect(dialog).to_contain_text("svarade med status 204")
+        assert site.key == "sesame"
+        check(page)
+        page.keyboard.press("Escape")
         click(card, "Ta bort webhook: atlas")
         click(dialog, "Ta bort webhook")
         expect(card).to_contain_text("Skicka händelser till systemet")

@@ -22,7 +22,13 @@ def set_scene(system: System) -> None:
     wishes = {"tasks": True, "offices": False, "consent_at": rfc3339(now())}
     ok(system.call("PUT", "membership", f"/members/{member}/willingness", wishes))
     course = {"unit": BRANCH, "kind": "member_education", "title": "Ny i Grums"}
-    session = {"unit": BRANCH, "mode": "physical", "place": BRANCH, "capacity": 6, "open": False}
+    session = {
+        "unit": BRANCH,
+        "mode": "physical",
+        "municipality": BRANCH,
+        "capacity": 6,
+        "open": False,
+    }
     session["course_id"] = ok(system.call("POST", "training", "/courses", course))["id"]
     session["starts_on"] = str(today() + timedelta(days=2))
     ok(system.call("POST", "training", "/sessions", session))

@@ -105,7 +105,7 @@ export const pickMember = (title, { unit, purpose, none }) =>
         if (hasCode(error, "invalid")) return null;
         throw error;
       });
-      return found?.members.filter((member) => !member.left_on) ?? [];
+      return found?.items.filter((member) => !member.left_on) ?? [];
     },
     name: ({ contact }) => contact.name,
     about: ({ contact }) => contact.phone ?? contact.email,

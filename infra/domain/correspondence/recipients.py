@@ -138,7 +138,7 @@ class Recipient:
     `address_id` is an opaque id for the current e-mail address. `housemate_ids` are the other
     members of the unit who use that address. `invitation_token` lets a prospect sign up for an
     activity without typing their details, and `subscription_token` confirms their mailings.
-    `opted_out_at` is when an officer or a file last reported that the member wants no mail.
+    `opted_out_at` is when somebody else last reported that the member wants no mail.
     """
 
     person_id: UUID

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
+from urllib.parse import unquote
 
 import structlog
 from sqlalchemy import update
@@ -47,7 +48,7 @@ def grant_token(
         return _refuse("invalid_scope", text, client_id=connection.name)
     seconds = CONNECTION_TOKEN_SECONDS
     # Without the list, even an empty one, the token could read every event type.
-    events = connection.events.split()
+    events = connection.public_events
     token = tokens.sign(
         connection.name, f"{scopes} {PUBLIC_ONLY}", connection.unit, seconds, events=events
     )
@@ -60,7 +61,8 @@ def _read_credentials(header: str, form: Mapping[str, str]) -> tuple[str, str]:
     with suppress(ValueError):
         basic = Authorization.from_header(header)
         if basic is not None and basic.type == "basic":
-            return basic.username or "", basic.password or ""
+            # RFC 6749 has clients percent-encode both, and some encode even `_` and `-`.
+            return unquote(basic.username or ""), unquote(basic.password or "")
     return form.get("client_id", ""), form.get("client_secret", "")
 
 

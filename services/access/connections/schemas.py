@@ -3,9 +3,9 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow.validate import Length, NoneOf, Regexp
+from marshmallow.validate import Length, NoneOf, OneOf, Regexp
 
-from infra.config import SERVICES
+from infra.events.public import PUBLIC_EVENTS
 from infra.security.scopes import CONNECTION_SCOPES
 from infra.security.system_names import NAME, RESERVED_NAMES
 from infra.validation.fields import Text, UnitCode, Word
@@ -16,9 +16,9 @@ IS_NAME = Regexp(
 # "forgotten" is reserved, because the logs of personal data use it for an erased reader.
 IS_FREE = NoneOf((*RESERVED_NAMES, "forgotten"), error="The name is reserved. Use another.")
 IS_SECRET = Regexp(r"^[A-Za-z0-9_-]+\Z", error="Use random letters and digits.")
-IS_EVENT_TYPE = Regexp(
-    rf"^(?:{'|'.join(SERVICES)})\.[a-z_]+\.v[0-9]+\Z",
-    error="Name an event type, such as campaign.conversation_logged.v1.",
+IS_EVENT_TYPE = OneOf(
+    PUBLIC_EVENTS,
+    error="Name a public event type, such as campaign.conversation_logged.v1.",
 )
 
 EventTypes = Annotated[list[Annotated[str, Text(1, 100), IS_EVENT_TYPE]], Length(max=200)]

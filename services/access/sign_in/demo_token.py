@@ -5,6 +5,7 @@ from datetime import datetime
 
 from infra import clock
 from infra.domain.tree import ROOT
+from infra.events.public import CORE_EVENTS
 from infra.security.auth import Tokens
 from services.access.sign_in.demo_roles import DEMO_BRANCH, DEMO_DISTRICT
 
@@ -12,11 +13,6 @@ SUBJECT = "demo-visitor"
 """Every token has the same subject, because only the sender of a request can repeat it."""
 
 SCOPES = "membership:join membership:read campaign:report training:write metrics:read events:read"
-CORE_EVENTS = (
-    "membership.member_joined.v1",
-    "campaign.conversation_logged.v1",
-    "training.course_completed.v1",
-)
 LIFETIME_SECONDS = 3600
 """An hour gives the visitor time to experiment with a command that was copied from the page."""
 

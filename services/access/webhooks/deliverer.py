@@ -7,6 +7,7 @@ from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, NamedTuple
 
+import eventlet
 import orjson
 import structlog
 from cryptography.fernet import InvalidToken
@@ -17,6 +18,7 @@ from infra.database import DATABASE_ERRORS, Database
 from infra.events.event import type_of
 from infra.events.feed import Feed
 from infra.events.feed_table import Entry, Page
+from infra.ids import new_id
 from infra.observability import outages
 from infra.observability.correlation_ids import trace_fields
 from infra.security.encryption import Cipher
@@ -27,6 +29,11 @@ from services.access.webhooks.url_policy import Network
 
 RETRY_DELAYS_SECONDS = (5, 60, 300, 1800, 7200, 18_000, 36_000, 72_000, 86_400)
 """The delays between retries, nearly three days in total. Delivery then stops until resumed."""
+
+MAX_RETRY_AFTER_SECONDS = 6 * 3600
+TEST_EVENT = "samtal.webhook_test.v1"
+TEST_SECONDS = 10
+"""The time limit for a test event. The page that asked for it gives up after 15 seconds."""
 
 PAGE_SIZE = 100
 POLL_SECONDS = 1.0
@@ -88,6 +95,21 @@ class Deliverer:
                     return False
                 feed.position = entry.position
         return bool(entries)
+
+    def send_test(self, webhook: Webhook) -> int:
+        """Send a test event, which is in no feed. Returns and raises as `send` does."""
+        event_id = new_id()
+        event = {
+            "specversion": "1.0",
+            "id": event_id,
+            "source": "/access",
+            "type": TEST_EVENT,
+            "time": clock.rfc3339(clock.now()),
+            "data": {"webhook": webhook.name},
+        }
+        entry = Entry(0, event_id, TEST_EVENT, orjson.dumps(event), "")
+        with eventlet.Timeout(TEST_SECONDS):
+            return send(webhook.url, self._secrets(webhook), entry, self.allowed)
 
     def read(self, source: str, after: int, epoch: str | None = None) -> Page:
         """Return a page of the source's feed. Raises OSError if the source is down."""
@@ -171,12 +193,11 @@ class Deliverer:
                 )
         return not values["failures"]
 
-    def _secrets(self, webhook: Webhook) -> list[str]:
+    def _secrets(self, webhook: Webhook) -> signing_secrets.SigningSecrets:
         try:
-            stored = self.cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
+            return self.cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
         except InvalidToken as error:
             raise SendFailed("no data key decrypts its secret") from error
-        return signing_secrets.valid_at(stored, clock.now())
 
 
 def _is_due() -> ColumnElement[bool]:
@@ -193,6 +214,7 @@ def _schedule_retry(failures: int, error: SendFailed) -> dict[str, Any]:
     is_stopped = error.status == HTTPStatus.GONE or failures > len(RETRY_DELAYS_SECONDS)
     retry_at = None
     if not is_stopped:
-        retry_at = clock.now() + timedelta(seconds=RETRY_DELAYS_SECONDS[failures - 1])
+        asked = min(error.retry_after_seconds, MAX_RETRY_AFTER_SECONDS)
+        retry_at = clock.now() + timedelta(seconds=max(asked, RETRY_DELAYS_SECONDS[failures - 1]))
     # Truncate the error to fit the column, because it can contain a long host name.
     return {"failures": failures, "retry_at": retry_at, "error": str(error)[:200]}

@@ -20,6 +20,7 @@ from services.access.sessions.browsers import EmptyRequest
 from services.access.webhooks import schemas, use_cases
 from services.access.webhooks.deliverer import Deliverer
 from services.access.webhooks.models import Webhook
+from services.access.webhooks.sender import SendFailed
 from services.access.webhooks.url_policy import HostNotFound, UrlRefused, parse, resolve
 
 
@@ -57,7 +58,8 @@ class WebhookEntrypoints(AccessBase):
         """List the connections' webhooks, with the status of their deliveries."""
         check_manager(session, self.caller)
         webhooks = session.scalars(select(Webhook).order_by(Webhook.name))
-        return schemas.WebhookList(items=[use_cases.describe(session, each) for each in webhooks])
+        items = [use_cases.describe(session, self.deliverer.cipher, each) for each in webhooks]
+        return schemas.WebhookList(items=items)
 
     @route("POST", "/connections/<name>/webhook", "access:settings")
     def create_webhook(self, name: str, body: schemas.WebhookRequest) -> schemas.WebhookSecret:
@@ -67,19 +69,24 @@ class WebhookEntrypoints(AccessBase):
             starts = {source: replace(page, head=0) for source, page in starts.items()}
         with self.database.transaction() as session:
             webhook, secret = use_cases.create(session, self.caller, self.deliverer.cipher, name)
-            use_cases.configure(session, self.caller, webhook, body, starts)
+            use_cases.configure(session, self.caller, self.deliverer.cipher, webhook, body, starts)
         return schemas.WebhookSecret(secret=secret)
 
     @route("PUT", "/connections/<name>/webhook", "access:settings")
     def change_webhook(self, name: str, body: schemas.WebhookChange) -> schemas.WebhookResponse:
-        """Change a webhook's URL or events, keeping its backlog. Needs recent authentication."""
-        starts = self._check_webhook(body)
+        """Change a webhook, keeping its backlog. Needs recent authentication."""
+        with self.database.transaction() as session:
+            is_granting = use_cases.grants_more(use_cases.lock(session, self.caller, name), body)
+        # Narrowing must work while the roles are out of date, or another service is down.
+        starts = self._check_webhook(body) if is_granting else {}
         with self.database.transaction() as session:
             webhook = use_cases.lock(session, self.caller, name)
+            if not is_granting and use_cases.grants_more(webhook, body):
+                raise Unavailable("Somebody else has just changed the webhook. Try again.")
             use_cases.check_may_follow(self.caller, webhook.events)
-            use_cases.check_may_redirect(self.caller, webhook, body.url)
-            use_cases.configure(session, self.caller, webhook, body, starts)
-            return use_cases.describe(session, webhook)
+            use_cases.check_may_redirect(self.caller, webhook, body)
+            use_cases.configure(session, self.caller, self.deliverer.cipher, webhook, body, starts)
+            return use_cases.describe(session, self.deliverer.cipher, webhook)
 
     @route("DELETE", "/connections/<name>/webhook", "access:settings")
     def remove_webhook(self, session: Session, name: str) -> EmptyRequest:
@@ -112,7 +119,18 @@ class WebhookEntrypoints(AccessBase):
         if body.after is not None:
             use_cases.check_may_follow(self.caller, webhook.events)
         use_cases.replay(session, webhook, body)
-        return use_cases.describe(session, webhook)
+        return use_cases.describe(session, self.deliverer.cipher, webhook)
+
+    @route("POST", "/connections/<name>/webhook/test", "access:settings")
+    def send_test_event(self, name: str, body: EmptyRequest) -> schemas.WebhookTestResult:
+        """Send a signed test event to a webhook, once. Needs recent authentication."""
+        with self.database.transaction() as session:
+            webhook = use_cases.lock(session, self.caller, name)
+        use_cases.check_not_suspended(webhook)
+        try:
+            return schemas.WebhookTestResult(status=self.deliverer.send_test(webhook), error=None)
+        except SendFailed as error:
+            return schemas.WebhookTestResult(status=error.status, error=str(error))
 
     def _check_webhook(self, request: schemas.WebhookChange) -> dict[str, Page]:
         """Validate a webhook request, and return the end of each event feed that it follows."""

@@ -5,15 +5,15 @@ from sqlalchemy import JSON, BigInteger, ForeignKey, LargeBinary, String
 from sqlalchemy.orm import Mapped, mapped_column
 
 from infra.database import Base, Instant
+from infra.events.public import PUBLIC_EVENTS
 from services.access.connections.models import Connection, Owned
 
 OPERATOR_EVENTS = (
-    "membership.report_recipient_",
     "membership.member_left.",
     "membership.member_merged.",
     "membership.membership_voided.",
 )
-"""Prefixes of the event types that reveal who handles harassment reports, or why a member left.
+"""Prefixes of the event types that reveal why a member left.
 
 Only the server's operator can subscribe a webhook to them, and must name each type in full.
 """
@@ -38,6 +38,8 @@ class Webhook(Owned, Base):
     events: Mapped[Sequence[str]] = mapped_column(JSON)
 
     def subscribes_to(self, event_type: str) -> bool:
+        if event_type not in PUBLIC_EVENTS:
+            return False
         has_source = event_type.partition(".")[0] in self.events
         return event_type in self.events or (
             has_source and not event_type.startswith(OPERATOR_EVENTS)

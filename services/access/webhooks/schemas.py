@@ -1,32 +1,56 @@
+import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from marshmallow.validate import Length, Regexp
+from marshmallow import ValidationError
+from marshmallow.validate import Length, OneOf, Regexp
 
 from infra.config import SERVICES
 from infra.events.feed import END_OF_FEED
+from infra.events.public import PUBLIC_EVENTS
 from infra.validation.fields import Count, Text, Word
+from infra.validation.schema import UNSET
 
-EVENT = Regexp(
-    rf"(?:{'|'.join(SERVICES)})(?:\.[a-z_]+\.v[0-9]+)?\Z",
-    error="Name a service, or an event type such as campaign.conversation_logged.v1.",
+EVENT = OneOf(
+    sorted({*PUBLIC_EVENTS, *(each.partition(".")[0] for each in PUBLIC_EVENTS)}),
+    error="Name a public event type, such as campaign.conversation_logged.v1, or its service.",
 )
 Source = Annotated[str, Word(*SERVICES)]
+HEADER_NAME = Regexp(r"[A-Za-z0-9_-]+\Z", error="Use only letters, digits, - and _.")
+HEADER_VALUE = Regexp(r"[!-~](?:[ -~]*[!-~])?\Z", error="Use one line of ASCII, without padding.")
+RESERVED_HEADER = re.compile(
+    "(webhook|content|ce|proxy|x-forwarded)-.*|host|user-agent|accept-encoding|transfer-encoding"
+    "|connection|keep-alive|upgrade|expect|te|trailer|forwarded"
+)
+"""The headers that Samtal sets itself, or that decide how a request is routed and read."""
+
+
+def _check_not_reserved(name: str) -> None:
+    if RESERVED_HEADER.fullmatch(name.lower().replace("_", "-")):
+        raise ValidationError("This header is reserved. Use another, such as Authorization.")
+
+
+@dataclass(frozen=True, kw_only=True)
+class SecretHeader:
+    name: Annotated[str, Text(), HEADER_NAME, _check_not_reserved]
+    value: Annotated[str, Text(high=4000), HEADER_VALUE] = field(repr=False)
 
 
 @dataclass(frozen=True, kw_only=True)
 class WebhookChange:
     """A webhook's URL and the events to send to it.
 
-    `events` lists event types or service names. A service name selects all that service's events,
+    `events` lists event types or service names. A service name selects the service's public events,
     except those that only the operator may subscribe to.
     """
 
     url: Annotated[str, Text(high=500)]
     events: Annotated[list[Annotated[str, Text(), EVENT]], Length(1, 200)]
+    header: SecretHeader | None = UNSET
+    """A key that the receiver requires. Leave it out to keep it, or send null to remove it."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -72,6 +96,7 @@ class WebhookResponse:
     name: str
     url: str
     events: Sequence[str]
+    header_name: str | None
     has_operator_events: bool
     """Whether the webhook gets sensitive events. If so, only the operator can change it."""
     owner_id: UUID | None
@@ -84,3 +109,11 @@ class WebhookResponse:
 @dataclass(frozen=True, kw_only=True)
 class WebhookList:
     items: list[WebhookResponse]
+
+
+@dataclass(frozen=True, kw_only=True)
+class WebhookTestResult:
+    """The receiver's HTTP status, if it answered. `error` is null if it accepted the event."""
+
+    status: int | None
+    error: str | None

@@ -4,16 +4,18 @@ import hmac
 import ssl
 from base64 import b64decode, b64encode
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from datetime import datetime
 from functools import cache
 
 import certifi
 import eventlet
-from urllib3 import HTTPConnectionPool, HTTPSConnectionPool, Timeout
+from urllib3 import BaseHTTPResponse, HTTPConnectionPool, HTTPSConnectionPool, Retry, Timeout
+from urllib3.exceptions import InvalidHeader
 
 from infra import clock
 from infra.events.feed_table import Entry
-from services.access.webhooks.signing_secrets import PREFIX
+from services.access.webhooks.signing_secrets import PREFIX, SigningSecrets, header_for, valid_at
 from services.access.webhooks.url_policy import Network, UrlRefused, parse, resolve
 
 TIMEOUT = Timeout(connect=5, read=15)
@@ -24,28 +26,33 @@ TOTAL_SECONDS = 25.0
 class SendFailed(Exception):
     """The receiver did not accept the event. `status` is its HTTP status, if it answered."""
 
+    retry_after_seconds = 0.0
+
     def __init__(self, reason: str, status: int | None = None) -> None:
         super().__init__(reason)
         self.status = status
 
 
-def send(url: str, secrets: Sequence[str], event: Entry, allowed: Collection[Network]) -> int:
+def send(url: str, secrets: SigningSecrets, event: Entry, allowed: Collection[Network]) -> int:
     """Send the event, and return the response's status. Raises SendFailed unless it is 2xx.
 
     Redirects count as failures, because following them would bypass the URL policy.
     """
     try:
-        headers = sign(secrets, str(event.event_id), clock.now(), event.body)
+        headers = sign(valid_at(secrets, clock.now()), str(event.event_id), clock.now(), event.body)
         with eventlet.Timeout(TOTAL_SECONDS):
-            status = _post(url, event.body, headers, allowed)
+            response = _post(url, event.body, header_for(secrets, url) | headers, allowed)
     except UrlRefused as error:
         raise SendFailed(str(error)) from error
     except (Exception, eventlet.Timeout) as error:
         # Leave out the error message, because it may contain a URL with a secret.
         raise SendFailed(type(error).__name__) from error
-    if not 200 <= status < 300:
-        raise SendFailed(f"answered {status}", status)
-    return status
+    if not 200 <= response.status < 300:
+        failure = SendFailed(f"answered {response.status}", response.status)
+        with suppress(InvalidHeader, ValueError, OverflowError):
+            failure.retry_after_seconds = Retry().get_retry_after(response) or 0
+        raise failure
+    return response.status
 
 
 def sign(secrets: Sequence[str], event_id: str, instant: datetime, body: bytes) -> dict[str, str]:
@@ -58,7 +65,7 @@ def sign(secrets: Sequence[str], event_id: str, instant: datetime, body: bytes) 
     keys = [b64decode(secret.removeprefix(PREFIX)) for secret in secrets]
     digests = [hmac.digest(key, signed, "sha256") for key in keys]
     return {
-        "Content-Type": "application/cloudevents+json",
+        "Content-Type": "application/json",
         "User-Agent": "Samtal",
         "webhook-id": event_id,
         "webhook-timestamp": timestamp,
@@ -74,7 +81,9 @@ def tls_context() -> ssl.SSLContext:
     return context
 
 
-def _post(url: str, body: bytes, headers: dict[str, str], allowed: Collection[Network]) -> int:
+def _post(
+    url: str, body: bytes, headers: dict[str, str], allowed: Collection[Network]
+) -> BaseHTTPResponse:
     parts = parse(url, allowed)
     address = resolve(parts, allowed)
     pool = HTTPConnectionPool(address, parts.port or 80)
@@ -100,4 +109,4 @@ def _post(url: str, body: bytes, headers: dict[str, str], allowed: Collection[Ne
             preload_content=False,
         )
         response.close()
-    return response.status
+    return response

@@ -12,10 +12,12 @@ class SigningSecrets(TypedDict):
     """A webhook's secrets, stored as one encrypted record.
 
     `secret` is the newest. `expiring` maps earlier ones to the Unix time when they stop signing.
+    `headers` has the receiver's secret header, under the only URL to which it may be sent.
     """
 
     secret: str
     expiring: NotRequired[dict[str, float]]
+    headers: NotRequired[dict[str, dict[str, str]]]
 
 
 def generate() -> SigningSecrets:
@@ -30,10 +32,15 @@ def rotate(stored: SigningSecrets, now: datetime, overlap_seconds: int) -> Signi
     end = now.timestamp() + overlap_seconds
     ends = {stored["secret"]: end, **stored.get("expiring", {})}
     expiring = {old: min(at, end) for old, at in ends.items() if min(at, end) > now.timestamp()}
-    return {**generate(), "expiring": expiring}
+    return {**stored, **generate(), "expiring": expiring}
 
 
 def valid_at(stored: SigningSecrets, now: datetime) -> list[str]:
     """Return the secrets that sign a request, newest first."""
     earlier = [old for old, end in stored.get("expiring", {}).items() if end > now.timestamp()]
     return [stored["secret"], *earlier]
+
+
+def header_for(stored: SigningSecrets, url: str) -> dict[str, str]:
+    """Return the secret header that was given for this URL, or an empty dict."""
+    return stored.get("headers", {}).get(url, {})

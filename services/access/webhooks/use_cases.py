@@ -1,4 +1,5 @@
 from collections.abc import Collection, Iterable, Mapping
+from contextlib import suppress
 
 from cryptography.fernet import InvalidToken
 from sqlalchemy import select, update
@@ -10,7 +11,7 @@ from infra.errors import Conflict, Forbidden, NotFound, Unavailable, invalid
 from infra.events.feed_table import Page
 from infra.security.caller import Caller
 from infra.security.encryption import Cipher
-from infra.validation.schema import from_attributes
+from infra.validation.schema import UNSET, from_attributes
 from services.access.connections.models import Connection
 from services.access.connections.use_cases import (
     check_may_change,
@@ -27,7 +28,7 @@ from services.access.webhooks.models import NO_FAILURE, OPERATOR_EVENTS, FeedPos
 def check_may_follow(caller: Caller, events: Iterable[str]) -> None:
     if _has_operator_events(events) and not is_operator(caller):
         raise Forbidden(
-            "Only the operator manages a webhook for events on leaving or harassment. Ask them.",
+            "Only the operator manages a webhook for events on leaving. Ask them.",
             missing_scope="ops",
         )
 
@@ -40,18 +41,28 @@ def check_party_wide(connection: Connection) -> None:
         )
 
 
-def check_may_redirect(caller: Caller, webhook: Webhook, url: str) -> None:
+def check_may_redirect(caller: Caller, webhook: Webhook, request: schemas.WebhookChange) -> None:
     """Raise Conflict if a chair would send an active webhook that is not theirs to another URL.
 
     They would go on receiving its events after losing their role. A suspension that is not final
     counts as active, because the owner's re-election lifts it.
     """
     is_owner_or_operator = member_id_of(caller) in (None, webhook.owner_id)
-    if url != webhook.url and not is_owner_or_operator and not webhook.is_suspension_final:
+    if _redirects(webhook, request) and not (is_owner_or_operator or webhook.is_suspension_final):
         raise Conflict(
             "webhook_has_other_owner",
-            "Only the webhook's owner can change its URL. First take it over with a new secret.",
+            "Only its owner can change the URL or header. First take it over with a new secret.",
         )
+
+
+def grants_more(webhook: Webhook, request: schemas.WebhookChange) -> bool:
+    added = set(request.events).difference(webhook.events)
+    return _redirects(webhook, request) or not all(map(webhook.subscribes_to, added))
+
+
+def _redirects(webhook: Webhook, request: schemas.WebhookChange) -> bool:
+    # At a shared service, the key decides whose account gets the events.
+    return request.url != webhook.url or bool(request.header)
 
 
 def check_not_suspended(webhook: Webhook) -> None:
@@ -76,17 +87,19 @@ def create(session: Session, caller: Caller, cipher: Cipher, name: str) -> tuple
 def configure(
     session: Session,
     caller: Caller,
+    cipher: Cipher,
     webhook: Webhook,
     request: schemas.WebhookChange,
     starts: Mapping[str, Page],
 ) -> None:
-    """Set a webhook's URL and event types, and retry its failed deliveries now.
+    """Set a webhook's URL, event types and header, and retry its failed deliveries now.
 
-    `starts` maps each service whose events are wanted to the last page of its event feed. For a
-    newly added service, only events after that page are delivered.
+    `starts` maps each newly added service to the last page of its event feed. Only events after
+    that page are delivered.
     """
     events = sorted(set(request.events))
-    if (webhook.url, webhook.events) != (request.url, events):
+    has_new_header = _set_header(cipher, webhook, request)
+    if has_new_header or (webhook.url, webhook.events) != (request.url, events):
         # A new webhook is not in the session yet, and `create` has recorded it.
         if webhook in session:
             record_change(session, caller, webhook.name, "changed")
@@ -94,13 +107,43 @@ def configure(
         session.add(webhook)
         session.flush()
     feeds = {feed.source: feed for feed in _feeds_of(session, webhook.name)}
-    for source in feeds.keys() - starts.keys():
+    for source in feeds.keys() - {event.partition(".")[0] for event in events}:
         session.delete(feeds[source])
     for source in starts.keys() - feeds.keys():
         epoch, head = starts[source].epoch, starts[source].head
         session.add(FeedPosition(webhook=webhook.name, source=source, epoch=epoch, position=head))
     session.flush()
     replay(session, webhook, schemas.ReplayRequest())
+
+
+def _set_header(cipher: Cipher, webhook: Webhook, request: schemas.WebhookChange) -> bool:
+    """Store or remove the secret header if the request says so, and return whether it did."""
+    if request.header is UNSET:
+        if request.url != webhook.url and _header_name(cipher, webhook):
+            raise invalid("header", "The URL is new. Give the secret header again, or remove it.")
+        return False
+    stored, header = _decrypt(cipher, webhook), request.header
+    headers = {request.url: {header.name: header.value}} if header else {}
+    if headers == stored.get("headers", {}):
+        return False
+    webhook.secret = cipher.encrypt({**stored, "headers": headers})
+    return True
+
+
+def _header_name(cipher: Cipher, webhook: Webhook) -> str | None:
+    # A webhook whose data key is lost must still be listed.
+    with suppress(Unavailable):
+        return next(iter(signing_secrets.header_for(_decrypt(cipher, webhook), webhook.url)), None)
+    return None
+
+
+def _decrypt(cipher: Cipher, webhook: Webhook) -> signing_secrets.SigningSecrets:
+    try:
+        return cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
+    except InvalidToken as error:
+        raise Unavailable(
+            "No key decrypts the webhook's secret. Add its key to SAMTAL_DATA_KEY."
+        ) from error
 
 
 def lock(session: Session, caller: Caller, name: str) -> Webhook:
@@ -121,14 +164,8 @@ def rotate_secret(
     """
     webhook = lock(session, caller, name)
     check_may_follow(caller, webhook.events)
-    try:
-        stored = cipher.decrypt_as(signing_secrets.SigningSecrets, webhook.secret)
-    except InvalidToken as error:
-        raise Unavailable(
-            "No key decrypts the webhook's secret. Add its key to SAMTAL_DATA_KEY."
-        ) from error
     overlap = 0 if webhook.suspended_at else overlap_seconds
-    stored = signing_secrets.rotate(stored, clock.now(), overlap)
+    stored = signing_secrets.rotate(_decrypt(cipher, webhook), clock.now(), overlap)
     webhook.secret = cipher.encrypt(stored)
     take_over(session, caller, webhook, name, "secret_replaced")
     return stored["secret"]
@@ -150,13 +187,19 @@ def remove(session: Session, caller: Caller, name: str) -> None:
     record_change(session, caller, name, "changed")
 
 
-def describe(session: Session, webhook: Webhook) -> schemas.WebhookResponse:
+def describe(session: Session, cipher: Cipher, webhook: Webhook) -> schemas.WebhookResponse:
     feeds = [
         from_attributes(schemas.FeedDelivery, each) for each in _feeds_of(session, webhook.name)
     ]
-    is_reserved = _has_operator_events(webhook.events)
+    events = [each for each in webhook.events if each in schemas.EVENT.choices]
+    is_reserved = _has_operator_events(events)
     return from_attributes(
-        schemas.WebhookResponse, webhook, feeds=feeds, has_operator_events=is_reserved
+        schemas.WebhookResponse,
+        webhook,
+        events=events,
+        feeds=feeds,
+        header_name=_header_name(cipher, webhook),
+        has_operator_events=is_reserved,
     )
 
 

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, insert_ignore
+from infra.database.changes import watch
 from infra.domain.organisation.departures import departed
 from infra.errors import invalid
 from infra.events import outbox
@@ -43,6 +44,10 @@ class ProspectAttendance(Base):
     prospect_id: Mapped[UUID] = mapped_column(primary_key=True)
 
 
+watch(Activity, Attendance.activity_id, "member_id")
+watch(Activity, ProspectAttendance.activity_id, "prospect_id")
+
+
 class JoinedProspect(Base):
     """Maps a prospect to the member they became. Past activities still count them as a guest."""
 
@@ -56,9 +61,9 @@ class JoinedProspect(Base):
 class Attendees:
     """The ids of the people who attended an activity, except people whose data was erased."""
 
-    members: list[UUID]
+    member_ids: list[UUID]
     """The ids of the members."""
-    prospects: list[UUID]
+    prospect_ids: list[UUID]
     """The ids of the prospects."""
 
 
@@ -78,17 +83,17 @@ def record_attendance(session: Session, activity: Activity, request: AttendanceR
         if not activity.rules.signatures:
             raise invalid("signatures", "Only a petition has signatures. Leave the field out.")
         activity.signatures = request.signatures
-    if not {*request.members, *request.prospects}.isdisjoint(request.absent):
+    if not {*request.member_ids, *request.prospect_ids}.isdisjoint(request.absent):
         raise invalid("absent", "A person is both present and absent. Name them only once.")
     is_first = activity.hold(request.held_on)
-    ids_by_field = {f"members.{index}": each for index, each in enumerate(request.members)}
+    ids_by_field = {f"member_ids.{index}": each for index, each in enumerate(request.member_ids)}
     members = set(resolve_known_members(session, ids_by_field).values()) - {None}
     removed = _remove_attendees(session, activity, request.absent, members)
     rows = [{"activity_id": activity.id, "member_id": member_id} for member_id in members]
     new_members = insert_ignore(session, Attendance, rows, "member_id")
     prospects = [
         {"activity_id": activity.id, "prospect_id": prospect_id}
-        for prospect_id in request.prospects
+        for prospect_id in request.prospect_ids
     ]
     new_prospects = insert_ignore(session, ProspectAttendance, prospects, "prospect_id")
     guests = activity.guests if request.guests is None else request.guests

@@ -96,6 +96,13 @@ class ActivityMoved(AnnouncedFact, subject="activity/{activity_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ActivityChanged(CampaignFact, subject="activity/{activity_id}"):
+    """An activity was added, or its details, sign-ups or attendance changed. Fetch it."""
+
+    activity_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class LeaderAsked(AnnouncedFact, subject="activity/{activity_id}"):
     """A member was asked to lead an activity."""
 

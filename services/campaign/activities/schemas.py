@@ -6,10 +6,12 @@ from uuid import UUID
 from marshmallow import validate
 from marshmallow.validate import Length
 
+from infra.database.changes import watch
 from infra.domain.correspondence.occasions import Mode
 from infra.domain.pictures import PublicPicture
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
+from infra.events.changed_records import announce_changes
 from infra.ids import new_id
 from infra.validation.fields import (
     Count,
@@ -24,8 +26,19 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET
-from services.campaign.activities.events import KIND_PATTERN, MAX_GUESTS, MAX_KIND_LENGTH
-from services.campaign.activities.models import CANCEL_REASONS, LEADER_ANSWERS, STATUSES
+from services.campaign.activities.events import (
+    KIND_PATTERN,
+    MAX_GUESTS,
+    MAX_KIND_LENGTH,
+    ActivityChanged,
+)
+from services.campaign.activities.models import (
+    CANCEL_REASONS,
+    LEADER_ANSWERS,
+    STATUSES,
+    Activity,
+    Signup,
+)
 from services.campaign.fields import FIRST_DAY, FIRST_INSTANT, ImpersonalText
 
 MAX_MEMBERS = 1000
@@ -164,6 +177,15 @@ class ListedActivity(ActivityResponse):
     """The number of prospects who signed up, excluding those on the waiting list."""
 
 
+announce_changes(
+    Activity,
+    lambda key: ActivityChanged(activity_id=key),
+    ActivityResponse,
+    unless=Activity.board_only,
+)
+watch(Activity, Signup.activity_id, "status", "member_id", "prospect_id")
+
+
 @dataclass(frozen=True, kw_only=True)
 class ActivitySummary(ListedActivity):
     unit_kind: str
@@ -277,9 +299,9 @@ class ActivityCancelRequest:
 class AttendanceRequest:
     """The attendance to record for an activity."""
 
-    members: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    member_ids: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
     """The ids of members to add to the attendees."""
-    prospects: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
+    prospect_ids: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
     """The ids of prospects to add to the attendees."""
     absent: Annotated[list[UUID], Length(max=MAX_MEMBERS)] = field(default_factory=list)
     """The ids of members and prospects to remove from the attendees."""

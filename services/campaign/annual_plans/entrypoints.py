@@ -280,7 +280,7 @@ class AnnualPlanEntrypoints(Service):
         template.unshare()
         return describe_template(session, template)
 
-    @route("GET", "/templates", "campaign:calendar")
+    @route("GET", "/templates", "campaign:calendar", public=True)
     def list_templates(
         self, session: Session, tree: Tree, query: TemplatesQuery
     ) -> Page[TemplateListed]:
@@ -289,7 +289,7 @@ class AnnualPlanEntrypoints(Service):
         items = with_results(session, tree, page.items, query)
         return Page(items, page.next)
 
-    @route("GET", "/templates/<uuid:template_id>", "campaign:calendar")
+    @route("GET", "/templates/<uuid:template_id>", "campaign:calendar", public=True)
     def get_template(
         self,
         session: Session,

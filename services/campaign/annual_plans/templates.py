@@ -119,6 +119,7 @@ class TemplateReview(Base):
 class LinkToMaterial:
     title: Annotated[str, ImpersonalText()]
     url: Link
+    """The material's URL."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -126,7 +127,9 @@ class VersionRequest:
     id: NewId = field(default_factory=new_id)
     title: Annotated[str, ImpersonalText()]
     material: Annotated[str | None, ImpersonalText(high=MAX_MATERIAL_LENGTH)] = None
+    """Instructions for holding the activity."""
     links: Annotated[list[LinkToMaterial], Length(max=MAX_LINKS)] = field(default_factory=list)
+    """Links to further material."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -140,15 +143,17 @@ class VersionResponse(VersionRequest):
 class TemplateRequest(VersionRequest):
     unit: UnitCode
     kind: KindWord | None = None
+    """The kind of activity that the template is for."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Usage:
-    """How many held activities used a template, and their total attendance, including guests."""
-
     activities: int
+    """How many held activities used the template."""
     participants: int
+    """The total attendance of those activities, including guests."""
     guests: int
+    """How many of the participants were guests."""
 
 
 UNUSED = Usage(activities=0, participants=0, guests=0)
@@ -177,7 +182,9 @@ class TemplateEdition:
 @dataclass(frozen=True, kw_only=True)
 class TemplateWhole(TemplateResponse):
     latest: int
+    """The number of the latest version."""
     versions: list[TemplateEdition]
+    """All versions of the template."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -185,8 +192,10 @@ class TemplateListed(Usage):
     id: UUID
     unit: UnitCode
     kind: str | None
+    """The kind of activity that the template is for."""
     title: str
     has_material: bool
+    """Whether the template has material."""
     version: int
     created_at: datetime
     shared_at: datetime | None
@@ -199,7 +208,9 @@ class TemplatesQuery(UnitPageQuery, DaysQuery):
     """Filters for templates. The dates and `own_activities` affect only the usage counts."""
 
     kind: KindWord | None = None
+    """Only templates for this kind of activity."""
     shared: QueryFlag | None = None
+    """Whether the template is shared with all units."""
     own_activities: QueryFlag = False
     """Whether a template's usage counts only the activities of `unit` and the units below it."""
 
@@ -207,6 +218,7 @@ class TemplatesQuery(UnitPageQuery, DaysQuery):
 @dataclass(frozen=True, kw_only=True)
 class TemplateQuery:
     version: Annotated[int | None, QueryCount(1, MAX_VERSIONS)] = None
+    """The version to read. The default is the latest."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -107,11 +107,17 @@ class CampaignRequest:
     id: NewId = field(default_factory=new_id)
     unit: UnitCode
     name: Annotated[str, ImpersonalText()]
+    """The name that volunteers see."""
     method: Annotated[str, Word(*CAMPAIGN_METHODS)]
+    """How the campaign reaches voters."""
     starts_on: Annotated[date, Day(FIRST_DAY)]
+    """The first day."""
     ends_on: Annotated[date | None, Day(FIRST_DAY)] = None
+    """The planned last day, if there is one."""
     topics: OwnTopics = field(default_factory=list)
+    """The campaign's topics."""
     text: Annotated[str | None, ImpersonalText(high=MAX_TEXT_LENGTH)] = None
+    """What volunteers are told about the campaign."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -127,8 +133,11 @@ class CampaignChange:
 @dataclass(frozen=True, kw_only=True)
 class CampaignResponse(CampaignRequest):
     ended_on: date | None
+    """The last day, if an officer ended the campaign. It takes precedence over `ends_on`."""
     share_texts: list[str]
+    """Texts that members can share online."""
     arguments: list[str]
+    """Arguments that members can use online."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -142,6 +151,7 @@ class OwnCampaign:
 @dataclass(frozen=True, kw_only=True)
 class CampaignsQuery(UnitPageQuery):
     method: Annotated[str | None, Word(*CAMPAIGN_METHODS)] = None
+    """Only campaigns with this method."""
 
 
 @dataclass(frozen=True, kw_only=True)

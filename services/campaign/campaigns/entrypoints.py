@@ -47,12 +47,18 @@ class CampaignEntrypoints(Service):
         """Create a campaign for a unit and all units below it."""
         return Created(*campaigns.create_campaign(session, tree, body))
 
-    @route("GET", "/campaigns", "campaign:read", response=CampaignResponse)
+    @route("GET", "/campaigns", "campaign:read", response=CampaignResponse, public=True)
     def list_campaigns(self, session: Session, tree: Tree, query: CampaignsQuery) -> Page[Campaign]:
         """List the campaigns of a unit and the units above and below it, latest start first."""
         return campaigns.list_campaigns(session, tree, query)
 
-    @route("GET", "/campaigns/<uuid:campaign_id>", "campaign:read", response=CampaignResponse)
+    @route(
+        "GET",
+        "/campaigns/<uuid:campaign_id>",
+        "campaign:read",
+        response=CampaignResponse,
+        public=True,
+    )
     def get_campaign(self, campaign: Annotated[Campaign, check_related]) -> Campaign:
         """Show a campaign."""
         return campaign

@@ -99,6 +99,17 @@ class ConversationEntrypoints(Service):
         """List the conversation reports of a unit and the units below it, newest day first."""
         return queries.list_conversations(session, tree, query)
 
+    @route(
+        "GET",
+        "/conversations/<uuid:conversation_id>",
+        "campaign:read",
+        response=schemas.ConversationResponse,
+        public=True,
+    )
+    def get_conversation(self, conversation: Conversation) -> Conversation:
+        """Read a conversation report, even if it was voided."""
+        return conversation
+
     @route("GET", "/conversations.csv", "campaign:read", public=True)
     def export_conversations(self, query: schemas.ExportQuery) -> Raw:
         """Export the conversation reports of a unit and the units below it as CSV."""

@@ -31,3 +31,13 @@ class ConversationLogged(ConversationFact, subject="conversation/{conversation_i
 @dataclass(frozen=True, kw_only=True)
 class ConversationVoided(ConversationFact, subject="conversation/{conversation_id}"):
     """A conversation report was voided. The fields repeat the report's values."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ConversationChanged(CampaignFact, subject="conversation/{conversation_id}"):
+    """A conversation report was voided, or its workplace or reporter changed. Fetch it.
+
+    A new report is announced only by `conversation_logged`, so a copy needs both events.
+    """
+
+    conversation_id: UUID

@@ -31,7 +31,7 @@ def list_conversations(
     session: Session, tree: Tree, query: ConversationsQuery
 ) -> Page[Conversation]:
     statement = select(Conversation).where(*_conditions(tree, query))
-    return page(session, statement, NEWEST_FIRST, query)
+    return page(session, statement, NEWEST_FIRST, query, is_key_fixed=True)
 
 
 def export_rows(session: Session, tree: Tree, query: ConversationsQuery) -> Page[Row[Any]]:

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from infra.database.idempotent_create import Outcome
 from infra.domain.programme.vocabulary import ARENAS
+from infra.events.changed_records import announce_changes
 from infra.ids import new_id
 from infra.validation.batch_results import BatchResponse, Result
 from infra.validation.fields import (
@@ -17,7 +18,7 @@ from infra.validation.fields import (
 )
 from infra.validation.query_strings import DaysQuery, Paging, UnitQuery
 from infra.validation.schema import UNSET, from_attributes
-from services.campaign.conversations.events import MAX_COUNT
+from services.campaign.conversations.events import MAX_COUNT, ConversationChanged
 from services.campaign.conversations.models import VOID_REASONS, Conversation
 from services.campaign.fields import FIRST_DAY, ImpersonalText, Topics
 
@@ -70,6 +71,15 @@ class ConversationResponse(ConversationFields):
     """When the report arrived."""
     voided_at: datetime | None
     void_reason: str | None
+
+
+# A second event for each new report would double the busiest feed.
+announce_changes(
+    Conversation,
+    lambda key: ConversationChanged(conversation_id=key),
+    ConversationResponse,
+    inserts=False,
+)
 
 
 @dataclass(frozen=True, kw_only=True)

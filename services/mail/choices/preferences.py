@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import product
 from typing import Annotated
 from uuid import UUID
@@ -12,16 +12,19 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import AdvisoryLock, Base, Instant, advisory_lock
+from infra.database.job_records import take_batch
 from infra.domain.organisation.merges import Merge, follow_merges
 from infra.events import outbox
 from infra.validation.fields import Text, Version
-from infra.validation.schema import UNSET
+from infra.validation.schema import UNSET, from_attributes
 from services.mail.events import MailFact
 
 MAIL_CHOICES = ("reminders", "invitations", "questions", "mailings", "week")
 """The groups of messages that a person can turn off."""
 
 CHOICES = (*MAIL_CHOICES, "calls")
+
+CHOICES_PER_BATCH = 500
 
 
 class Choice(Base):
@@ -34,6 +37,7 @@ class Choice(Base):
     wanted: Mapped[bool]
     version: Mapped[int]
     changed_at: Mapped[datetime] = mapped_column(Instant)
+    published_version: Mapped[int | None]
 
 
 class MergedPerson(Merge, Base):
@@ -79,7 +83,18 @@ class CallChoiceChanged(MailFact, subject="person/{person_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
+class MailingChoiceChanged(MailFact, subject="person/{person_id}"):
+    """Mailings to a member or prospect were turned off, or on again. The latest change holds."""
+
+    person_id: UUID
+    wanted: bool
+    changed_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class OptOutData:
+    """An opt-out. `channel` is one of CHOICES, or `mail` for all of MAIL_CHOICES."""
+
     member_id: UUID
     channel: Annotated[str, Text()]
     recorded_at: datetime
@@ -120,14 +135,14 @@ def save_choices(session: Session, person_id: UUID, choices: Mapping[str, bool])
 
 
 def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
-    """Turn off what officers or imported files say that members decline. A later choice is kept."""
+    """Turn off what people are reported to have declined. A later choice is kept."""
     lock_choices(session)
     ends = follow_merges(session, MergedPerson, {each.member_id for each in opt_outs})
     ids = {*ends, *(end.last_id for end in ends.values())}
     query = select(Choice).where(Choice.person_id.in_(ids))
     rows = {(row.person_id, row.name): row for row in session.scalars(query)}
     for each in opt_outs:
-        names = {"mail": MAIL_CHOICES, "calls": ("calls",)}.get(each.channel, ())
+        names = MAIL_CHOICES if each.channel == "mail" else {each.channel} & {*CHOICES}
         # A merged member keeps the opt-out too, because the merge can be voided.
         for person_id, name in product((each.member_id, ends[each.member_id].last_id), names):
             row = rows.get((person_id, name))
@@ -138,12 +153,33 @@ def apply_opt_outs(session: Session, opt_outs: Sequence[OptOutData]) -> None:
     session.flush()
 
 
+def publish_older_choices(session: Session) -> bool:
+    """Publish a batch of choices that an earlier version stored. Returns whether any were found."""
+    lock_choices(session)
+    query = select(Choice).filter_by(name="mailings").limit(CHOICES_PER_BATCH)
+    is_unpublished = Choice.published_version.is_distinct_from(Choice.version)
+    rows = take_batch(session, query.where(is_unpublished), Choice.person_id)
+    for row in rows:
+        _publish_mailing_choice(session, row)
+    return bool(rows)
+
+
+def _publish_mailing_choice(session: Session, row: Choice) -> None:
+    row.published_version = row.version
+    outbox.append(session, from_attributes(MailingChoiceChanged, row))
+
+
 def _change(session: Session, row: Choice, wanted: bool) -> None:
     if row.wanted == wanted:
         return
-    row.wanted, row.version, row.changed_at = wanted, row.version + 1, clock.now()
+    now = clock.now()
+    # Membership orders the changes by their times, and replicas' clocks can differ.
+    row.changed_at = max(now, row.changed_at + timedelta(milliseconds=1)) if row.version else now
+    row.wanted, row.version = wanted, row.version + 1
     session.add(row)
-    if row.name == "calls":
+    if row.name == "mailings":
+        _publish_mailing_choice(session, row)
+    elif row.name == "calls":
         outbox.append(
             session,
             CallChoiceChanged(person_id=row.person_id, do_not_call=not wanted, version=row.version),

@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, CompoundSelect, case, exists, func, select
 from sqlalchemy.orm import Session, aliased
 
 from infra import clock
+from infra.database.changes import UNWATCHED
 from infra.database.queries import is_within
 from infra.domain.tree import ROOT, Tree
 from services.membership.importing.files.member_rows import restore_row
@@ -118,7 +119,8 @@ class Comparison:
         for condition, values in marks:
             query = select(Member.id).where(condition).order_by(Member.id).limit(MARK_BATCH_SIZE)
             ids = self.session.scalars(query.with_for_update()).all()
-            self.session.execute(update(Member).where(Member.id.in_(ids)).values(values))
+            change = update(Member).where(Member.id.in_(ids)).values(values)
+            self.session.execute(change, execution_options=UNWATCHED)
             if len(ids) == MARK_BATCH_SIZE:
                 return True
         return False

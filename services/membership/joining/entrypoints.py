@@ -50,6 +50,7 @@ from services.membership.joining.prospects.queries import (
     get_prospect,
     list_prospects_to_contact,
     members_like,
+    without_members,
 )
 from services.membership.joining.prospects.use_cases import change_prospect, prospect_revision
 from services.membership.member_details.access_log import log_access
@@ -113,6 +114,8 @@ class JoiningEntrypoints(EntrypointsBase):
         ids = [prospect.id for prospect in page.items]
         view.log(ids, "list")
         wishes = wishes_of(session, ids)
+        # A client chooses a prospect's id, and could name a member in another unit.
+        opt_outs = view.opt_outs(without_members(session, ids))
         items = []
         for prospect in page.items:
             contact = UNSET
@@ -124,11 +127,17 @@ class JoiningEntrypoints(EntrypointsBase):
                     prospect,
                     contact=contact,
                     wishes=wishes[prospect.id],
-                    # Despite the schema, this is null if the prospect joined and was then erased.
-                    consent_at=prospect.consent_at,  # type: ignore[arg-type]
+                    mail_opted_out=opt_outs.get(prospect.id, UNSET),
                 )
             )
         return Page(items, page.next)
+
+    @route("GET", "/prospects/<uuid:prospect_id>", "membership:read", public=True)
+    def get_prospect(
+        self, prospect: Annotated[Prospect, check_prospect]
+    ) -> schemas.ProspectResponse:
+        """Read a prospect, without personal data."""
+        return from_attributes(schemas.ProspectResponse, prospect)
 
     @route("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome")
     def change_prospect(

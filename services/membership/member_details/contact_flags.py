@@ -1,6 +1,7 @@
-"""Bounced e-mail addresses and opt-outs, which mail, an officer or an imported file reports."""
+"""Bounced e-mail addresses and opt-outs, which mail, an officer, a file or a system reports."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
@@ -16,15 +17,20 @@ from sqlalchemy import (
     select,
     update,
 )
-from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
+from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, aliased, mapped_column
 
-from infra import clock
+from infra import clock, context
 from infra.database import Base, Instant, insert_ignore, upsert_all
+from infra.database.changes import note_changed
+from infra.database.queries import is_among
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.validation.fields import Word
+from infra.validation.schema import UNSET
 from services.membership.events import MembershipFact
 from services.membership.member_details.member import Member
+
+TURNED_OFF, TURNED_ON = "turned_off", "turned_on"
 
 
 class BouncedAddress(Base):
@@ -52,9 +58,11 @@ class CallChoice(Base):
 
 
 class OptOut(Base):
-    """The latest time that an officer or a file said that a member wants no `mail` or no `calls`.
+    """The latest time that somebody recorded that a member wants no `mail` or no `calls`.
 
     The mail service owns the member's current choices, which the member may have changed since.
+    The channels TURNED_OFF and TURNED_ON say when it last turned a member's or prospect's mailings
+    off and on. Officers must not see those.
     """
 
     __tablename__ = "opt_out"
@@ -66,7 +74,7 @@ class OptOut(Base):
 
 @dataclass(frozen=True, kw_only=True)
 class OptOutRecorded(MembershipFact, subject="member/{member_id}"):
-    """An officer or an imported file reported that a member wants no mail, or no calls.
+    """An officer, a file or another system reported that a member wants no mail, or no calls.
 
     A choice that the member makes after `recorded_at` takes precedence.
     """
@@ -81,19 +89,30 @@ class OptOutRequest:
     """What a member has declined. False changes nothing: only the member can opt in again."""
 
     mail: bool = False
+    """Whether to stop all mail that a member can turn off, including invitations and reminders."""
     calls: bool = False
+    """Whether to take the member off the call lists."""
 
 
-def record_opt_outs(session: Session, opt_outs: Sequence[tuple[UUID, str]]) -> None:
+@dataclass(frozen=True, kw_only=True)
+class WithMailOptOut:
+    mail_opted_out: bool = UNSET
+    """Whether the person wants no mailings. Other systems get it with the e-mail address."""
+
+
+def record_opt_outs(
+    session: Session, opt_outs: Sequence[tuple[UUID, str]], at: datetime | None = None
+) -> None:
     """Store and publish opt-outs, given as (member id, channel). They apply from the commit."""
     if not opt_outs:
         return
-    now = clock.now()
+    recorded_at = at or clock.now()
     events = [
-        OptOutRecorded(member_id=each, channel=channel, recorded_at=now)
+        OptOutRecorded(member_id=each, channel=channel, recorded_at=recorded_at)
         for each, channel in opt_outs
     ]
-    upsert_all(session, OptOut, [dict(vars(each)) for each in events], "recorded_at")
+    with announce_opt_outs(session, {each.member_id for each in events}):
+        upsert_all(session, OptOut, [dict(vars(each)) for each in events], "recorded_at")
     # The version stays as it is, so that the mail service's next event replaces this row.
     calls = [
         {"person_id": each, "do_not_call": True, "version": 0}
@@ -105,7 +124,7 @@ def record_opt_outs(session: Session, opt_outs: Sequence[tuple[UUID, str]]) -> N
 
 
 def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
-    """Record an opt-out that a locked member has given to an officer."""
+    """Record an opt-out that a locked member has given to an officer or to another system."""
     if member.status not in ("member", "left"):
         raise Conflict("member_erased_or_merged", "The member has been erased or merged.")
     member.check_no_code_name()
@@ -116,6 +135,35 @@ def opt_out(session: Session, member: Member, request: OptOutRequest) -> None:
 def mail_opt_out_times(session: Session, member_ids: Collection[UUID]) -> dict[UUID, datetime]:
     query = select(OptOut).where(OptOut.member_id.in_(member_ids), OptOut.channel == "mail")
     return {each.member_id: each.recorded_at for each in session.scalars(query)}
+
+
+def find_opted_out(session: Session, person_ids: Collection[UUID]) -> set[UUID]:
+    """Return the people who have opted out of mailings, and have not turned them on since."""
+    later = aliased(OptOut)
+    is_taken_back = exists().where(
+        later.member_id == OptOut.member_id,
+        later.channel == TURNED_ON,
+        later.recorded_at > OptOut.recorded_at,
+    )
+    query = select(OptOut.member_id).where(OptOut.channel.in_(("mail", TURNED_OFF)), ~is_taken_back)
+    return set(session.scalars(query.where(is_among(session, OptOut.member_id, person_ids))))
+
+
+@contextmanager
+def announce_opt_outs(session: Session, person_ids: Collection[UUID]) -> Iterator[None]:
+    """Announce the members whose `mail_opted_out` the block changes. Lock them first."""
+    before = find_opted_out(session, person_ids)
+    yield
+    is_changed = is_among(session, Member.id, before ^ find_opted_out(session, person_ids))
+    note_changed(session, Member, session.scalars(select(Member.id).where(is_changed)))
+
+
+def show_opt_outs(session: Session, person_ids: Collection[UUID]) -> dict[UUID, bool]:
+    """Return each person's `mail_opted_out`. It is UNSET if the caller is an officer or member."""
+    if context.current().person is not None:
+        return dict.fromkeys(person_ids, UNSET)
+    opted_out = find_opted_out(session, person_ids)
+    return {each: each in opted_out for each in person_ids}
 
 
 def has_bounced(
@@ -180,11 +228,11 @@ def merge_bounces(session: Session, from_id: UUID, into_id: UUID) -> None:
 def delete_flags(session: Session, person_ids: Collection[UUID]) -> None:
     for model in (BouncedAddress, CallChoice):
         session.execute(delete(model).where(model.person_id.in_(person_ids)))
+    session.execute(delete(OptOut).where(OptOut.member_id.in_(person_ids)))
 
 
 def erase_flags(session: Session, member_id: UUID) -> None:
     delete_flags(session, [member_id])
-    session.execute(delete(OptOut).filter_by(member_id=member_id))
 
 
 def export_flags(session: Session, _vault: object, member_id: UUID) -> list[Mapping[str, object]]:

@@ -3,8 +3,10 @@ from operator import attrgetter
 
 from sqlalchemy.orm import Session
 
+from infra import context
 from infra.database.paging import Page
 from infra.domain.tree import ROOT, Tree
+from infra.errors import NotFound
 from infra.events.event import Event
 from infra.http import Created, route
 from infra.service import subscribe
@@ -29,7 +31,7 @@ class MemberRecordEntrypoints(EntrypointsBase):
     def list_members(
         self, session: Session, tree: Tree, query: MembersQuery, headers: OptionalPurpose
     ) -> Page[ShownMemberResponse]:
-        """List the members of a unit and its descendants, newest members first.
+        """List the members of a unit and its descendants, by id.
 
         To read personal data here, an officer must have just used their passkey.
         """
@@ -48,6 +50,8 @@ class MemberRecordEntrypoints(EntrypointsBase):
 
         Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
         """
+        if member.has_code_name and context.current().is_connection:
+            raise NotFound("There is no such member.")
         view = self.member_view(session, headers.purpose)
         return view.show_members([member], "read")[0]
 

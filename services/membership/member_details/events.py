@@ -162,3 +162,14 @@ class MemberErased(MembershipFact, subject="member/{member_id}"):
     """
 
     member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class MemberChanged(MembershipFact, subject="member/{member_id}"):
+    """A member was added or changed, which includes leaving, moving, merging and erasure.
+
+    Fetch the member, and delete your copy if they are erased, merged or outside your units. A
+    member's `revision` can change without this event, so fetch the member again before an edit.
+    """
+
+    member_id: UUID

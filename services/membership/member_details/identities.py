@@ -12,6 +12,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column, undefer
 from infra import clock, context
 from infra.chunks import in_chunks
 from infra.database import AdvisoryLock, Base, advisory_lock, insert_all, insert_ignore
+from infra.database.changes import UNWATCHED
 from infra.database.queries import get_row, is_among
 from infra.domain.organisation.units import load_tree
 from infra.domain.tree import ROOT, Tree
@@ -255,7 +256,8 @@ def update_identity_indexes(
             if others:
                 raise Duplicate(others)
         member.identified_by = caller_unit() or member.identified_by
-    session.execute(update(Member).where(Member.id == member_id).values(**indexes))
+    change = update(Member).where(Member.id == member_id).values(**indexes)
+    session.execute(change, execution_options=UNWATCHED)
 
 
 def erase_identity_indexes(

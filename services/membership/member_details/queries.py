@@ -6,7 +6,7 @@ from datetime import date
 from typing import Annotated, TypeVar
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Select, String, cast, select
+from sqlalchemy import ColumnElement, Select, String, cast, select, true
 from sqlalchemy.orm import Session
 
 from infra import context
@@ -137,14 +137,20 @@ def lock_eligible_member(
     return member
 
 
+def is_shown_to_caller() -> ColumnElement[bool]:
+    """SQL condition that hides records with a code name from connections, which may keep copies."""
+    return ~Member.has_code_name if context.current().is_connection else true()
+
+
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:
-    """Return the members of a unit and its descendants, newest members first."""
+    """Return the members of a unit and its descendants, by id, since a joining day can change."""
     statement: Select[Member] = select(Member).where(
         is_within(Member.unit, tree, query.unit),
         *matches(Member, query, "status"),
         *member_has_words(session, query),
+        is_shown_to_caller(),
     )
-    return page(session, statement, (Member.joined_on, Member.id), query)
+    return page(session, statement, (Member.id,), query)
 
 
 def member_has_words(session: Session, query: WordsQuery) -> tuple[ColumnElement[bool], ...]:

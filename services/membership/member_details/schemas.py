@@ -16,13 +16,14 @@ from infra.domain.date_checks import check_not_future
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.vocabulary import SOURCES
 from infra.errors import Conflict
+from infra.events.changed_records import announce_changes
 from infra.validation.fields import Text, UnitCode, Word, check_distinct
 from infra.validation.partial_dates import (
     PartialDate,
     first_day,
 )
 from infra.validation.schema import UNSET, from_attributes, provided_fields
-from services.membership.member_details.events import DEPARTURE_REASONS
+from services.membership.member_details.events import DEPARTURE_REASONS, MemberChanged
 from services.membership.member_details.formats import (
     CONSENT_PERIOD,
     Country,
@@ -179,6 +180,15 @@ class MemberResponse:
     """The id of the member who remains, if this one was merged as a duplicate."""
     revision: str
     """Changes with every edit of the member. Send it with your edit to detect conflicts."""
+
+
+announce_changes(
+    Member,
+    lambda key: MemberChanged(member_id=key),
+    MemberResponse,
+    also=("personal", "joined_precision", "departure_reason"),
+    unless=Member.has_code_name,
+)
 
 
 @dataclass(frozen=True, kw_only=True)

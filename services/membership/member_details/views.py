@@ -14,6 +14,7 @@ from infra.validation.fields import Moment, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
 from services.membership.member_details.access_log import Acted, log_access
+from services.membership.member_details.contact_flags import WithMailOptOut, show_opt_outs
 from services.membership.member_details.formats import Gender
 from services.membership.member_details.member import SIDE_ORGANISATIONS, Member, personal_values
 from services.membership.member_details.officer_names import OfficerName
@@ -79,7 +80,7 @@ class PersonalResponse:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ShownMemberResponse(MemberResponse):
+class ShownMemberResponse(WithMailOptOut, MemberResponse):
     """A person's record, optionally with personal data."""
 
     personal: PersonalResponse = UNSET
@@ -125,13 +126,19 @@ class MemberView:
         `what` is the kind of access to record in the access log.
         """
         self.log({member.id for member in members}, what)
+        opt_outs = self.opt_outs([member.id for member in members])
         responses = []
         for member in members:
             personal = UNSET
             if self.vault is not None and self.whole:
                 personal = describe_personal(self.vault, member)
             responses.append(
-                from_attributes(ShownMemberResponse, describe_member(member), personal=personal)
+                from_attributes(
+                    ShownMemberResponse,
+                    describe_member(member),
+                    personal=personal,
+                    mail_opted_out=opt_outs[member.id],
+                )
             )
         return responses
 
@@ -151,6 +158,10 @@ class MemberView:
                     contacts[member.id] = contact_of(self.vault.decrypt(member.personal))
             self.log([each for each, contact in contacts.items() if contact], "list")
         return contacts
+
+    def opt_outs(self, ids: Collection[UUID]) -> Mapping[UUID, bool]:
+        """Return each person's `mail_opted_out`, which is UNSET without their personal data."""
+        return show_opt_outs(self.session, ids) if self.whole else dict.fromkeys(ids, UNSET)
 
     def names(self, member_ids: Collection[UUID], reaches: Reaches) -> Mapping[UUID, str | None]:
         """Return the members' names by id, and log the access. A hidden name is UNSET."""

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
+from infra.database.changes import note_changed
 from infra.database.queries import get_row
 from infra.errors import Conflict
 from infra.events import outbox
@@ -150,6 +151,9 @@ def erase_records(
         erase_import_rows(session, each)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
+    if not_erased:
+        # Pseudonymising changes the duplicates' unit, and must announce no more than an erasure.
+        note_changed(session, Member, (each.id for each in members))
     return bool(not_erased)
 
 

@@ -127,7 +127,7 @@ def _rotate(
         else:
             if renewed != encrypted:
                 changes.append({"id": row_id, column.key: renewed})
-    update_all(session, cast("type[Base]", column.class_), changes, column.key)
+    update_all(session, cast("type[Base]", column.class_), changes, column.key, watched=False)
     return RotatedBatch(_name(column), len(rows), len(changes), unreadable)
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any, Final, TypedDict, cast
+from typing import Annotated, Any, Final, NotRequired, TypedDict, cast
 from uuid import UUID
 
 from sqlalchemy import Date, LargeBinary, Uuid, delete, exists, or_, select
@@ -82,7 +82,12 @@ from services.membership.roles.holders import (
 )
 from services.membership.roles.models import HeldRole
 from services.membership.roles.nominees import Nomination, reassign_nominations
-from services.membership.roles.willingness import reassign_consents
+from services.membership.roles.willingness import (
+    ConsentSnapshot,
+    reassign_consents,
+    restore_consent,
+    snapshot_consent,
+)
 from services.membership.welcome.calls import MemberCall, publish_welcomes, reassign_calls
 from services.membership.welcome.mentorships import (
     Mentorship,
@@ -133,6 +138,8 @@ class MergeSnapshot(TypedDict):
     courses: list[tuple[str, str, int]]
     member: MemberSnapshot
     target: MemberSnapshot
+    member_consent: NotRequired[ConsentSnapshot]
+    target_consent: NotRequired[ConsentSnapshot]
 
 
 class MergeDetails(Base):
@@ -319,7 +326,7 @@ def _combined(name: str, kept: Any, other: Any) -> Any:
 def void_merge(
     session: Session, tree: Tree, vault: Vault, member_id: UUID, must_reach: CheckReach
 ) -> tuple[Member, bool]:
-    """Undo a merge, restoring the member's details, memberships and roles.
+    """Undo a merge, restoring the member's details, memberships, roles and consents.
 
     Data added after the merge stays with the member who was the merge target. Returns (restored
     member, changed). `changed` is False if there was no merge to undo.
@@ -355,11 +362,33 @@ def void_merge(
     with publish_welcomes(session, member, target):
         _return_references(session, member, target, details)
     return_courses(session, member_id, into_id, details["courses"])
+    _return_consents(session, vault, merge, details)
+    resume_mentorships(session, member_id, merge.merged_on)
     _correct_roles(session, tree, member, target)
     if target.status == "member" and str(target.previous_left_on) == details["rejoined_after"]:
         void_rejoin(session, target)
     mark_different(session, member_id, into_id)
     return member, True
+
+
+def _return_consents(
+    session: Session, vault: Vault, merge: MergeDetails, details: MergeSnapshot
+) -> None:
+    """Give both members their own consents to tasks and offices, unless the target has a newer."""
+    current = snapshot_consent(session, merge.into_id)
+    restore_consent(session, merge.id, details.get("member_consent", {}))
+    # An earlier version's snapshot does not say whose the consent is, so neither member keeps it.
+    moved, before = details.get("member_consent", current), details.get("target_consent", {})
+    if not moved:
+        return
+    if current == moved:
+        restore_consent(session, merge.into_id, before)
+    # Voiding a later merge into the same target must not bring the moved consent back.
+    for other in session.scalars(select(MergeDetails).filter_by(into_id=merge.into_id)):
+        snapshot = vault.decrypt_as(MergeSnapshot, other.details)
+        if snapshot.get("target_consent") == moved:
+            snapshot["target_consent"] = before
+            other.details = vault.encrypt(snapshot)
 
 
 def _correct_roles(session: Session, tree: Tree, member: Member, target: Member) -> None:
@@ -467,6 +496,8 @@ def store_details(
         courses=courses_of(session, member.id),
         member=_details_of(vault, member),
         target=_details_of(vault, target),
+        member_consent=snapshot_consent(session, member.id),
+        target_consent=snapshot_consent(session, target.id),
     )
     moved_ids = {
         name: session.scalars(select(column.class_.id).where(column == member.id)).all()
@@ -496,9 +527,9 @@ def export_details(session: Session, vault: Vault, member_id: UUID) -> list[Mapp
     merge = session.get(MergeDetails, member_id)
     if merge is None:
         return []
-    return [
-        {"merged_on": merge.merged_on, **vault.decrypt_as(MergeSnapshot, merge.details)["member"]}
-    ]
+    details = vault.decrypt_as(MergeSnapshot, merge.details)
+    consent = details.get("member_consent", {})
+    return [{"merged_on": merge.merged_on, **consent, **details["member"]}]
 
 
 def erase_details(session: Session, member_id: UUID) -> None:

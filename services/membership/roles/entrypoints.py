@@ -147,6 +147,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
                 key: each and ContactResponse(name=each.name, phone=None, email=None)
                 for key, each in contacts.items()
             }
+        opt_outs = view.opt_outs([member_id for member_id, contact in contacts.items() if contact])
         shares: dict[UUID, bool] = {}
         if headers.purpose and APPOINT_SCOPE in self.caller.scopes:
             named = [member_id for member_id, contact in contacts.items() if contact]
@@ -157,11 +158,17 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
                 held_roles.ListedRole,
                 each,
                 contact=contacts[each.member_id],
+                mail_opted_out=opt_outs.get(each.member_id, UNSET),
                 shares_address=shares.get(each.member_id, UNSET),
             )
             for each in page.items
         ]
         return Page(items, page.next)
+
+    @route("GET", "/roles/<uuid:role_id>", "membership:read", public=True)
+    def get_role(self, held_role: HeldRole) -> held_roles.RoleResponse:
+        """Read a role, even if it has ended or was voided."""
+        return from_attributes(held_roles.RoleResponse, held_role)
 
     @route("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest)
     def add_task(self, session: Session, tree: Tree, body: tasks.TaskRequest) -> Created[LocalTask]:

@@ -109,3 +109,10 @@ class RoleVoided(MembershipFact, subject="role/{role_id}"):
     revision: Revision
     ended_on: date | None = None
     veteran: bool | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class RoleChanged(MembershipFact, subject="role/{role_id}"):
+    """A role was added or changed. Fetch it, and delete your copy if it is voided or gone."""
+
+    role_id: UUID

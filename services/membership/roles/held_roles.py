@@ -22,6 +22,7 @@ from infra.domain.programme.vocabulary import TASK_ROLES
 from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.errors import Conflict, Invalid, Problem
 from infra.events import outbox
+from infra.events.changed_records import announce_changes
 from infra.ids import new_id
 from infra.validation.fields import Count, NewId, QueryFlag, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
@@ -30,6 +31,7 @@ from infra.validation.text_fields import Label
 from services.membership.commitment_queue import EVER, note_changes
 from services.membership.member_details.audit_log import record_roles
 from services.membership.member_details.confirmation import confirm_member
+from services.membership.member_details.contact_flags import WithMailOptOut
 from services.membership.member_details.member import Member
 from services.membership.member_details.queries import lock_eligible_member
 from services.membership.member_details.vault import Vault
@@ -38,6 +40,7 @@ from services.membership.roles.events import (
     ROLES,
     SPHERES,
     Role,
+    RoleChanged,
     RoleEnded,
     RoleStarted,
     RoleVoided,
@@ -105,8 +108,11 @@ class RoleResponse(RoleRequest):
     """Whether the role was entered by mistake. Lists omit voided roles."""
 
 
+announce_changes(HeldRole, lambda key: RoleChanged(role_id=key), RoleResponse)
+
+
 @dataclass(frozen=True, kw_only=True)
-class ListedRole(RoleResponse):
+class ListedRole(WithMailOptOut, RoleResponse):
     contact: ContactResponse = UNSET
     """Contact details, if `X-Purpose` is sent. Without `membership:contacts`, only the name."""
     shares_address: bool = UNSET

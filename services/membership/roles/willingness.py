@@ -28,6 +28,9 @@ from services.membership.roles.models import HeldRole
 ConsentingMember = Row[UUID, str, list[str], list[str]]
 """`(id, unit, interests, competences)` of a member."""
 
+ConsentSnapshot = dict[str, Any]
+"""A consent as JSON, for undoing a merge. It is empty if the member has none."""
+
 
 class TaskConsent(Base):
     """A member's consent to be asked about voluntary tasks or elected offices. No row means no."""
@@ -172,6 +175,21 @@ def reassign_consents(session: Session, from_id: UUID, into_id: UUID) -> None:
             session, into_id, from_attributes(WillingnessRequest, merged), merged.notice_version
         )
     erase_consents(session, from_id)
+
+
+def snapshot_consent(session: Session, member_id: UUID) -> ConsentSnapshot:
+    query = select(TaskConsent.__table__).filter_by(member_id=member_id)
+    if row := session.execute(query).first():
+        values = {name: getattr(row, name) for name in ("tasks", "offices", "notice_version")}
+        return values | {"consent_at": row.consent_at.isoformat()}
+    return {}
+
+
+def restore_consent(session: Session, member_id: UUID, snapshot: ConsentSnapshot) -> None:
+    erase_consents(session, member_id)
+    if snapshot:
+        values = snapshot | {"consent_at": datetime.fromisoformat(snapshot["consent_at"])}
+        session.add(TaskConsent(member_id=member_id, **values))
 
 
 def _upsert(

@@ -188,7 +188,7 @@ def end_mentorships(session: Session, mentorships: Sequence[Mentorship], on: dat
 
 
 def resume_mentorships(session: Session, member_id: UUID, left_on: date) -> dict[UUID, str]:
-    """Reopen the mentorships that ended because the member left on `left_on`.
+    """Reopen the mentorships that ended because the member left, or was merged, on `left_on`.
 
     Returns the reason for each mentorship that cannot be reopened.
     """
@@ -247,6 +247,8 @@ def reassign_mentorships(session: Session, from_id: UUID, into_id: UUID) -> None
         is_between = {mentorship.mentor_id, mentorship.mentee_id} == {from_id, into_id}
         if is_between or (has_mentor and mentorship.mentee_id == from_id):
             ending.append(mentorship)
+            # This lets `resume_mentorships` reopen it if the merge is voided.
+            mentorship.ended_by_departure = clock.today()
     end_mentorships(session, ending, clock.today())
     for mentorship in mentorships:
         if mentorship.mentor_id == from_id:

@@ -96,7 +96,7 @@ class GoalReader:
         """Return the goal's results for each child unit.
 
         If `level` is given, all descendants of that unit kind are listed instead. The response's
-        `remainder` field holds the unit's value and target minus those of the listed units.
+        `own_part` field holds the unit's value and target minus those of the listed units.
         """
         nodes = [n for n in self.units_below(unit, level) if goal.is_followed_in(n.kind)]
         codes = [node.code for node in nodes]
@@ -122,7 +122,7 @@ class GoalReader:
                 )
                 for node in nodes
             ],
-            remainder=schemas.RemainderResponse(
+            own_part=schemas.RemainderResponse(
                 value=goal.value(rest), target=targets.remainder(goal, unit, codes)
             ),
         )

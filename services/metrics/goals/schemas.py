@@ -213,7 +213,7 @@ class BreakdownResponse:
     year: int
     children: list[ChildResponse]
     """The result of each unit below."""
-    remainder: RemainderResponse
+    own_part: RemainderResponse
     """The part of the unit's value and target that the units in `children` do not account for."""
 
 

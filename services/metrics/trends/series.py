@@ -21,7 +21,7 @@ from services.metrics.trends.schemas import PointResponse, SeriesResponse
 
 MAX_POINTS = 3_660  # ten years of daily points
 ONE_DAY = timedelta(days=1)
-COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time", "expected")
+COLUMNS = ("label", "from", "to", "value", "total", "due", "on_time_count", "expected")
 ByDay = Mapping[date, int]
 
 
@@ -36,7 +36,7 @@ class StepValues(NamedTuple):
     value: float | None = None
     total: int | None = None
     due: int | None = None
-    on_time: int | None = None
+    on_time_count: int | None = None
 
 
 def goal_series(
@@ -49,7 +49,7 @@ def goal_series(
 
     If the goal is summed over the year, each point holds the step's sum and the year-to-date total.
     If the goal is a running total, each point holds the value at the end of the step. If the goal
-    is a percentage, each point also holds the denominator (`due`) and numerator (`on_time`).
+    is a percentage, each point also holds the denominator (`due`) and numerator (`on_time_count`).
     """
     tree.check_known(unit)
     check_counted(goal)
@@ -142,7 +142,7 @@ class StepReader:
             dues = self._due(goal.part) if goal.part in WITH_DEADLINE else read(f"{goal.part}.due")
             pairs = zip(dues, read(f"{goal.part}.on_time"), strict=True)
             return [
-                StepValues(ratio(on_time or 0, due or 0), due=due, on_time=on_time)
+                StepValues(ratio(on_time or 0, due or 0), due=due, on_time_count=on_time)
                 for due, on_time in pairs
             ]
         totals = self._running_totals(*goal.measures)

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import AdvisoryLock, advisory_lock, insert_ignore
+from infra.database.changes import note_changed
 from infra.database.idempotent_create import create_one
 from infra.database.paging import Page, page
 from infra.database.queries import is_related, matches
@@ -35,6 +36,7 @@ from services.training.courses.models import (
     COURSE_KINDS,
     INTRODUCTION_ID,
     Course,
+    CourseSession,
     Link,
     Requirement,
 )
@@ -195,6 +197,9 @@ def change_course(session: Session, course: Course, change: CourseChange) -> Non
     for name, value in changes.items():
         setattr(course, name, value)
     course.version += bool(changes)
+    if "title" in changes:
+        titled = select(CourseSession.id).filter_by(course_id=course.id)
+        note_changed(session, CourseSession, session.scalars(titled))
     if changes.keys() & {"always_open", "link"}:
         open_always(session, course)
 

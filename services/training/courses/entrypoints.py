@@ -81,6 +81,17 @@ class CourseEntrypoints(Service):
         page = catalogue.list_courses(session, tree, query)
         return Page(_course_responses(session, page.items), page.next)
 
+    @route(
+        "GET",
+        "/courses/<uuid:course_id>",
+        "training:read",
+        checks_itself=("course_id",),
+        public=True,
+    )
+    def get_course(self, session: Session, course_id: UUID) -> catalogue.CourseResponse:
+        """Read a course. Any unit can do so, because any unit can hold a session of it."""
+        return _course_responses(session, [get_row(session, Course, course_id)])[0]
+
     @route("POST", "/sessions", "training:write", public=True)
     def plan_session(
         self, session: Session, tree: Tree, body: sessions.SessionRequest

@@ -20,9 +20,10 @@ from infra.domain.texts import TEXTS
 from infra.domain.tree import Tree
 from infra.errors import invalid
 from infra.events import outbox
+from infra.events.changed_records import announce_changes
 from infra.formats.ical import Occasion, local
 from infra.ids import new_id
-from infra.validation.fields import Count, Day, NewId, Text, UnitCode, Version, Word
+from infra.validation.fields import Code, Count, Day, NewId, Text, UnitCode, Version, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.training.courses.models import (
@@ -41,6 +42,8 @@ FIRST_START = datetime(1900, 1, 2, tzinfo=TIME_ZONE)
 LAST_END = datetime(2100, 1, 1, tzinfo=UTC)
 MAX_CAPACITY = 10_000
 
+Municipality = Annotated[str | None, Code(data_key="municipality")]
+"""The column `place`, which has another name in the API, where a place is a venue."""
 
 SessionTime = Annotated[
     datetime, validate.Range(FIRST_START, LAST_END, error="Is before 1900 or after 2099.")
@@ -63,7 +66,7 @@ class SessionRequest:
     """When the session ends. Required with `starts_at`."""
     mode: Mode
     """Whether members attend in person, online or in either way."""
-    place: UnitCode | None = None
+    place: Municipality = None
     """The code of the municipality where it is held."""
     address: Annotated[str | None, Text(high=200)] = None
     """The venue."""
@@ -85,7 +88,7 @@ class SessionChange:
 
     starts_at: SessionTime = UNSET
     ends_at: SessionTime = UNSET
-    place: UnitCode | None = UNSET
+    place: Municipality = UNSET
     address: Annotated[str | None, Text(high=200)] = UNSET
     link: Link | None = UNSET
     capacity: Annotated[int | None, Count(1, MAX_CAPACITY)] = UNSET
@@ -148,6 +151,21 @@ class SessionMoved(SessionFact, subject="session/{session_id}"):
 @dataclass(frozen=True, kw_only=True)
 class SessionCancelled(SessionFact, subject="session/{session_id}"):
     """A course session was cancelled."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class SessionChanged(TrainingFact, subject="session/{session_id}"):
+    """A course session was added, or its details or numbers of participants changed. Fetch it."""
+
+    session_id: UUID
+
+
+announce_changes(
+    CourseSession,
+    lambda key: SessionChanged(session_id=key),
+    SessionResponse,
+    also=("shown_grades", "shown_grade_sum"),
+)
 
 
 def list_sessions(session: Session, tree: Tree, query: SessionsQuery) -> Page[CourseSession]:
@@ -298,12 +316,12 @@ def _check(tree: Tree, planned: CourseSession) -> None:
     # The meeting link is required only once the course session has a start time.
     if planned.mode != "physical" and planned.link is None and planned.starts_at is not None:
         raise invalid("link", "A remote or hybrid session needs a link.")
-    for name in ("place", "address"):
-        if planned.mode == "remote" and getattr(planned, name) is not None:
+    for name, value in (("municipality", planned.place), ("address", planned.address)):
+        if planned.mode == "remote" and value is not None:
             raise invalid(name, f"A remote session has no {name}. Remove it.")
-    if planned.place is not None and tree.check_known(planned.place, "place").kind != "branch":
+    if planned.place and tree.check_known(planned.place, "municipality").kind != "branch":
         raise invalid(
-            "place", "Use the code of a municipality's branch, and `address` for the rest."
+            "municipality", "Use the code of a municipality's branch, and `address` for the rest."
         )
     tree.check_active_on(planned.unit, planned.starts_on)
 

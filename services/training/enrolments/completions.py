@@ -9,25 +9,39 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
+from infra.database.changes import watch
 from infra.database.idempotent_create import Outcome, is_of_caller
-from infra.database.queries import get_row
+from infra.database.paging import Page, page
+from infra.database.queries import get_row, is_within
 from infra.domain.date_checks import check_not_before, check_not_future
-from infra.errors import Conflict, Forbidden, Problem, based_on_copy, invalid, unknown_member
+from infra.domain.tree import Tree
+from infra.errors import (
+    Conflict,
+    Forbidden,
+    NotFound,
+    Problem,
+    based_on_copy,
+    invalid,
+    unknown_member,
+)
 from infra.events import outbox
+from infra.events.changed_records import announce_changes
 from infra.ids import new_id
 from infra.turns import give_way
 from infra.validation.fields import UnitCode
+from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.training.courses.models import Course, CourseKind, CourseSession
+from services.training.enrolments.models import Enrolment
 from services.training.enrolments.queries import enrolment_of
 from services.training.enrolments.use_cases import find_obstacles
 from services.training.events import TrainingFact
-from services.training.known_members import lock_known_members, resolve_merged_ids
+from services.training.known_members import KnownMember, lock_known_members, resolve_merged_ids
 from services.training.obligations.deadlines import INTRODUCTION
 from services.training.obligations.queries import Reaches, units_of_members
 from services.training.obligations.records import Completion
@@ -54,6 +68,8 @@ class SessionCompletionRequest(CompletionRequest):
 class CompletionResponse(CompletionRequest):
     session_id: UUID
     course_id: UUID
+    unit: UnitCode
+    """The code of the unit that the completion counts for."""
     voided_at: datetime | None
 
 
@@ -96,6 +112,40 @@ class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
     This reverses the `course_completed` event with the same `completion_id`. If that event was
     published without a `completion_id`, match it by the other fields, which are equal.
     """
+
+
+@dataclass(frozen=True, kw_only=True)
+class CompletionChanged(TrainingFact, subject="completion/{completion_id}"):
+    """A course completion was recorded, voided, or moved to another member. Fetch it."""
+
+    completion_id: UUID
+
+
+announce_changes(Completion, lambda key: CompletionChanged(completion_id=key), CompletionResponse)
+watch(CourseSession, Completion.session_id, "voided_at")
+watch(CourseSession, Enrolment.session_id, "state")
+
+
+READABLE = select(Completion).where(
+    ~exists().where(KnownMember.member_id == Completion.member_id, KnownMember.is_erased)
+)
+"""All completions except those of erased members, whose unit and courses they would reveal."""
+
+
+def list_completions(session: Session, tree: Tree, query: UnitPageQuery) -> Page[Completion]:
+    statement = READABLE.where(is_within(Completion.unit, tree, query.unit))
+    return page(session, statement, (Completion.id,), query)
+
+
+def get_completion(session: Session, reaches: Reaches, completion_id: UUID) -> Completion:
+    """Return a completion that counts for the caller's units, or that their member made."""
+    completion = session.scalar(READABLE.where(Completion.id == completion_id))
+    if completion is None:
+        raise NotFound("There is no such completion.")
+    if not (reaches(completion.unit) or _is_within_reach(session, reaches, completion.member_id)):
+        text = "The token does not reach the completion's unit. Use one that does."
+        raise based_on_copy(Forbidden(text))
+    return completion
 
 
 def complete_course(

@@ -178,6 +178,29 @@ class EnrolmentEntrypoints(Service):
         reaches = partial(self.caller.reaches, tree)
         return Created(*completions.complete_course(session, reaches, course_session, body))
 
+    @route(
+        "GET", "/completions", "training:read", response=completions.CompletionResponse, public=True
+    )
+    def list_completions(
+        self, session: Session, tree: Tree, query: UnitPageQuery
+    ) -> Page[Completion]:
+        """List the completions that count for a unit and its sub-units, and voided ones, by id."""
+        return completions.list_completions(session, tree, query)
+
+    @route(
+        "GET",
+        "/completions/<uuid:completion_id>",
+        "training:read",
+        response=completions.CompletionResponse,
+        checks_itself=("completion_id",),
+        public=True,
+    )
+    def get_completion(self, session: Session, tree: Tree, completion_id: UUID) -> Completion:
+        """Read a completion, even if it was voided. Those of erased members are not found."""
+        return completions.get_completion(
+            session, partial(self.caller.reaches, tree), completion_id
+        )
+
     @route("POST", "/completions/batch", "training:write", public=True)
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""

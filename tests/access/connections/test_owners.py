@@ -27,6 +27,7 @@ from services.access.roles.holders import KnownRole
 from services.access.sessions.models import PersonSession
 from services.access.webhooks import signing_secrets, use_cases
 from services.access.webhooks.models import Webhook
+from services.access.webhooks.schemas import WebhookChange
 from tests.access.connections.token_requests import FEES, OPERATOR, SECRET, ask
 from tests.access.webhooks.deliverers import CIPHER
 from tests.training.factories import erased
@@ -161,15 +162,15 @@ def test_chair_cannot_redirect_the_active_webhook_of_another(session: Session) -
     owner.connect()
     webhook, url = owner.add_webhook(), "https://home.example/"
     for caller, wanted in ((owner.caller, url), (OPERATOR, url), (other.caller, webhook.url)):
-        use_cases.check_may_redirect(caller, webhook, wanted)
+        use_cases.check_may_redirect(caller, webhook, WebhookChange(url=wanted, events=[]))
     with pytest.raises(Conflict):
-        use_cases.check_may_redirect(other.caller, webhook, url)
+        use_cases.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
     owner.step_down()
     # The owner may still be re-elected, and would then own a webhook that goes to the other chair.
     with pytest.raises(Conflict):
-        use_cases.check_may_redirect(other.caller, webhook, url)
+        use_cases.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
     pass_grace_period(session)
-    use_cases.check_may_redirect(other.caller, webhook, url)
+    use_cases.check_may_redirect(other.caller, webhook, WebhookChange(url=url, events=[]))
 
 
 def test_former_owners_secret_stops_signing_at_the_takeover(session: Session) -> None:

@@ -41,6 +41,8 @@ class Site(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Handler)
         self.events: list[dict[str, Any]] = []
         self.status, self.host, self.secret = 204, "", SECRET
+        self.key: str | None = None
+        self.retry_after = "0"
         self.on_request: Callable[[], object] = lambda: None
         self.url = f"http://127.0.0.1:{self.server_port}/hooks?from=samtal"
 
@@ -50,7 +52,7 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        assert self.headers["Content-Type"] == "application/cloudevents+json"
+        assert self.headers["Content-Type"] == "application/json"
         event = json.loads(body)
         assert self.headers["webhook-id"] == event["id"]
         try:
@@ -60,11 +62,13 @@ class Handler(BaseHTTPRequestHandler):
             return
         self.server.on_request()
         self.server.host = self.headers["Host"]
+        self.server.key = self.headers["X-Api-Key"]
         if self.server.status < 300:
             self.server.events.append(event)
         self.send_response(self.server.status)
         self.send_header("Location", "http://127.0.0.1:1/")
         self.send_header("Content-Length", "0")
+        self.send_header("Retry-After", self.server.retry_after)
         self.end_headers()
 
     def log_message(self, *_: object) -> None:

@@ -5,7 +5,7 @@ import socket
 import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from ipaddress import ip_network
 from pathlib import Path
 from threading import Barrier, Event, Thread, get_ident
@@ -115,6 +115,32 @@ def test_failed_delivery_is_retried_with_backoff_then_stopped(
     assert (place(database).failures, len(site.events)) == (0, 1)
 
 
+@pytest.mark.parametrize(
+    ("retry_after", "seconds"),
+    [
+        ("120", 120),
+        ("Tue, 01 Jan 2030 00:10:00 GMT", 600),
+        ("0", 5),
+        ("soon", 5),
+        ("9" * 30, 21600),
+    ],
+)
+def test_retry_after_prolongs_the_delay(
+    site: Site, database: Database, retry_after: str, seconds: int
+) -> None:
+    site.status, site.retry_after = 429, retry_after
+    with time_machine.travel(datetime(2030, 1, 1, tzinfo=UTC), tick=False):
+        deliverer_of(database, event(1)).deliver(FEED)
+        assert place(database).retry_at == clock.now() + timedelta(seconds=seconds)
+
+
+def test_test_event_obeys_the_allowed_networks(site: Site, database: Database) -> None:
+    webhook = Webhook(name="atlas", url=site.url, secret=CIPHER.encrypt({"secret": SECRET}))
+    with pytest.raises(SendFailed, match="private network"):
+        Deliverer(database, CIPHER, {}, [ip_network("10.0.0.0/8")]).send_test(webhook)
+    assert site.events == []
+
+
 def test_position_advances_past_unsubscribed_events(site: Site, database: Database) -> None:
     deliverer = deliverer_of(
         database, *(event(n, "campaign.area_assigned.v1") for n in range(1, 7))
@@ -189,7 +215,7 @@ def test_response_sent_byte_by_byte_times_out(monkeypatch: pytest.MonkeyPatch) -
         thread = Thread(target=drip, args=(listener,), daemon=True)
         thread.start()
         with pytest.raises(SendFailed, match="Timeout"):
-            send(f"http://{HOST}:{listener.getsockname()[1]}/", [SECRET], event(1), HERE)
+            send(f"http://{HOST}:{listener.getsockname()[1]}/", {"secret": SECRET}, event(1), HERE)
         is_over.set()
 
 
@@ -268,7 +294,10 @@ def test_slow_webhook_does_not_delay_other_feeds(
         session.get_one(Webhook, "atlas").events = ["campaign", "training"]
         session.add(FeedPosition(webhook="atlas", source="training", epoch="one", position=0))
     site.on_request = Barrier(2, timeout=10).wait
-    feeds = {"campaign": Feed([event(1)]), "training": Feed([event(2)])}
+    feeds = {
+        "campaign": Feed([event(1)]),
+        "training": Feed([event(2, "training.course_completed.v1")]),
+    }
     with run(Deliverer(database, CIPHER, feeds, HERE)):
         eventually(lambda: len(site.events) == 2, "both requests are open at once", 20)
 
@@ -280,7 +309,7 @@ def test_delivering_to_removed_webhook_returns_false(database: Database) -> None
 def test_redirect_is_not_followed(site: Site) -> None:
     site.status = 307
     with pytest.raises(SendFailed, match="answered 307"):
-        send(site.url, [SECRET], event(1), HERE)
+        send(site.url, {"secret": SECRET}, event(1), HERE)
 
 
 @pytest.mark.parametrize(
@@ -333,7 +362,7 @@ def test_plain_http_is_refused_outside_allowed_networks(
     with pytest.raises(
         SendFailed, match="must begin with https://, unless SAMTAL_WEBHOOK_NETWORKS"
     ):
-        send("http://hooks.example/", [SECRET], event(1), HERE)
+        send("http://hooks.example/", {"secret": SECRET}, event(1), HERE)
     assert resolve(HOOKS, HERE) == "93.184.215.14"
 
 
@@ -359,7 +388,7 @@ def test_dns_rebinding_cannot_redirect_delivery(
 
     monkeypatch.setattr(socket, "getaddrinfo", rebinding)
     url = site.url.replace("127.0.0.1", "hooks.example")
-    send(url, [SECRET], event(1), [ip_network("127.0.0.1/32")])
+    send(url, {"secret": SECRET}, event(1), [ip_network("127.0.0.1/32")])
     assert lookups == ["hooks.example", "127.0.0.1"]
     assert site.host == f"hooks.example:{site.server_port}"
 
@@ -377,10 +406,10 @@ def test_certificate_is_verified_against_host_name(
     monkeypatch.setattr(socket, "getaddrinfo", lambda _, *more, **named: find(HOST, *more, **named))
     url = f"https://hooks.example:{site.server_port}/"
     if accepted:
-        send(url, [SECRET], event(1), HERE)
+        send(url, {"secret": SECRET}, event(1), HERE)
     else:
         with pytest.raises(SendFailed, match="SSLError"):
-            send(url, [SECRET], event(1), HERE)
+            send(url, {"secret": SECRET}, event(1), HERE)
     assert len(site.events) == accepted
 
 

@@ -16,12 +16,14 @@ from tests.contract.given.access import person_of
 from tests.support.process import PROJECT
 
 HOOK = {"url": "https://atlas.invalid/hooks", "events": ["training"]}
+HEADER = {"name": "Authorization", "value": "Bearer only-for-atlas"}
 LEFT = "membership.member_left.v1"
 WRITES = [
     ("POST", "", HOOK),
     ("PUT", "", HOOK),
     ("POST", "/secret", {"overlap_seconds": 0}),
     ("POST", "/replay", {"after": 0}),
+    ("POST", "/test", {}),
     ("DELETE", "", None),
 ]
 
@@ -51,6 +53,13 @@ def test_service_name_excludes_leaving_reasons_and_harassment() -> None:
     assert not any(map(webhook.subscribes_to, sensitive))
     assert webhook.subscribes_to("membership.member_joined.v1")
     assert Webhook(events=[LEFT]).subscribes_to(LEFT)
+
+
+def test_internal_events_are_neither_granted_nor_sent(embedded: System, path: str) -> None:
+    internal = "membership.report_recipient_alerted.v1"
+    assert not Webhook(events=["membership", internal]).subscribes_to(internal)
+    for name in (internal, "mail", "campaign.misspelt.v1"):
+        assert embedded.call("POST", "access", path, {**HOOK, "events": [name]}).status_code == 422
 
 
 def test_chair_cannot_get_or_redirect_operator_events(
@@ -110,3 +119,26 @@ def test_connection_with_webhook_cannot_be_limited_to_district(embedded: System,
     ok(embedded.call("POST", "access", path, HOOK))
     refusal = embedded.call("PATCH", "access", path.removesuffix("/webhook"), {"unit": "skane"})
     assert refusal.status_code == 409
+
+
+def test_header_is_never_shown_and_does_not_follow_a_new_url(embedded: System, path: str) -> None:
+    ok(embedded.call("POST", "access", path, {**HOOK, "header": HEADER}))
+    kept = embedded.call("PUT", "access", path, HOOK)
+    assert ok(kept)["header_name"] == "Authorization"
+    assert HEADER["value"] not in kept.text + embedded.call("GET", "access", "/webhooks").text
+    moved = {**HOOK, "url": "https://atlas.invalid/other"}
+    assert list(embedded.call("PUT", "access", path, moved).json()["errors"]) == ["header"]
+    assert not ok(embedded.call("PUT", "access", path, {**moved, "header": None}))["header_name"]
+
+
+def test_only_the_owner_gives_a_header(embedded: System, chair: Member, path: str) -> None:
+    ok(embedded.call("POST", "access", path, HOOK))
+    refusal = chair.call("PUT", "access", path, {**HOOK, "header": HEADER})
+    assert refusal.json()["type"] == "webhook_has_other_owner"
+
+
+def test_header_cannot_replace_or_inject_others(embedded: System, path: str) -> None:
+    names = ("HOST", "Webhook_Signature", "Content-Type", "Transfer-Encoding", "A: b")
+    for field, text in [*(("name", name) for name in names), ("value", "a\nHost: b")]:
+        refusal = embedded.call("POST", "access", path, {**HOOK, "header": HEADER | {field: text}})
+        assert list(refusal.json()["errors"]) == [f"header.{field}"]

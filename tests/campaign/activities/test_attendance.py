@@ -58,10 +58,10 @@ def test_guest_who_joins_has_attended_but_stays_a_guest(session: Session) -> Non
     before, after = (make_activity(session, **past_times()) for _ in range(2))
     prospect_id = uuid4()
 
-    attend(session, before, prospects=[prospect_id], guests=1)
+    attend(session, before, prospect_ids=[prospect_id], guests=1)
     for _ in range(2):
         follow_prospect(session, prospect_id, ANNA)
-        attend(session, after, prospects=[prospect_id], guests=1)
+        attend(session, after, prospect_ids=[prospect_id], guests=1)
 
     assert published_attendees(session) == [str(ANNA)] * 2
     assert held_counts(session) == [(2, 0, 1)] * 2

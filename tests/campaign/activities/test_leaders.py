@@ -169,7 +169,7 @@ def test_leader_ticks_only_those_on_the_sheet(session: Session) -> None:
 
     report_sheet(session, ANNA, activity.id, report)
 
-    assert get_attendees(session, activity).members == [ANNA, CILLA]
+    assert get_attendees(session, activity).member_ids == [ANNA, CILLA]
     assert (activity.members, activity.guests) == (2, 3)
     assert get_sheet(session, SheetRequest(activity_id=activity.id, leader_id=ANNA)).guests == 2
 
@@ -184,7 +184,7 @@ def test_old_sheet_does_not_overwrite_the_officers_report(session: Session) -> N
     with pytest.raises(Conflict):
         report_sheet(session, ANNA, activity.id, report)
 
-    assert get_attendees(session, activity).members == [BO]
+    assert get_attendees(session, activity).member_ids == [BO]
 
 
 def test_leader_gets_the_participants_mail(session: Session) -> None:

@@ -19,7 +19,7 @@ def test_activity_can_be_planned_rescheduled_held_and_evaluated(campaign: Client
     path = f"/activities/{payload['id']}"
     later = {"ends_at": f"{TOMORROW}T19:00:00Z"}
     moved = campaign.send("PATCH", path, later)
-    _, held = campaign.post(f"{path}/attendance", {"members": [str(ANNA), str(BO)], "guests": 4})
+    _, held = campaign.post(f"{path}/attendance", {"member_ids": [str(ANNA), str(BO)], "guests": 4})
     evaluation = {"grade": 5, "worked": "Fikat."}
     evaluated = [campaign.post(f"{path}/evaluation", evaluation) for _ in range(2)]
 
@@ -46,7 +46,7 @@ def test_cancelled_activity_refuses_attendance_and_signups(campaign: Client) -> 
     assert [status for status, _ in cancelled] == [200, 200]
     assert cancelled[1][1]["cancel_reason"] == "weather"
     assert campaign.post(f"{path}/cancel", {"reason": "other"})[0] == 409
-    assert campaign.post(f"{path}/attendance", {"members": [str(ANNA)]})[0] == 409
+    assert campaign.post(f"{path}/attendance", {"member_ids": [str(ANNA)]})[0] == 409
     assert campaign.post(f"{path}/signups", {"member_id": str(ANNA)})[0] == 409
 
 
@@ -118,8 +118,8 @@ def test_invalid_activity_returns_422_with_field_error(
 @pytest.mark.parametrize(
     ("action", "given", "field"),
     [
-        ("attendance", {"members": [NOBODYS] * 1001}, "members"),
-        ("attendance", {"members": ["anna"]}, "members.0"),
+        ("attendance", {"member_ids": [NOBODYS] * 1001}, "member_ids"),
+        ("attendance", {"member_ids": ["anna"]}, "member_ids.0"),
         ("attendance", {"guests": -1}, "guests"),
         ("attendance", {"held_on": str(TOMORROW)}, "held_on"),
         ("attendance", {"held_on": "2014-12-31"}, "held_on"),

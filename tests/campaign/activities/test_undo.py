@@ -37,7 +37,7 @@ frozen = pytest.mark.frozen(now=NOW)
 @frozen
 def test_voided_attendance_is_published_once_with_its_day(session: Session) -> None:
     activity = make_activity(session, **past_times(starts_at=datetime(2026, 5, 29, tzinfo=UTC)))
-    attend(session, activity, ANNA, guests=3, prospects=[uuid4()], held_on=date(2026, 5, 31))
+    attend(session, activity, ANNA, guests=3, prospect_ids=[uuid4()], held_on=date(2026, 5, 31))
     activity.evaluate(4, "Fikat.", None)
 
     void_attendance(session, activity)
@@ -53,7 +53,7 @@ def test_voided_attendance_is_published_once_with_its_day(session: Session) -> N
 @frozen
 def test_absent_people_are_removed_and_voided_once(session: Session) -> None:
     activity, guest = make_activity(session, **past_times()), uuid4()
-    attend(session, activity, ANNA, BO, guests=3, prospects=[guest])
+    attend(session, activity, ANNA, BO, guests=3, prospect_ids=[guest])
     earlier = len(published_events(session))
 
     for _ in range(2):
@@ -156,7 +156,7 @@ def test_corrections_and_undo_leave_every_counter_exact(embedded: System) -> Non
     assert figures() == (0, 0, 0, 0, False)
 
     for _ in range(2):
-        call("campaign", path, {"members": [member], "guests": 120})
+        call("campaign", path, {"member_ids": [member], "guests": 120})
         call("campaign", path, {"guests": 12})
         eventually(lambda: figures() == (1, 1, 1, 12, True), "the activity counts once")
         call("campaign", f"{path}/void", {})

@@ -78,7 +78,7 @@ def attend(session: Session, activity: Activity, *members: UUID, **changes: Any)
     """Record that these members attended the activity."""
     add_members(session, *members)
     request = AttendanceRequest(
-        members=list(members), prospects=[], guests=None, signatures=None, held_on=None
+        member_ids=list(members), prospect_ids=[], guests=None, signatures=None, held_on=None
     )
     record_attendance(session, activity, replace(request, **changes))
 

@@ -3,17 +3,18 @@
 import json
 from typing import Any
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete
 from sqlalchemy.orm import Session
 
 from infra.database import Database
 from infra.events.outbox import OutboxRow
+from tests.support.changed_records import OTHER_EVENTS
 
 
 def published_events(
     source: Session | Database, *names: str, skip: int = 0
 ) -> list[tuple[str, dict[str, Any]]]:
-    """Return (name, data) for each published event, oldest first.
+    """Return (name, data) for each event that a use case has published, oldest first.
 
     The `skip` argument is the number of initial events to ignore. If event names are given, the
     remaining events are filtered by name.
@@ -22,7 +23,7 @@ def published_events(
         with source.read_only() as session:
             return published_events(session, *names, skip=skip)
     source.flush()
-    rows = source.scalars(select(OutboxRow).order_by(OutboxRow.id).offset(skip))
+    rows = source.scalars(OTHER_EVENTS.offset(skip))
     return [(r.name, json.loads(r.body)["data"]) for r in rows if not names or r.name in names]
 
 

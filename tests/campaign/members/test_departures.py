@@ -102,7 +102,7 @@ def test_backdated_departure_does_not_cancel_past_signups(
     monkeypatch.setattr(clock, "now", lambda: activity.ends_at + timedelta(days=1))
     deliver(session, LEFT)
     attend(session, activity, ANNA)
-    assert (signup.status, get_attendees(session, activity).members) == ("signed_up", [ANNA])
+    assert (signup.status, get_attendees(session, activity).member_ids) == ("signed_up", [ANNA])
 
 
 def test_signups_are_restored_when_departure_is_voided(

@@ -174,7 +174,12 @@ IN_PATHS: PathValues = {
 
 
 def _webhook(_: Given) -> Body:
-    return {"url": "https://atlas.invalid/hooks", "events": ["training.session_moved.v1"]}
+    header = {"name": "X-Api-Key", "value": "sesame"}
+    return {
+        "url": "https://atlas.invalid/hooks",
+        "events": ["training.course_completed.v1"],
+        "header": header,
+    }
 
 
 _WEBHOOK: PathValues = {"name": lambda given: given.access.webhook()}
@@ -196,6 +201,9 @@ EXAMPLES = {
     "access DELETE /connections/{name}/webhook": Example(path=_WEBHOOK, replay="differs"),
     "access POST /connections/{name}/webhook/replay": Example(
         lambda _: {"source": "training", "after": 0}, path=_WEBHOOK, replay="harmless"
+    ),
+    "access POST /connections/{name}/webhook/test": Example(
+        lambda _: {}, path=_WEBHOOK, replay="harmless"
     ),
     "access POST /connections/{name}/webhook/secret": Example(
         lambda _: {"overlap_seconds": 60}, path=_WEBHOOK, replay="differs"

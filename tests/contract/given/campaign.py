@@ -249,7 +249,7 @@ def _guest_token(given: Given) -> Body:
 
 
 def _attendance(given: Given) -> Body:
-    return {"members": [given.member_id], "guests": 3, "held_on": str(RECENT)}
+    return {"member_ids": [given.member_id], "guests": 3, "held_on": str(RECENT)}
 
 
 def _template(given: Given) -> Body:

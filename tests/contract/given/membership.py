@@ -737,6 +737,9 @@ EXAMPLES = {
     "membership POST /members/batch": Example(
         lambda given: {"items": [_member(given)]}, replay="harmless"
     ),
+    "membership POST /fees/search": Example(
+        lambda given: {"member_number": "7001", "unit": given.home}, replay="differs"
+    ),
     "membership POST /members/search": Example(
         lambda given: {"name": "Öberg", "unit": given.home}, replay="differs"
     ),

@@ -92,7 +92,7 @@ def _session(given: Given) -> Body:
         "starts_at": f"{RECENT}T16:00:00Z",
         "ends_at": f"{RECENT}T19:00:00Z",
         "mode": "hybrid",
-        "place": "1280",
+        "municipality": "1280",
         "address": "Folkets hus, Norra Skolgatan 10",
         "link": "https://example.se/kurs",
         "capacity": 10_000,
@@ -189,7 +189,7 @@ EXAMPLES = {
         lambda _: {
             "starts_at": f"{RECENT}T17:00:00Z",
             "ends_at": f"{RECENT}T20:00:00Z",
-            "place": "1281",
+            "municipality": "1281",
             "address": "Stadsbiblioteket",
             "link": "https://example.se/annan",
             "capacity": 9_000,

@@ -267,7 +267,8 @@ def test_missing_or_invalid_token_returns_401(embedded: System, token: str | Non
     url = embedded.url("campaign") + "/conversations"
     answer = requests.post(url, json=REPORT, headers=headers, timeout=90)
     problem(answer, 401)
-    assert answer.headers["WWW-Authenticate"] == "Bearer"
+    challenge = 'Bearer error="invalid_token"' if token else "Bearer"
+    assert answer.headers["WWW-Authenticate"] == challenge
 
 
 def test_token_with_wrong_scope_or_unit_returns_403(embedded: System) -> None:

@@ -1,5 +1,6 @@
 """What the OpenAPI documents of all services have in common."""
 
+from collections.abc import Iterator
 from typing import Any
 
 import orjson
@@ -64,3 +65,28 @@ def test_body_default_is_stated_in_description() -> None:
     count = schemas["ConversationRequest"]["properties"]["count"]
     assert count["description"].endswith("The default is `1`.")
     assert "default" not in count
+
+
+def closed_parts(part: Any, schemas: dict[str, Any], path: str = "") -> Iterator[str]:
+    """Yield the path of each schema in `part` that would refuse a new value or a new field."""
+    if isinstance(part, list):
+        part = dict(enumerate(part))
+    if not isinstance(part, dict):
+        return
+    if any(
+        list(choice) == ["type"] and choice["type"] != "null" for choice in part.get("anyOf", ())
+    ):
+        return
+    if "enum" in part or part.get("additionalProperties") is False:
+        yield path
+    if name := part.get("$ref", "").rpartition("/")[2]:
+        yield from closed_parts(schemas.pop(name, None), schemas, name)
+    for key, value in part.items():
+        yield from closed_parts(value, schemas, f"{path}.{key}")
+
+
+@EACH_SERVICE
+def test_public_responses_admit_new_values_and_fields(service: str) -> None:
+    document = openapi.document(service_class(service), public=True)
+    responses = [each["responses"] for path in document["paths"].values() for each in path.values()]
+    assert list(closed_parts(responses, dict(document["components"]["schemas"]))) == []

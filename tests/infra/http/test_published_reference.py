@@ -41,14 +41,28 @@ ACTIVITY = {
     "ends_at": "2027-01-09T12:00:00Z",
 }
 WORKPLACE = {"id": "019b5a10-7c00-7000-8000-00000000e003", "unit": "1280", "name": "Kockums"}
+CAMPAIGN = {
+    "id": "019b5a10-7c00-7000-8000-00000000e004",
+    "unit": "1280",
+    "name": "Vi lyssnar",
+    "method": "listen",
+    "starts_on": "2026-04-01",
+}
+TEMPLATE = {"id": "019b5a10-7c00-7000-8000-00000000e005", "unit": "1280", "title": "Öppet hus"}
 CHAIR = "019b5a10-7c00-7000-8000-00000000a004"
 MEMBER = {"unit": "1281", "name": "Bo Ek", "joined_on": "2020-01-01", "source": "import"}
 ROLE = {"unit": "1281", "role": "chair", "started_on": "2026-03-01"}
 SETUP = (
     ("membership", "/members", MEMBER | {"id": CHAIR}),
-    ("membership", "/roles", ROLE | {"member_id": CHAIR}),
+    (
+        "membership",
+        "/roles",
+        ROLE | {"id": "019b5a10-7c00-7000-8000-00000000a005", "member_id": CHAIR},
+    ),
     ("campaign", "/activities", ACTIVITY),
     ("campaign", "/workplaces", WORKPLACE),
+    ("campaign", "/campaigns", CAMPAIGN),
+    ("campaign", "/templates", TEMPLATE),
     ("training", "/courses", COURSE),
 )
 """What the examples use, and do not create themselves."""

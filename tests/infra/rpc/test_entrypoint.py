@@ -103,6 +103,12 @@ def test_error_shows_only_the_type_that_http_shows(membership: Any) -> None:
     assert error.value.startswith("person_registered: This person is already registered.")
 
 
+def test_unsupported_header_is_refused_as_over_http(membership: Any) -> None:
+    error = refusal(membership.join, body=joining(), headers={"Idempotency-Key": "1"})
+    assert "choose the `id`" in error.value
+    assert membership.join(body=joining(), headers={"Prefer": "return=minimal"})["id"]
+
+
 def test_wrong_arguments_and_methods_raise_errors_of_nameko(membership: Any) -> None:
     with pytest.raises(IncorrectSignature, match="by its name: body"):
         membership.join(joining())

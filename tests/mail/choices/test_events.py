@@ -1,7 +1,7 @@
 """Choices in a running Samtal, from a real message to the other services' events."""
 
 import re
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 import requests
@@ -52,3 +52,23 @@ def test_prospect_who_joins_keeps_choices(mail: MailSystem) -> None:
     mail.join("2462", prospect_id=str(prospect_id))
     mail.settle()
     assert mail.result(mail.send_mailing("2462")["id"]) == {("suppressed", "unsubscribed"): 1}
+
+
+def test_register_follows_choices_and_merges(mail: MailSystem) -> None:
+    unit = unused_branch()
+    duplicate, target = mail.join(unit), mail.join(unit)
+    token = token_in(mail, UUID(duplicate.id))
+
+    def is_opted_out(member_id: str) -> bool:
+        mail.settle()
+        headers = {"Authorization": f"Bearer {mail.token()}", "X-Purpose": "Newsletter"}
+        url = f"{mail.url('membership')}/members/{member_id}"
+        return bool(requests.get(url, headers=headers, timeout=90).json()["mail_opted_out"])
+
+    assert mail.call("PATCH", "mail", "/choices", {"token": token, "mailings": False}).ok
+    assert (is_opted_out(duplicate.id), is_opted_out(target.id)) == (True, False)
+    mail.post("membership", f"/members/{duplicate.id}/merge", {"into": target.id})
+    assert is_opted_out(target.id)
+    token = token_in(mail, UUID(target.id))
+    assert mail.call("PATCH", "mail", "/choices", {"token": token, "mailings": True}).ok
+    assert not is_opted_out(target.id)

@@ -33,6 +33,7 @@ from services.membership.register.memberships import (
 from services.membership.register.new_memberships import join, join_all
 from tests.membership.concurrency import locked
 from tests.support import people
+from tests.support.changed_records import OTHER_EVENTS
 
 Row = dict[str, Any]
 
@@ -40,9 +41,9 @@ JOINED = date(2024, 5, 6)
 
 
 def published_events(database: Database) -> list[tuple[str, Row]]:
-    """Return the events in the outbox as (name, data) pairs, in order."""
+    """Return the events that use cases have published, as (name, data) pairs, in order."""
     with database.read_only() as session:
-        rows = session.scalars(select(OutboxRow).order_by(OutboxRow.id)).all()
+        rows = session.scalars(OTHER_EVENTS).all()
         return [(row.name, json.loads(row.body)["data"]) for row in rows]
 
 

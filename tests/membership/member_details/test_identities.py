@@ -219,7 +219,7 @@ def test_statement_count_does_not_grow_with_batch_size(
 
     register_members(database, vault, [join_request() for _ in range(strangers)])
 
-    assert len([each for each in seen if "member" in each and "SELECT" in each]) == 3
+    assert len([each for each in seen if "member" in each and "SELECT" in each]) == 4
     assert len([each for each in seen if "INSERT INTO member " in each]) == most
 
 

@@ -71,7 +71,7 @@ def titles(rows: list[Row]) -> list[str]:
 
 def test_export_has_all_services_and_is_logged(site: System) -> None:
     member = new_member(site, name="Åsa Öberg", joined_on=TODAY)
-    hold_activity(site, "Om vården", members=[member["id"]])
+    hold_activity(site, "Om vården", member_ids=[member["id"]])
     site.settle_mail()
 
     export = fetch(site, f"/members/{member['id']}/export")
@@ -140,8 +140,8 @@ def test_exports_and_erasure_of_prospect_need_the_passkey_again(site: System) ->
 def test_history_follows_unit_and_scope(site: System) -> None:
     member = new_member(site)
     path = f"/members/{member['id']}"
-    hold_activity(site, "Hemma", members=[member["id"]])
-    hold_activity(site, "Borta", "1281", members=[member["id"]])
+    hold_activity(site, "Hemma", member_ids=[member["id"]])
+    hold_activity(site, "Borta", "1281", member_ids=[member["id"]])
     create(site, "membership", f"{path}/calls", called_on=TODAY, answer="wants_to_leave")
 
     whole = fetch(site, f"{path}/history")
@@ -207,7 +207,7 @@ def stored_ids(site: System, service: str, query: str) -> set[UUID]:
 def test_prospect_is_exported_and_erased_in_all_services(site: System) -> None:
     prospect_id = new_prospect(site, name="Nyfiken Nilsson")
     path, running = f"/prospects/{prospect_id}", Client.of(site.running["membership"])
-    hold_activity(site, "Öppet hus", prospects=[prospect_id])
+    hold_activity(site, "Öppet hus", prospect_ids=[prospect_id])
 
     export = fetch(site, f"{path}/export")
     assert export["prospect"]["personal"]["name"] == "Nyfiken Nilsson"
@@ -225,7 +225,7 @@ def test_prospect_is_exported_and_erased_in_all_services(site: System) -> None:
 
 def test_erasure_of_member_reaches_their_time_as_prospect(site: System) -> None:
     prospect_id = new_prospect(site)
-    hold_activity(site, "Första gången", prospects=[prospect_id])
+    hold_activity(site, "Första gången", prospect_ids=[prospect_id])
     path = f"/members/{new_member(site, prospect_id=prospect_id, joined_on=TODAY)['id']}"
     export = fetch(site, f"{path}/export")
     assert titles(export["campaign"]["guest_attendance"]) == ["Första gången"]
@@ -239,7 +239,7 @@ def test_erasure_of_member_reaches_their_time_as_prospect(site: System) -> None:
 
 def test_prospect_with_a_members_id_opens_and_erases_nothing(site: System) -> None:
     member_id = new_member(site, unit="0180")["id"]
-    hold_activity(site, "Hemligt", "0180", members=[member_id])
+    hold_activity(site, "Hemligt", "0180", member_ids=[member_id])
     fetch(site, f"/members/{member_id}")
     path = f"/prospects/{new_prospect(site, id=member_id)}"
 

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from uuid import UUID
 
 import pytest
+from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
@@ -17,6 +18,7 @@ from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import CorrectionRequest, correct_membership
 from services.membership.register.merges import (
     MergeDetails,
+    MergeSnapshot,
     delete_old_details,
     has_voidable_merge,
     merge_members,
@@ -25,6 +27,7 @@ from services.membership.register.merges import (
 from services.membership.register.updates import update_member
 from services.membership.roles.held_roles import lock_open_roles
 from services.membership.roles.models import HeldRole
+from services.membership.roles.willingness import TaskConsent, WillingnessRequest, set_consent
 from services.membership.welcome.mentorships import lock_open_mentorships
 from tests.membership.concurrency import locked
 from tests.membership.factories.held_roles import (
@@ -239,3 +242,63 @@ def test_voiding_needs_reach_of_both(database: Database, vault: Vault, foreign: 
 
     with pytest.raises(Forbidden), database.transaction() as session:
         void_merge(session, lock_tree(session), vault, anna, must_reach)
+
+
+def consent(database: Database, member_id: UUID, notice_version: int) -> None:
+    """Store a consent, which tests recognise by its notice version."""
+    request = WillingnessRequest(tasks=True, offices=True, consent_at=clock.now())
+    with database.transaction() as session:
+        set_consent(session, locked(session, Member, member_id), request, notice_version)
+
+
+def consents(database: Database) -> dict[UUID, int | None]:
+    with database.read_only() as session:
+        return {row.member_id: row.notice_version for row in session.scalars(select(TaskConsent))}
+
+
+@pytest.mark.parametrize("consenting", [(0,), (2,), (2, 0, 1), (0, 1, 2)])
+def test_voiding_merges_returns_each_members_own_consent(
+    database: Database, vault: Vault, consenting: tuple[int, ...]
+) -> None:
+    ids = [seed_member(database, vault) for _ in range(3)]
+    for number in consenting:
+        consent(database, ids[number], number)
+    before = consents(database)
+    for each in ids[:2]:
+        merge(database, vault, each, ids[2])
+    for each in ids[:2]:
+        void(database, vault, each)
+    assert consents(database) == before
+
+
+def test_consent_given_after_merge_stays_with_target(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    consent(database, anna, 1)
+    merge(database, vault, anna, bo)
+    consent(database, bo, 2)
+    void(database, vault, anna)
+    assert consents(database) == {anna: 1, bo: 2}
+
+
+def test_voiding_merge_by_earlier_version_drops_consent(database: Database, vault: Vault) -> None:
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    consent(database, anna, 1)
+    merge(database, vault, anna, bo)
+    with database.transaction() as session:
+        row = session.get_one(MergeDetails, anna)
+        snapshot = vault.decrypt_as(MergeSnapshot, row.details)
+        del snapshot["member_consent"], snapshot["target_consent"]
+        row.details = vault.encrypt(snapshot)
+    void(database, vault, anna)
+    assert consents(database) == {}
+
+
+def test_voiding_merge_reopens_the_mentorship_it_ended(database: Database, vault: Vault) -> None:
+    mentor = seed_mentor(database, vault)
+    anna, bo = seed_member(database, vault), seed_member(database, vault)
+    for each in (anna, bo):
+        create_mentorship(database, mentorship_request(mentor, each))
+    merge(database, vault, anna, bo)
+    void(database, vault, anna)
+    with database.transaction() as session:
+        assert {each.mentee_id for each in lock_open_mentorships(session, mentor)} == {anna, bo}

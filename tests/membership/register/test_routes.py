@@ -43,8 +43,9 @@ def post_former_member(membership: Client, **changes: Any) -> Row:
 
 
 def member_events(membership: Client, member: Row, after: int) -> list[Row]:
-    """Return the payloads of the member's events that follow the given feed position."""
+    """Return the payloads of the member's events after a feed position, except `member_changed`."""
     items = membership.get(f"/events?after={after}&limit=5000")["items"]
+    items = [item for item in items if item["type"] != "membership.member_changed.v1"]
     return [item["data"] for item in items if item["data"].get("member_id") == member["id"]]
 
 
@@ -254,7 +255,7 @@ def test_patched_personal_data_is_absent_from_response_and_log(membership: Clien
 
     assert [answer.status_code for answer in answers] == [200, 200]
     assert answers[0].json() == answers[1].json()
-    assert membership.feed_head() == before + 1  # The address changed, once.
+    assert membership.feed_head() == before + 2  # The address and the member changed, once.
     updated = answers[0].json()
     assert updated["interests"] == ["vård"]
     assert (updated["recruited_by"], updated["paid_until"]) == ("m-9", "2026-12-31")

@@ -168,7 +168,7 @@ def test_series_shows_share_at_end_of_each_month(metrics: Metrics) -> None:
         tree = units.load_tree(session)
         span = date(2025, 11, 1), date(2026, 7, 31), "month"
         result = goal_series(session, tree, GOALS[GOAL], "SE", span, TODAY).points
-    assert [(point.due, point.on_time, point.value) for point in result] == [
+    assert [(point.due, point.on_time_count, point.value) for point in result] == [
         (0, 0, None),
         (1, 0, 0),
         (1, 1, 1),

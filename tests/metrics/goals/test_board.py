@@ -97,8 +97,8 @@ def test_total_equals_sum_of_child_units_plus_remainder(system: System) -> None:
     result = system.call("GET", "metrics", path).json()
     assert len(result["children"]) == 26
     total = fetch_goal(system, "conversations", "SE", 2016)["value"]
-    assert sum(c["value"] for c in result["children"]) + result["remainder"]["value"] == total
-    assert result["remainder"]["value"] >= 4
+    assert sum(c["value"] for c in result["children"]) + result["own_part"]["value"] == total
+    assert result["own_part"]["value"] >= 4
     expected_fields = {"unit", "parent", "name", "value", "target", "local_target", "status"}
     expected_fields |= {"carried_from", "lapsed", "provisional"}
     assert set(result["children"][0]) == {*expected_fields, "members"}

@@ -21,9 +21,11 @@ from samtal.backup import restore
 from services.access.connections.models import Connection
 from services.access.links.canvasses import CanvassLink
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
+from services.mail.choices.preferences import Choice, MergedPerson, save_choices
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.schemas import JoiningRequest
+from services.membership.member_details.contact_flags import find_opted_out, record_opt_outs
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
@@ -132,7 +134,7 @@ def test_unreadable_pictures_do_not_stop_a_restore(samtal: Installation, tmp_pat
 
 
 def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path: Path) -> None:
-    since, later = f"Erasures and resets from {clock.today()} on", uuid4()
+    since, later = f"Erasures, opt-outs and resets from {clock.today()} on", uuid4()
     with transaction(samtal, "access") as session:
         add_passkey(session, later)
     samtal.samtal("backup", tmp_path / "later")
@@ -198,3 +200,27 @@ def test_member_who_joined_after_the_backup_stays_out(samtal: Installation, tmp_
         with pytest.raises(Erased):
             join(session, lock_tree(session), join_request(**person), VAULT)
         assert session.scalars(select(Application)).all() == []
+
+
+def test_opt_outs_are_repeated_unless_erased(samtal: Installation, tmp_path: Path) -> None:
+    with transaction(samtal, "membership") as session:
+        record_opt_outs(session, [(STAYS, "mail")])
+    with transaction(samtal, "mail") as session:
+        newer_id = uuid4()
+        session.add(MergedPerson(member_id=STAYS, into_id=newer_id))
+        for each, name in ((STAYS, "calls"), (newer_id, "mailings"), (ERASED, "mailings")):
+            save_choices(session, each, {name: False})
+
+    samtal.samtal("restore", "--replace", tmp_path / "night")
+
+    with transaction(samtal, "membership") as session:
+        assert find_opted_out(session, [STAYS, ERASED]) == {STAYS}
+    with transaction(samtal, "mail") as session:
+        choices = session.execute(select(Choice.person_id, Choice.name).where(~Choice.wanted))
+        assert set(map(tuple, choices)) == {(STAYS, "calls"), (STAYS, "mailings")}
+
+
+def test_unreadable_choices_are_reported(samtal: Installation, tmp_path: Path) -> None:
+    with transaction(samtal, "mail") as session:
+        session.execute(text("DROP TABLE choice"))
+    assert "may get mail again" in samtal.samtal("restore", "--replace", tmp_path / "night")

@@ -3,7 +3,7 @@
 import pytest
 import requests
 
-from infra.config import SERVICES
+from infra.events.public import PUBLIC_EVENTS
 from tests.samtal.in_process import operate
 from tests.support.process import Running, eventually
 
@@ -15,7 +15,15 @@ def fetch_token(output: str) -> requests.Response:
 
 
 def test_connection_is_added_listed_changed_and_revoked(running: Running) -> None:
-    add = ("connection", "add", "atlas", "--scope", "events:read metrics:read", "--events", "mail")
+    add = (
+        "connection",
+        "add",
+        "atlas",
+        "--scope",
+        "events:read metrics:read",
+        "--events",
+        "metrics",
+    )
     first = operate(running, *add).stdout
     assert "never" in operate(running, "connection", "list").stdout
     assert "has this name already" in operate(running, *add, ok=False).stderr
@@ -39,23 +47,23 @@ def test_feeds_need_both_the_scope_and_events(running: Running, half: tuple[str,
 
 def test_connection_and_token_read_only_their_events(running: Running) -> None:
     def read_types(token: str) -> set[str]:
-        response = running.call("GET", "access", "/events", token=token)
+        response = running.call("GET", "membership", "/events", token=token)
         assert response.status_code in (200, 403)
         return {event["type"] for event in response.json().get("items", [])}
 
-    changed = "access.connection_changed.v1"
+    registered = "membership.unit_registered.v1"
     grant = ("--scope", "events:read", "--events")
-    printed = operate(running, "connection", "add", "reader", *grant, changed).stdout
+    printed = operate(running, "connection", "add", "reader", *grant, registered).stdout
     token = fetch_token(printed).json()["access_token"]
-    assert eventually(lambda: read_types(token), "the change is published") == {changed}
+    assert eventually(lambda: read_types(token), "the units are published") == {registered}
 
-    operate(running, "connection", "change", "reader", "--events", "access.tokens_revoked")
-    assert changed not in read_types(fetch_token(printed).json()["access_token"])
+    operate(running, "connection", "change", "reader", "--events", "membership.member_erased")
+    assert registered not in read_types(fetch_token(printed).json()["access_token"])
     assert not read_types(operate(running, "token", *grant, "campaign").stdout.strip())
 
     # The gateway and the services accept header lines of up to 8 kB.
-    token = operate(running, "token", *grant, ",".join(SERVICES)).stdout.strip()
-    assert changed in read_types(token)
+    token = operate(running, "token", *grant, ",".join(PUBLIC_EVENTS)).stdout.strip()
+    assert registered in read_types(token)
     operate(running, "connection", "revoke", "reader")
 
 

@@ -4,7 +4,7 @@ import json
 import re
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
@@ -15,6 +15,7 @@ import jwt
 import pika
 import pytest
 import requests
+from click import ClickException
 from click.testing import CliRunner, Result
 from nameko.exceptions import RemoteError
 from pika.exceptions import AMQPConnectionError, ChannelClosedByBroker
@@ -23,18 +24,21 @@ from samtal.backup import subscribers as backup
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import DEFAULT_USER_LIMITS, Grant
+from samtal.doctor.management import check_users
 from samtal.integrations import connection as connections
 from samtal.integrations.subscriber import command
+from services.access.connections.models import Connection
 from tests.conftest import System
 from tests.samtal.broker_admin import manage, virtual_host
 from tests.servers import RabbitServer, free_ports
+from tests.support.answer_links import database_of
 from tests.support.process import DATA_KEY, TOKEN_KEY, eventually
 from tests.support.rpc import stock_proxy
 from tests.support.ticker import read_settings, request_token
 
 pytestmark = pytest.mark.slow
 LOGGED = "campaign.conversation_logged"
-ASSIGNED, RELEASED = "campaign.area_assigned", "campaign.area_released"
+PLANNED, HELD = "campaign.activity_planned", "campaign.activity_held"
 VHOST = "subscribers"
 
 
@@ -138,25 +142,27 @@ def test_token_reads_only_the_granted_events_from_the_feeds(
     def get(service: str, path: str) -> requests.Response:
         return real.call("GET", service, path, token=token)
 
-    granted = "access.connection_changed.v1"
+    granted = "membership.unit_registered.v1"
     token = request_token(operator.add("jade", events=granted)).json()["access_token"]
-    page = eventually(lambda: get("access", "/events").json()["items"], "the event is published")
+    page = eventually(
+        lambda: get("membership", "/events").json()["items"], "the event is published"
+    )
     assert {event["type"] for event in page} == {granted}
 
-    settings = operator.add("jasper", events="access.tokens_revoked")
+    settings = operator.add("jasper", events="membership.member_erased")
     token = request_token(settings).json()["access_token"]
-    for query in ("", "?limit=1", f"?after=1&epoch={uuid4()}", "?names=tokens_revoked"):
+    for query in ("", "?limit=1", f"?after=1&epoch={uuid4()}", "?names=member_erased"):
         assert granted not in {
-            each["type"] for each in get("access", f"/events{query}").json()["items"]
+            each["type"] for each in get("membership", f"/events{query}").json()["items"]
         }
-    lines = get("access", "/events.jsonl")
+    lines = get("membership", "/events.jsonl")
     assert lines.ok
     assert granted not in {json.loads(line)["type"] for line in lines.text.splitlines()}
-    for names in ("connection_changed", "tokens_revoked,connection_changed", "tokens_revoked.v2"):
-        assert get("access", f"/events?names={names}").status_code == 403
-    assert get("access", "/events?names=").status_code == 422
-    for path in ("/events", "/events.jsonl", "/events?names=tokens_revoked"):
-        assert get("membership", path).status_code == 403
+    for names in ("unit_registered", "member_erased,unit_registered", "member_erased.v2"):
+        assert get("membership", f"/events?names={names}").status_code == 403
+    assert get("membership", "/events?names=").status_code == 422
+    for path in ("/events", "/events.jsonl", "/events?names=member_erased"):
+        assert get("access", path).status_code == 403
     for path in ("/freshness", "/dead-letters", "/connections", "/webhooks"):
         assert get("access", path).status_code == 403
     webhook = {"url": "https://jasper.invalid", "events": ["membership"]}
@@ -184,7 +190,7 @@ def test_token_reads_only_the_granted_events_over_rpc(
 @pytest.fixture(scope="module")
 def attacker(operator: Operator) -> dict[str, str]:
     """The settings of a default subscriber, beside another subscriber called victim."""
-    operator.add("victim", events=f"{LOGGED},{ASSIGNED}")
+    operator.add("victim", events=f"{LOGGED},{PLANNED}")
     return operator.add("mole", "--max-events", "2")
 
 
@@ -194,10 +200,10 @@ REFUSED_BY_DEFAULT: list[tuple[str, tuple[Any, ...]]] = [
     ("queue_declare", ("",)),
     ("queue_declare", (f"rpc.reply-standalone_rpc_proxy-{uuid4()}",)),
     ("queue_delete", ("mole",)),
-    ("queue_bind", ("mole", "campaign.events", "area_assigned")),
+    ("queue_bind", ("mole", "campaign.events", "activity_planned")),
     ("queue_bind", ("mole", "campaign.events", "conversation_logged")),
     ("queue_bind", ("mole", "membership.events", "#")),
-    ("queue_unbind", ("victim", "campaign.events", "area_assigned")),
+    ("queue_unbind", ("victim", "campaign.events", "activity_planned")),
     ("queue_purge", ("victim",)),
     ("queue_delete", ("victim",)),
     ("basic_get", ("victim",)),
@@ -270,9 +276,9 @@ def test_default_user_that_hoards_everything_delays_nobody(
 def test_fewer_events_narrow_the_queue_the_connections_and_the_tokens(
     operator: Operator, real: System, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    settings = operator.add("lark", events=f"{LOGGED},{RELEASED},membership.member_left")
+    settings = operator.add("lark", events=f"{LOGGED},{HELD},membership.member_left")
     earlier = request_token(settings).json()["access_token"]
-    operator.publish("area_released", 3)
+    operator.publish("activity_held", 3)
     connection = connect(settings)
     # One event is unacknowledged, and would return to the queue.
     assert connection.channel().basic_get("lark")[2] == b"0"
@@ -300,7 +306,7 @@ def test_narrowing_deletes_what_a_trusted_user_has_declared(
         return {each["name"] for each in operator.management.get(kind, VHOST)}
 
     name = "nettle" if stays_trusted else "newt"
-    events = f"{LOGGED},{RELEASED}" if stays_trusted else LOGGED
+    events = f"{LOGGED},{HELD}" if stays_trusted else LOGGED
     result = operator.says("add", name, "--trusted", "--events", events)
     assert "stop everybody's events" in result.stderr
     settings, key = read_settings(result.stdout), events.rpartition(".")[2]
@@ -333,11 +339,32 @@ def test_narrowing_deletes_what_a_trusted_user_has_declared(
 
 
 def test_interrupted_narrowing_is_completed_by_repeating_the_command(operator: Operator) -> None:
-    settings = operator.add("osprey", events=f"{LOGGED},{RELEASED}")
+    settings = operator.add("osprey", events=f"{LOGGED},{HELD}")
     operator.connection("change", "osprey", "--events", LOGGED)
     operator.management.delete("permissions", VHOST, "osprey")
     assert read_settings(operator.says("add", "osprey").stdout) == settings
     assert operator.bindings("osprey") == {"conversation_logged"}
+
+
+def test_internal_event_from_an_earlier_release_is_reported_and_taken_away(
+    operator: Operator, real: System
+) -> None:
+    settings, events = operator.add("raven"), [f"{LOGGED}.v1", "campaign.area_assigned.v1"]
+    user = rabbitmq_subscribers.find_user(operator.management, "raven")
+    assert user is not None
+    rabbitmq_subscribers.save(
+        operator.management, "raven", user["password_hash"], Grant(frozenset(events)), 9
+    )
+    with (
+        closing(database_of(real.running["access"], "access")) as database,
+        database.transaction() as session,
+    ):
+        session.get_one(Connection, "raven").events = " ".join(events)
+    client = Mock(get_once=lambda service, path: real.call("GET", service, path).json())
+    with pytest.raises(ClickException, match="raven"):
+        check_users(operator.management, client)
+    assert read_settings(operator.says("add", "raven").stdout) == settings
+    assert operator.bindings("raven") == {"conversation_logged"}
 
 
 def test_repeating_the_command_restores_lost_topic_permissions(operator: Operator) -> None:
@@ -354,9 +381,7 @@ def test_repeating_the_command_restores_lost_topic_permissions(operator: Operato
 def test_restore_never_widens_a_subscriber(operator: Operator) -> None:
     management, names = operator.management, ("pine", "poplar", "privet", "plum")
     for name in names:
-        operator.add(
-            name, *(["--trusted"] if name == "privet" else []), events=f"{LOGGED},{RELEASED}"
-        )
+        operator.add(name, *(["--trusted"] if name == "privet" else []), events=f"{LOGGED},{HELD}")
     saved, allowed = backup.export(management), rabbitmq_subscribers.load_grants(management)
     operator.add("pine")
     for name in names[1:]:
@@ -368,7 +393,7 @@ def test_restore_never_widens_a_subscriber(operator: Operator) -> None:
     grants = rabbitmq_subscribers.load_grants(management)
     assert [grants.get(name) for name in names] == [narrow, None, None, allowed["plum"]]
     assert operator.bindings("pine") == {"conversation_logged"}
-    assert operator.bindings("plum") == {"conversation_logged", "area_released"}
+    assert operator.bindings("plum") == {"conversation_logged", "activity_held"}
     assert not management.get("queues", VHOST, "poplar")
     assert not management.get("exchanges", VHOST, "privet.rpc")
     assert management.get("user-limits", "plum")[0]["value"] == DEFAULT_USER_LIMITS
@@ -384,16 +409,16 @@ def test_default_subscriber_needs_events_and_an_unused_queue_name(operator: Oper
 
 
 def test_limit_also_applies_to_queues_that_subscriber_declares(operator: Operator) -> None:
-    settings = operator.add("kompass", "--trusted", "--max-events", "2", events=RELEASED)
+    settings = operator.add("kompass", "--trusted", "--max-events", "2", events=HELD)
     assert "AMQP_QUEUE" not in settings
     assert re.search("kompass.*no queue", operator.says("list").stdout)
-    queue = "evt-campaign-area_released--kompass.handle"
+    queue = "evt-campaign-activity_held--kompass.handle"
     with connect(settings) as connection:
         connection.channel().queue_declare(queue, durable=True)
-        connection.channel().queue_bind(queue, "campaign.events", "area_released")
+        connection.channel().queue_bind(queue, "campaign.events", "activity_held")
         connection.channel().queue_declare("kompass.private", exclusive=True)
-        connection.channel().queue_bind("kompass.private", "campaign.events", "area_released")
-        operator.publish("area_released", 4)
+        connection.channel().queue_bind("kompass.private", "campaign.events", "activity_held")
+        operator.publish("activity_held", 4)
         assert re.search("kompass.*2 of 2", operator.says("list").stdout)
     assert receive(settings["AMQP_URI"], queue, 2) == [b"2", b"3"]
 
@@ -411,9 +436,9 @@ def test_full_queue_drops_oldest_events(
     operator: Operator,
 ) -> None:
     settings = operator.add(
-        "sleeper", "--max-events", "3", events=f"{LOGGED},campaign.area_assigned"
+        "sleeper", "--max-events", "3", events=f"{LOGGED},campaign.activity_planned"
     )
-    operator.publish("area_assigned", 5)
+    operator.publish("activity_planned", 5)
     eventually(lambda: "full, drops the oldest" in operator.says("list").stdout, "told of", 90)
     assert receive(settings["AMQP_URI"], "sleeper", 3) == [b"2", b"3", b"4"]
 
@@ -421,11 +446,11 @@ def test_full_queue_drops_oldest_events(
 def test_repeated_add_prints_the_same_working_settings(operator: Operator) -> None:
     settings = operator.add("beacon", "--scope", "metrics:read", "--max-events", "9")
     operator.publish("conversation_logged", 1)
-    assert operator.add("beacon", events=f"{LOGGED},{ASSIGNED}") == settings
+    assert operator.add("beacon", events=f"{LOGGED},{PLANNED}") == settings
     assert read_settings(operator.says("add", "beacon").stdout) == settings
     assert request_token(settings).json()["scope"] == "events:read metrics:read"
     assert re.search("beacon.*1 of 9", operator.says("list").stdout)
-    operator.publish("area_assigned", 1)
+    operator.publish("activity_planned", 1)
     assert receive(settings["AMQP_URI"], "beacon", 2) == [b"0", b"0"]
 
 
@@ -504,7 +529,7 @@ def test_remove_deletes_all_of_one_subscriber_and_repeats(
     before = list_names()
     settings = operator.add("comet", "--trusted")
     with connect(settings) as connection:
-        for queue in ("rpc-comet", "evt-campaign-area_assigned--comet.handle"):
+        for queue in ("rpc-comet", "evt-campaign-activity_planned--comet.handle"):
             connection.channel().queue_declare(queue, durable=True)
     assert "comet was removed" in operator.says("remove", "comet").stdout
     assert list_names() == before
@@ -519,6 +544,8 @@ def test_remove_deletes_all_of_one_subscriber_and_repeats(
     [
         ("metrics", LOGGED, "small letters"),
         ("atlas", "campaign.nothing", "no such event: campaign.nothing"),
+        ("atlas", "campaign.area_assigned", "List the public events"),
+        ("atlas", "mail", "List the public events"),
         ("outsider", LOGGED, "with other permissions"),
     ],
 )

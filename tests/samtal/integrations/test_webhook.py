@@ -10,6 +10,7 @@ import pytest
 
 from tests.access.webhooks.sample_site import Site, site
 from tests.conftest import System
+from tests.samtal import in_process
 from tests.samtal.backup.installation import Installation
 from tests.samtal.broker_admin import virtual_host
 from tests.samtal.integrations.conversations import received, report
@@ -62,6 +63,18 @@ def test_operator_manages_webhook_over_https(tmp_path: Path, site: Site) -> None
 
         samtal("webhook", "replay", "atlas", "--after", 0)
         eventually(lambda: received(site) == [first, second] * 2, "both arrive again")
+
+        change = ["webhook", "change", "atlas", url, *EVENTS]
+        keyed = [*change, "--header", "X-Api-Key"]
+        in_process.samtal(keyed, installation.home, installation.env, typed="sesame\n")
+        site.secret = samtal("webhook", "rotate-secret", "atlas").split()[0]
+        assert "answered 204" in samtal("webhook", "test", "atlas")
+        assert (site.events[-1]["type"], site.key) == ("samtal.webhook_test.v1", "sesame")
+        samtal(*change, "--no-header")
+        site.status = 403
+        assert "answered 403" in samtal("webhook", "test", "atlas", ok=False)
+        assert site.key is None
+
         samtal("webhook", "remove", "atlas")
         assert "There is no webhook" in samtal("webhook", "remove", "atlas", ok=False)
 

@@ -9,26 +9,38 @@ from typing import Any
 import pytest
 import yaml
 
-from samtal.feeds.catalogue import facts
+from infra.events.public import CORE_EVENTS, PUBLIC_EVENTS
+from samtal.feeds.catalogue import public_facts
 from samtal.feeds.subscriptions import subscriptions
 from scripts.published import documents
+from scripts.published.corrections import CORRECTED_BY
 from tests.samtal import in_process
 from tests.support.process import PROJECT
 
-SCHEMA = "docs/events/training.obligation_met.v1.json"
+SCHEMA = "docs/events/training.course_completed.v1.json"
 OBSOLETE = "docs/events/training.former_name.v1.json"
 
 
-def test_asyncapi_lists_every_event_and_subscription() -> None:
+def test_catalogue_begins_with_the_core_events_and_has_every_correction() -> None:
+    assert tuple(fact.type() for fact in public_facts()[:3]) == CORE_EVENTS
+    public = {fact.routing_key() for fact in public_facts()}
+    corrections = {key for keys in CORRECTED_BY.values() for key in keys}
+    assert set(CORRECTED_BY) == public
+    assert {key for key in public if key.endswith("_voided")} <= corrections <= public
+
+
+def test_asyncapi_lists_every_public_event_and_subscription() -> None:
     document = yaml.load((PROJECT / "docs/asyncapi.yaml").read_text("utf-8"), yaml.CSafeLoader)
-    types = {fact.type() for fact in facts()}
+    types = set(PUBLIC_EVENTS)
     assert set(document["channels"]) == set(document["components"]["messages"]) == types
     documented = {
         (each["tags"][0]["name"], each["channel"]["$ref"].rsplit("/", 1)[1])
         for each in document["operations"].values()
         if each["action"] == "receive"
     }
-    assert documented == {(each.service, each.event_type) for each in subscriptions()}
+    assert documented == {
+        (each.service, each.event_type) for each in subscriptions() if each.event_type in types
+    }
     for reference in references(document):
         assert resolved(document, reference) is not None
 
@@ -72,7 +84,7 @@ def change_fields(root: Path, change: Callable[[dict[str, Any]], object]) -> Non
 
 
 def test_unreleased_event_and_field_can_be_renamed(tree: Path) -> None:
-    change_fields(tree, lambda fields: fields.update(former_name=fields.pop("on_time")))
+    change_fields(tree, lambda fields: fields.update(former_name=fields.pop("completed_on")))
     shutil.copy(tree / SCHEMA, tree / OBSOLETE)
     assert generate(tree) == (0, f"written: {SCHEMA}\ndeleted: {OBSOLETE}\n")
     assert not (tree / OBSOLETE).exists()
@@ -80,7 +92,7 @@ def test_unreleased_event_and_field_can_be_renamed(tree: Path) -> None:
 
 @pytest.mark.slow
 def test_new_field_and_manual_edits_require_regenerating_documents(tree: Path) -> None:
-    change_fields(tree, lambda fields: fields.pop("on_time"))
+    change_fields(tree, lambda fields: fields.pop("completed_on"))
     edited = ["docs/events.md", "docs/asyncapi.yaml"]
     for name in edited:
         text = (tree / name).read_text("utf-8")

@@ -26,6 +26,7 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
         "parameter campaign list_conversations unit",
         "field campaign ConversationRequest arena",
         "event campaign.conversation_logged.v1 {",
+        "stored campaign.area_assigned.v1 {",
         "command samtal dead-letters list --json",
         "call mail.get_paper_copy.request.message_id {",
         "setting SAMTAL_HOME",
@@ -38,6 +39,7 @@ def test_release_records_names_and_reports_removed_ones(tmp_path: Path) -> None:
     # The record now says that 1.0.0 had another name for a field of this event.
     (event,) = re.findall(r"event campaign.conversation_logged.v1 .*", text)
     text = text.replace(event, event.replace('"count"', '"number"'))
+    text += "stored campaign.removed.v1 {}\n"
     record.write_text(text + "setting SAMTAL_GONE\ncall mail.gone {}\n", encoding="utf-8")
     status, output = release(tmp_path, "1.1.0", "--check")
     gone, call, renamed, required, unrecorded = output.splitlines()

@@ -40,7 +40,7 @@ def session_body(course_id: str, **changes: Any) -> Row:
         "starts_at": clock.rfc3339(SOON),
         "ends_at": clock.rfc3339(SOON + timedelta(hours=2)),
         "mode": "hybrid",
-        "place": "1280",
+        "municipality": "1280",
         "link": "https://example.se/kurs",
         **changes,
     }
@@ -87,7 +87,7 @@ def test_branch_cannot_access_course_of_another_branch(client: Client) -> None:
         ({"starts_at": None, "ends_at": None}, "starts_on"),
         ({"mode": "online"}, "mode"),
         ({"link": "http://example.se"}, "link"),
-        ({"place": "Folkets hus"}, "place"),
+        ({"municipality": "Folkets hus"}, "municipality"),
         ({"teacher": "Åsa"}, "teacher"),
     ],
 )

@@ -44,9 +44,9 @@ pytestmark = pytest.mark.usefixtures("fixed_now")
         ({"mode": "remote"}, "link"),
         ({"mode": "hybrid"}, "link"),
         ({"link": "https://example.se/m"}, "link"),
-        ({"place": "skane"}, "place"),
-        ({"place": "9999"}, "place"),
-        ({"mode": "remote", "link": "https://example.se/m", "place": "1280"}, "place"),
+        ({"place": "skane"}, "municipality"),
+        ({"place": "9999"}, "municipality"),
+        ({"mode": "remote", "link": "https://example.se/m", "place": "1280"}, "municipality"),
     ],
 )
 def test_invalid_session_raises_field_error(

@@ -8,9 +8,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.tree import Tree
-from infra.errors import Conflict, Invalid
+from infra.errors import Conflict, Invalid, NotFound
+from infra.validation.query_strings import UnitPageQuery
 from services.training.courses.models import Course, CourseSession
 from services.training.courses.sessions import SessionChange, change_session
+from services.training.enrolments.completions import get_completion, list_completions
 from services.training.enrolments.use_cases import cancel_session, fit_capacity, withdraw_enrolment
 from services.training.obligations.models import Obligation
 from services.training.obligations.queries import DUE_ORDER, describe_obligations
@@ -23,6 +25,7 @@ from tests.training.factories import (
     OTHER,
     deliver,
     enrol,
+    erased,
     get_obligation,
     joined,
     left,
@@ -210,3 +213,17 @@ def test_completion_after_merge_is_credited_to_surviving_member(
     completion, new = record_completion(session, booked_session, MEMBER, ENDS)
     assert (completion.member_id, new) == (OTHER, True)
     assert record_completion(session, booked_session, OTHER, ENDS)[1] is False
+
+
+def test_completion_of_erased_member_cannot_be_read(
+    session: Session, tree: Tree, booked_session: CourseSession
+) -> None:
+    record_completion(session, booked_session, MEMBER, ENDS)
+    query = UnitPageQuery(unit=booked_session.unit)
+    (completion,) = list_completions(session, tree, query).items
+
+    deliver(session, [erased()])
+
+    assert not list_completions(session, tree, query).items
+    with pytest.raises(NotFound):
+        get_completion(session, lambda _: True, completion.id)

@@ -119,7 +119,10 @@ export async function chooseHolder(task) {
     if (!text) return readSuggestions(task);
     const query = personQuery(text);
     if (!query) return null;
-    const { members } = await post("/membership/members/search", { body: { ...query, unit: task.unit }, purpose });
+    const { items: members } = await post("/membership/members/search", {
+      body: { ...query, unit: task.unit },
+      purpose,
+    });
     const present = members.filter((member) => !member.left_on);
     return present.map(({ id, contact }) => ({ id, name: contact.name, about: contact.phone ?? contact.email }));
   };

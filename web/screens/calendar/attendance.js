@@ -48,8 +48,8 @@ class Sheet {
       this.rows.push({ ...regular, isMember: true, about: "", came: false, isTicked: false, isRegular: true });
     const recorded = idsOf(people.filter((each) => each.came));
     /** Members who came, and have been erased since. */
-    this.erased = activity.members - recorded.members.length;
-    this.guests = Math.max(0, activity.guests - recorded.prospects.length);
+    this.erased = activity.members - recorded.member_ids.length;
+    this.guests = Math.max(0, activity.guests - recorded.prospect_ids.length);
     this.form = new Form({ fields: (fields) => this.#fields(fields), save: (values) => this.#save(values) });
   }
 

@@ -14,8 +14,8 @@ const NAMES_PER_REQUEST = 500;
 
 /** @param {Person[]} people */
 export const idsOf = (people) => ({
-  members: people.filter((each) => each.isMember).map((each) => each.id),
-  prospects: people.filter((each) => !each.isMember).map((each) => each.id),
+  member_ids: people.filter((each) => each.isMember).map((each) => each.id),
+  prospect_ids: people.filter((each) => !each.isMember).map((each) => each.id),
 });
 
 /** Returns the names that the reader may see, by id. @param {Person[]} people */
@@ -23,7 +23,8 @@ async function readNames(people) {
   /** @type {Map<string, string>} */
   const names = new Map();
   for (let first = 0; first < people.length; first += NAMES_PER_REQUEST) {
-    const body = idsOf(people.slice(first, first + NAMES_PER_REQUEST));
+    const ids = idsOf(people.slice(first, first + NAMES_PER_REQUEST));
+    const body = { members: ids.member_ids, prospects: ids.prospect_ids };
     const { items } = await post("/membership/names/search", { body, purpose: PURPOSE });
     for (const { id, name } of items) names.set(id, name);
   }
@@ -43,7 +44,7 @@ async function withNames(people) {
 
 /** Returns who has signed up, in their order, and then the others who came. @param {string} activity_id */
 export async function readParticipants(activity_id) {
-  const [{ members, prospects }, signups] = await Promise.all([
+  const [{ member_ids, prospect_ids }, signups] = await Promise.all([
     get("/campaign/activities/{activity_id}/attendance", { path: { activity_id } }),
     getAll("/campaign/activities/{activity_id}/signups", { path: { activity_id } }),
   ]);
@@ -54,8 +55,8 @@ export async function readParticipants(activity_id) {
     if (id && signup.status !== "cancelled")
       people.set(id, { id, isMember: id === signup.member_id, came: false, signup });
   }
-  for (const id of members) people.set(id, { ...people.get(id), id, isMember: true, came: true });
-  for (const id of prospects) people.set(id, { ...people.get(id), id, isMember: false, came: true });
+  for (const id of member_ids) people.set(id, { ...people.get(id), id, isMember: true, came: true });
+  for (const id of prospect_ids) people.set(id, { ...people.get(id), id, isMember: false, came: true });
   return withNames([...people.values()]);
 }
 

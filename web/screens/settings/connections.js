@@ -30,6 +30,7 @@ const SCOPES = [
   "membership:personal",
   "membership:write",
   "membership:export",
+  "membership:fees",
   "membership:join",
   "membership:prospect",
   "campaign:read",

@@ -17,7 +17,7 @@ import { ownerOf, suspensionNotice } from "./owners.js";
 /** @typedef {Access["FeedDelivery"]} Feed */
 
 /** @type {Feed["source"][]} */
-const SOURCES = ["membership", "campaign", "training", "metrics", "mail", "access"];
+const SOURCES = ["membership", "campaign", "training", "metrics"];
 const OVERLAP_SECONDS = 7 * 86400;
 
 /**
@@ -43,6 +43,17 @@ function showSecret(name, secret) {
 }
 
 /**
+ * Returns the request's `header`, which is left out to keep the stored one.
+ * @param {Webhook | undefined} webhook
+ * @param {string} name
+ * @param {string} value
+ */
+function headerChange(webhook, name, value) {
+  if (!value && name === (webhook?.header_name ?? "")) return {};
+  return { header: name || value ? { name, value } : null };
+}
+
+/**
  * @param {string} name
  * @param {Webhook} [webhook]
  */
@@ -54,14 +65,17 @@ async function edit(name, webhook) {
     title: t("webhook.of", { name }),
     fields: (fields) => html`
       ${fields.input("url", t("webhook.url"), { type: "url", value: webhook?.url, maxLength: 500, hint: t("webhook.url_hint"), invalid: t("webhook.url_invalid") })}
-      ${fields.choices("events", t("webhook.events"), choices, { values: ticked, hint: t("webhook.events_hint") })}`,
+      ${fields.choices("events", t("webhook.events"), choices, { values: ticked, hint: t("webhook.events_hint") })}
+      ${fields.input("header_name", t("webhook.header_name"), { value: webhook?.header_name ?? "", isOptional: true, maxLength: 200, hint: t("webhook.header_name_hint"), invalid: t("webhook.header_name_invalid"), apiNames: ["header.name"] })}
+      ${fields.input("header_value", t("webhook.header_value"), { isOptional: true, maxLength: 4000, hint: t(webhook?.header_name ? "webhook.header_kept" : "webhook.header_value_hint"), invalid: t("webhook.header_value_invalid"), apiNames: ["header", "header.value"] })}`,
     save: async (values) => {
       const events = values.all("events").flatMap((source) => {
         const chosen = eventsOf(webhook, source);
         return chosen.length ? chosen : [source];
       });
       if (!events.length) throw new Invalid({ events: t("webhook.events_missing") });
-      const request = { path: { name }, body: { url: values.text("url"), events } };
+      const header = headerChange(webhook, values.text("header_name"), values.text("header_value"));
+      const request = { path: { name }, body: { url: values.text("url"), events, ...header } };
       if (webhook) await put("/access/connections/{name}/webhook", request);
       else ({ secret } = await post("/access/connections/{name}/webhook", request));
       return { done: t("webhook.saved") };
@@ -96,6 +110,18 @@ const retry = (name) =>
   act(async () => {
     await post("/access/connections/{name}/webhook/replay", { path: { name }, body: {} });
     return { done: t("webhook.retrying") };
+  });
+
+/** @param {string} name */
+const sendTest = (name) =>
+  act(async () => {
+    const { status, error } = await post("/access/connections/{name}/webhook/test", { path: { name }, body: {} });
+    const answer = status && t(error ? "webhook.answered" : "webhook.test_accepted", { status: String(status) });
+    openDialog(
+      t("webhook.test_of", { name }),
+      () =>
+        html`<p>${answer || html`${t("webhook.unreachable")} <small class="detail" lang="en">${error}</small>`}</p>`,
+    );
   });
 
 /** @param {Feed} feed */
@@ -144,11 +170,13 @@ export function webhookPart(name, webhook, names) {
     ${facts([
       [t("connections.owner"), ownerOf(webhook, names)],
       [t("webhook.url"), webhook.url],
+      [t("webhook.header_name"), webhook.header_name],
     ])}
     ${rows(SOURCES.flatMap((source) => webhook.feeds.filter((feed) => feed.source === source).map((feed) => feedRow(webhook, feed))))}
     ${webhook.has_operator_events ? html`<p class="soft">${t("webhook.operators")}</p>` : nothing}
     <div class="buttons">
       ${isFailing ? button(t("webhook.retry"), () => retry(name), { about: name }) : nothing}
+      ${webhook.suspended_at ? nothing : button(t("webhook.test"), () => sendTest(name), look)}
       ${webhook.has_operator_events ? nothing : changes}
       ${button(t("webhook.remove"), () => removeWebhook(name), { ...look, isDestructive: true })}
     </div>

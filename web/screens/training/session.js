@@ -58,11 +58,14 @@ function timesOf(session) {
 
 /** @param {Session} session */
 function details(session) {
-  const { mode, address, place, link, capacity, enrolled, open, grade, reviews } = session;
+  const { mode, address, municipality, link, capacity, enrolled, open, grade, reviews } = session;
   const seats = capacity ? t("goals.part_of", { part: enrolled, whole: capacity }) : formatNumber(enrolled);
   return facts([
     [t("courses.when"), timesOf(session)],
-    [t("courses.where"), [t(`courses.mode.${mode}`), address, place && unitName(place)].filter(Boolean).join(", ")],
+    [
+      t("courses.where"),
+      [t(`courses.mode.${mode}`), address, municipality && unitName(municipality)].filter(Boolean).join(", "),
+    ],
     [t("courses.link"), link && html`<a class="anywhere" href=${link} rel="noreferrer">${link}</a>`],
     [t("courses.list.enrolled"), seats],
     [t("courses.open_to"), t(open ? "courses.open_to_all" : "courses.open_to_own")],

@@ -42,10 +42,10 @@ function timeFields(fields, { starts_on, starts_at, ends_at }) {
 }
 
 /** @type {(fields: Fields, mode: Mode, places: Places, session: Partial<Session>) => unknown} */
-function venueFields(fields, mode, places, { address, place, link, capacity, open = true }) {
+function venueFields(fields, mode, places, { address, municipality, link, capacity, open = true }) {
   const venue = () => html`<div class="columns">
     ${fields.input("address", t("courses.address"), { value: address, isOptional: true, maxLength: 200 })}
-    ${fields.select("place", t("courses.municipality"), places, { value: place, isOptional: true })}</div>`;
+    ${fields.select("municipality", t("courses.municipality"), places, { value: municipality, isOptional: true })}</div>`;
   const linkOptions = { type: "url", value: link, maxLength: 500, invalid: t("courses.link_invalid") };
   const seats = {
     type: "number",
@@ -70,7 +70,7 @@ function readDetails(values) {
     starts_at,
     ends_at,
     address: values.optional("address"),
-    place: values.optional("place"),
+    municipality: values.optional("municipality"),
     link: values.optional("link"),
     capacity: values.number("capacity") || null,
     open: values.isTicked("open"),
@@ -106,7 +106,7 @@ export function planSession(unit, kind = "member_education", day = undefined) {
       const modes = MODES.map((value) => ({ value, label: t(`courses.mode.${value}`) }));
       return html`${fields.select("course_id", t("invite.which.course"), titles, { value: courses.find((each) => each.kind === kind)?.id })}
         ${timeFields(fields, day ? { starts_on: day } : {})}${fields.select("mode", t("courses.mode"), modes, { onChange })}
-        ${venueFields(fields, mode, places, { place: unit.code })}`;
+        ${venueFields(fields, mode, places, { municipality: unit.code })}`;
     },
     save: async (values) => {
       const body = { id, unit: unit.code, course_id: values.text("course_id"), mode, ...readDetails(values) };
@@ -123,7 +123,7 @@ export function planSession(unit, kind = "member_education", day = undefined) {
 /** @param {Session} session */
 export function changeSession(session) {
   const places = loadOnce(readPlaces);
-  const { id: session_id, address = null, place = null, link = null, capacity = null, open = true } = session;
+  const { id: session_id, address = null, municipality = null, link = null, capacity = null, open = true } = session;
   const [starts_at = "", ends_at = ""] = [session.starts_at, session.ends_at].map((at) =>
     at ? new Date(at).toISOString() : "",
   );
@@ -133,7 +133,10 @@ export function changeSession(session) {
     ) => html`${timeFields(fields, session)}${venueFields(fields, session.mode, places.value ?? [], session)}
       <p class="soft">${t("courses.change_about")}</p>`,
     save: async (values) => {
-      const { changes } = difference({ starts_at, ends_at, address, place, link, capacity, open }, readDetails(values));
+      const { changes } = difference(
+        { starts_at, ends_at, address, municipality, link, capacity, open },
+        readDetails(values),
+      );
       if (changes.capacity && changes.capacity < session.enrolled)
         throw new Invalid({ capacity: t("courses.too_few_seats") });
       await patch("/training/sessions/{session_id}", { path: { session_id }, body: changes });

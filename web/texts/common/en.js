@@ -441,7 +441,7 @@ export default {
   "refusal.wave_over": "The wave is over. Plan a new one.",
   "refusal.webhook_exists": "The system already has a webhook. Change that one instead.",
   "refusal.webhook_has_other_owner":
-    "Only the webhook's owner can change its URL. Give it a new signing secret first, which makes you the owner.",
+    "Only the webhook's owner can change its URL or header. Give it a new signing secret first, which makes you the owner.",
   "refusal.webhook_suspended": "The webhook is suspended. Take it over first.",
   "refusal.webhook_needs_whole_party":
     "A webhook gets events from all units, so a system with a webhook cannot be limited to one unit.",

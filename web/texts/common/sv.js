@@ -445,7 +445,7 @@ export default {
   "refusal.wave_over": "Omgången är avslutad. Planera en ny.",
   "refusal.webhook_exists": "Systemet har redan en webhook. Ändra den i stället.",
   "refusal.webhook_has_other_owner":
-    "Bara webhookens ägare kan ändra adressen. Ge den först en ny signeringsnyckel, så blir du ägare.",
+    "Bara webhookens ägare kan ändra adressen eller headern. Ge den först en ny signeringsnyckel, så blir du ägare.",
   "refusal.webhook_suspended": "Webhooken är spärrad. Ta över den först.",
   "refusal.webhook_needs_whole_party":
     "En webhook får händelser från alla enheter, så ett system med webhook kan inte begränsas till en enhet.",

@@ -32,7 +32,7 @@ export default {
   "events.reference": "API reference",
   "events.catalogue": "Event catalogue",
   "events.catalogue_about":
-    "These are all the events that the services publish. The file docs/events.md describes their fields.",
+    "These are the events that other systems can subscribe to. The file docs/events.md describes their fields.",
   "events.application": "Open the application",
   "events.action.membership": "Register a member",
   "events.action.campaign": "Log a conversation",

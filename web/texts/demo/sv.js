@@ -32,7 +32,7 @@ export default {
   "events.reference": "API-referens",
   "events.catalogue": "Händelsekatalog",
   "events.catalogue_about":
-    "Här är alla händelser som tjänsterna publicerar. Filen docs/events.md beskriver deras fält.",
+    "Här är de händelser som andra system kan prenumerera på. Filen docs/events.md beskriver deras fält.",
   "events.application": "Öppna applikationen",
   "events.action.membership": "Registrera en medlem",
   "events.action.campaign": "Rapportera ett samtal",

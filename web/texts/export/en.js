@@ -343,6 +343,8 @@ export default {
   "word.reading_limit_passed": "Read about many people",
   "word.opt_out_mail": "Opt-out from mail recorded",
   "word.opt_out_calls": "Opt-out from calls recorded",
+  "word.opt_out_turned_off": "Mailings last turned off",
+  "word.opt_out_turned_on": "Mailings last turned on",
   "word.bounced_address": "Mail bounced",
   "word.call_choice": "Choice about calls",
   "word.digital_introduction": "Digital introduction",

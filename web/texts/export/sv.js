@@ -343,6 +343,8 @@ export default {
   "word.reading_limit_passed": "Läste om många personer",
   "word.opt_out_mail": "Nej till mejl noterades",
   "word.opt_out_calls": "Nej till att bli uppringd noterades",
+  "word.opt_out_turned_off": "Utskick stängdes senast av",
+  "word.opt_out_turned_on": "Utskick slogs senast på",
   "word.bounced_address": "E-post kom i retur",
   "word.call_choice": "Val om att bli uppringd",
   "word.digital_introduction": "Digital introduktion",

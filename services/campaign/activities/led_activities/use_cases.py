@@ -152,7 +152,7 @@ def get_sheet(session: Session, request: SheetRequest) -> Sheet:
     if activity is None or not _has_sheet(activity):
         return Sheet(unit=None, entries=[], guests=0)
     attendees = get_attendees(session, activity)
-    came = {*attendees.members, *attendees.prospects}
+    came = {*attendees.member_ids, *attendees.prospect_ids}
     people = {request.leader_id: (True, False)}
     signups = select(Signup).filter_by(activity_id=activity.id).where(Signup.status != "cancelled")
     for signup in session.scalars(signups.order_by(Signup.number)):
@@ -162,7 +162,7 @@ def get_sheet(session: Session, request: SheetRequest) -> Sheet:
         SheetEntry(id=person_id, is_member=is_member, is_waiting=waits, came=person_id in came)
         for person_id, (is_member, waits) in people.items()
     ]
-    listed_guests = len(people.keys() & attendees.prospects)
+    listed_guests = len(people.keys() & attendees.prospect_ids)
     return Sheet(
         unit=activity.unit, entries=entries, guests=max(0, activity.guests - listed_guests)
     )
@@ -190,8 +190,8 @@ def report_sheet(
         raise invalid("present", "Somebody is not on the sheet. Count them among the guests.")
     prospects = [each.id for each in entries if each.id in present and not each.is_member]
     request = AttendanceRequest(
-        members=[each.id for each in entries if each.id in present and each.is_member],
-        prospects=prospects,
+        member_ids=[each.id for each in entries if each.id in present and each.is_member],
+        prospect_ids=prospects,
         absent=[each.id for each in entries if each.id not in present],
         guests=report.guests + len(prospects),
         held_on=activity.held_on,

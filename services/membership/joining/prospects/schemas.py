@@ -9,6 +9,7 @@ from infra.validation.fields import Count, NewId, Text, UnitCode, Word
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import UNSET
 from services.membership.joining.prospects.models import ANSWERS, STATUSES, WISHES
+from services.membership.member_details.contact_flags import WithMailOptOut
 from services.membership.member_details.formats import CONSENT_PERIOD, Email, Phone, VocabularyWords
 from services.membership.member_details.queries import UnionQuery
 from services.membership.member_details.schemas import Revised, UnionRequest, check_any_field
@@ -60,8 +61,8 @@ class ProspectResponse:
     """How far the prospect has come towards joining."""
     source: Annotated[str, Word(*SOURCES)]
     """How the person came to the party."""
-    consent_at: datetime
-    """When the person agreed to let the party store their details."""
+    consent_at: datetime | None
+    """When the person agreed to let the party store their details. Null after an erasure."""
     registered_on: date
     """The day on which the prospect first agreed to be contacted."""
     interests: list[str]
@@ -117,7 +118,7 @@ class Wish:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ListedProspect(ProspectResponse):
+class ListedProspect(WithMailOptOut, ProspectResponse):
     """A prospect in a list."""
 
     wishes: list[Wish]

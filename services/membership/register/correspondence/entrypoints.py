@@ -61,10 +61,12 @@ from services.membership.register.correspondence.recipients import (
     BounceData,
     CallChoiceData,
     ConfirmedData,
+    MailingChoiceData,
     WithdrawalData,
     apply_bounces,
     apply_call_choices,
     apply_confirmations,
+    apply_mailing_choices,
     apply_withdrawals,
     find_owners,
     get_former_address,
@@ -174,11 +176,11 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         remove_bounces(session, person_id=member.id)
         return body
 
-    @route("POST", "/members/<uuid:member_id>/opt-out", "membership:welcome")
+    @route("POST", "/members/<uuid:member_id>/opt-out", "membership:welcome", public=True)
     def record_member_opt_out(
         self, session: Session, member: Member, body: OptOutRequest
     ) -> OptOutRequest:
-        """Record that a member has asked for no mail or no calls, for example by telephone."""
+        """Record that a member has asked for no mail or no calls. Only they can take it back."""
         opt_out(session, member, body)
         return body
 
@@ -205,3 +207,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
     @subscribe("mail.call_choice_changed.v1")
     def follow_call_choices(self, session: Session, events: list[Event[CallChoiceData]]) -> None:
         apply_call_choices(session, (event.data for event in events))
+
+    @subscribe("mail.mailing_choice_changed.v1")
+    def follow_mail_choices(self, session: Session, events: list[Event[MailingChoiceData]]) -> None:
+        apply_mailing_choices(session, (event.data for event in events))

@@ -39,8 +39,12 @@ from services.membership.joining.prospects.mail_list import withdraw_consent
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import log_access
 from services.membership.member_details.contact_flags import (
+    TURNED_OFF,
+    TURNED_ON,
     BouncedAddress,
     CallChoice,
+    OptOut,
+    announce_opt_outs,
     has_bounced,
     mail_opt_out_times,
     remove_bounces_of_address,
@@ -84,6 +88,13 @@ class ConfirmedData:
 class WithdrawalData:
     prospect_id: UUID
     address_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
+class MailingChoiceData:
+    person_id: UUID
+    wanted: bool
+    changed_at: datetime
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -345,6 +356,19 @@ def apply_call_choices(session: Session, choices: Iterable[CallChoiceData]) -> N
         if stored is None or stored.version < choice.version:
             session.merge(CallChoice(**vars(choice)))
             session.flush()
+
+
+def apply_mailing_choices(session: Session, choices: Iterable[MailingChoiceData]) -> None:
+    """Store when each person's mailings were last turned off, and last turned on."""
+    for choice in sorted(choices, key=lambda each: each.person_id):
+        if _lock_person(session, choice.person_id) is None:
+            continue
+        key = {"member_id": choice.person_id, "channel": TURNED_ON if choice.wanted else TURNED_OFF}
+        stored = session.get(OptOut, key)
+        if stored is None or stored.recorded_at < choice.changed_at:
+            with announce_opt_outs(session, [choice.person_id]):
+                session.merge(OptOut(**key, recorded_at=choice.changed_at))
+                session.flush()
 
 
 def _lock_person(session: Session, person_id: UUID) -> Member | Prospect | None:

@@ -19,6 +19,7 @@ from infra.errors import invalid
 from infra.validation.fields import UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import Paging, UnitQuery
+from services.membership.member_details.contact_flags import WithMailOptOut, show_opt_outs
 from services.membership.member_details.events import DEPARTURE_REASONS
 from services.membership.member_details.member import Member, personal_values
 from services.membership.member_details.permissions import EXPORT_SCOPE, PERSONAL_SCOPE
@@ -46,7 +47,7 @@ class FeeSystemQuery(UnitQuery, Paging):
 
 
 @dataclass(frozen=True, kw_only=True)
-class FeeSystemChange:
+class FeeSystemChange(WithMailOptOut):
     """A member who is missing from the party's fee system, or whose details there are outdated."""
 
     id: UUID
@@ -145,6 +146,7 @@ def send_changes(
         if change.field == RETIRED_NUMBERS:
             retired[change.member_id] += read_retired_numbers(session, vault, UUID(change.former))
     session.execute(update(UnsentChange).where(is_sent).values(status="sent"))
+    opt_outs = show_opt_outs(session, ids)
     items = []
     for member in members.items:
         personal = vault.decrypt(member.personal)
@@ -153,6 +155,7 @@ def send_changes(
         change_of_member = FeeSystemChange(
             id=member.id,
             member_number=personal.get("member_number"),
+            mail_opted_out=opt_outs[member.id],
             is_new=member.id in joiners and member.status == "member",
             changed=[name for name in fields if name in changed[member.id]],
             reason=member.departure_reason if "left_on" in fields else None,

@@ -180,7 +180,7 @@ class ListEntrypoints(EntrypointsBase):
             from_attributes(FoundMember, member, contact=contact)
             for member, contact in zip(view.show_members(members, "search"), contacts, strict=True)
         ]
-        return SearchResponse(members=results, truncated=len(hits) > MAX_FOUND)
+        return SearchResponse(items=results, truncated=len(hits) > MAX_FOUND)
 
     @route("GET", "/members/<uuid:member_id>/profile", NAMES_SCOPE)
     def get_member_profile(
@@ -223,6 +223,25 @@ class ListEntrypoints(EntrypointsBase):
             page = fees.list_fees(session, tree, vault, query)
         self._log_listed((each.id for each in page.items), headers.purpose, "list")
         return page
+
+    @route("POST", "/fees/search", FEES_SCOPE, writes=False, public=True)
+    def search_fees(
+        self,
+        session: Session,
+        tree: Tree,
+        vault: Vault,
+        body: fees.FeeSearchRequest,
+        headers: RequiredPurpose,
+    ) -> Page[fees.FoundFee]:
+        """Find a member's id, status and fee by a number. The member's access log records it."""
+        if self.caller.person is not None:
+            # A treasurer could otherwise look up the id's name, and learn whose number it is.
+            self.caller.require(PERSONAL_SCOPE)
+        unit = body.unit or self.caller.unit
+        hits = search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
+        view = self.member_view(session, headers.purpose, FEES_SCOPE)
+        view.log([each.id for each in hits], "search")
+        return Page([from_attributes(fees.FoundFee, each) for each in hits], None)
 
     @route("GET", "/fees/counts", FEES_SCOPE)
     def get_fee_counts(self, session: Session, tree: Tree, query: UnitQuery) -> fees.FeeCounts:
@@ -277,7 +296,7 @@ class ListEntrypoints(EntrypointsBase):
                 report_export(session, tree, caller, query.unit)
         return page
 
-    @route("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE)
+    @route("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True)
     def set_fee(
         self,
         session: Session,

@@ -3,9 +3,10 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
+from marshmallow import ValidationError
 from sqlalchemy import ColumnElement, func, select, true
 from sqlalchemy.orm import Session
 
@@ -14,12 +15,13 @@ from infra.database.paging import Page
 from infra.database.queries import is_within
 from infra.domain.tree import Tree
 from infra.errors import Conflict
-from infra.validation.fields import UnitCode
+from infra.validation.fields import Text, UnitCode, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.fee_status import has_joined_here, has_lapsed
+from services.membership.member_details.formats import PersonalNumber
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.schemas import MemberPatch
 from services.membership.member_details.vault import Vault
@@ -63,9 +65,30 @@ class FeeCounts:
 
 @dataclass(frozen=True, kw_only=True)
 class Fee:
+    paid_until: date | None
     """The last day that a member has paid the fee for, or null if no payment is recorded."""
 
-    paid_until: date | None
+
+@dataclass(frozen=True, kw_only=True)
+class FeeSearchRequest:
+    unit: UnitCode | None = None
+    """The unit to search, with its descendants. The default is the token's unit."""
+    member_number: Annotated[str | None, Text(high=40)] = None
+    """The member's number in another register."""
+    personal_number: PersonalNumber | None = None
+    """The national identity number, if the organisation is configured to use such numbers."""
+
+    def __post_init__(self) -> None:
+        if not (self.member_number or self.personal_number):
+            raise ValidationError("Send `member_number` or `personal_number`.", "member_number")
+
+
+@dataclass(frozen=True, kw_only=True)
+class FoundFee(Fee):
+    id: UUID
+    """The member's id."""
+    status: Annotated[str, Word("member", "left")]
+    """Whether the person is a member or has left."""
 
 
 @dataclass(frozen=True, kw_only=True)

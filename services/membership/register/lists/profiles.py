@@ -88,8 +88,8 @@ class MemberProfile:
     `reason`, `paid_until` and `to_call` need `membership:contacts`, and `personal` needs
     `membership:personal`. `held_roles`, `mentor` and `recruiter` are limited to the caller's units.
 
-    `mail_opt_out_on` also needs `membership:contacts`. It is the last day on which an officer or a
-    file recorded an opt-out from mail, and says nothing about the member's own choices.
+    `mail_opt_out_on` also needs `membership:contacts`. It is the last day on which somebody
+    else recorded an opt-out from mail, and says nothing about the member's own choices.
     """
 
     id: UUID

@@ -34,6 +34,7 @@ from services.membership.member_details.identities import (
     ProspectNameWord,
 )
 from services.membership.member_details.member import Member
+from services.membership.member_details.queries import is_shown_to_caller
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import ContactResponse, ShownMemberResponse
 
@@ -85,7 +86,7 @@ class FoundMember(ShownMemberResponse):
 
 @dataclass(frozen=True, kw_only=True)
 class SearchResponse:
-    members: list[FoundMember]
+    items: list[FoundMember]
     """Up to 50 matching members, current members first."""
     truncated: bool
     """Whether there are more matches. If so, narrow the search."""
@@ -95,7 +96,7 @@ def search_members(
     session: Session, tree: Tree, vault: Vault, unit: str, request: SearchRequest
 ) -> list[Member]:
     """Return matching members in the unit's subtree, current members first."""
-    conditions = [is_within(Member.unit, tree, unit)]
+    conditions = [is_within(Member.unit, tree, unit), is_shown_to_caller()]
     if request.personal_number:
         number = vault.index("personal_number", request.personal_number)
         conditions.append(Member.personal_number_index == number)

@@ -19,7 +19,7 @@ SVEA = {
 def find_member(membership: Client, **details: str) -> Row:
     body = {**details, "unit": "SE"}
     response = membership.send("POST", "/members/search", body, purpose=PURPOSE).json()
-    (member,) = response["members"]
+    (member,) = response["items"]
     result: Row = member
     return result
 
@@ -63,7 +63,7 @@ def test_preview_does_not_reveal_existing_members(membership: Client) -> None:
     assert answers("Siv Ek", "070-174 06 24") == answers("Ingen Alls", "070-174 06 25")
 
 
-def test_importing_former_member_publishes_no_events(membership: Client) -> None:
+def test_importing_former_member_publishes_no_membership(membership: Client) -> None:
     head = membership.send("GET", "/events?limit=1").json()["head"]
     former = {
         **SVEA,
@@ -80,7 +80,8 @@ def test_importing_former_member_publishes_no_events(membership: Client) -> None
     member = find_member(membership, email="per@example.org")
     assert (member["status"], member["left_on"]) == ("left", "2022-01-31")
     events = membership.send("GET", f"/events?after={head}").json()["items"]
-    assert member["id"] not in str(events)
+    types = {event["type"] for event in events if member["id"] in str(event)}
+    assert types <= {"membership.member_changed.v1"}
 
 
 @pytest.mark.parametrize("line_break", ["\n", "\r", "\x85", "\u2028"])

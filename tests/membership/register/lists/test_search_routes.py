@@ -23,7 +23,7 @@ def search(membership: Client, from_unit: str = "1280", **details: Any) -> tuple
 def names(membership: Client, from_unit: str = "1280", **details: Any) -> list[str]:
     status, response = search(membership, from_unit, **details)
     assert status == 200, response
-    return [member["personal"]["name"] for member in response["members"]]
+    return [member["personal"]["name"] for member in response["items"]]
 
 
 @pytest.fixture(scope="module")
@@ -81,7 +81,7 @@ def test_search_results_are_truncated_to_fifty_matches(membership: Client) -> No
             {"items": [member | {"id": str(uuid4())} for _ in range(count)]},
         )
         response = search(membership, "1281", name="ulf")[1]
-        assert (len(response["members"]), response["truncated"]) == (50, truncated)
+        assert (len(response["items"]), response["truncated"]) == (50, truncated)
 
 
 def test_prospect_search_is_limited_to_the_callers_unit(membership: Client) -> None:

@@ -79,7 +79,7 @@ def test_party_target_is_divided_among_districts(client: Client) -> None:
     assert put_target(client, "skane", {"target": assigned["skane"] + 1, "force": True}) == 200
 
     shown = client.get("/goals/members_recruited/breakdown?year=2027").json()
-    assert shown["remainder"]["target"] == -1
+    assert shown["own_part"]["target"] == -1
     listed = client.get("/targets?year=2027").json()["items"]
     recruited = next(item for item in listed if item["key"] == "members_recruited")
     assert (recruited["broken_down"], recruited["remainder"]) == (10_001, -1)

@@ -40,7 +40,7 @@ async function merge(member) {
     search: async (text) => {
       const body = personQuery(text);
       if (!body) return null;
-      const { members } = await post("/membership/members/search", { body, purpose: PURPOSES.merge });
+      const { items: members } = await post("/membership/members/search", { body, purpose: PURPOSES.merge });
       return members.filter(({ id }) => id !== member.id);
     },
     name: ({ contact }) => contact.name,

@@ -1,0 +1,60 @@
+"""Announces changes to the records that other systems keep copies of.
+
+Just before a transaction commits, each record that it changed gets one event with only the id.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import fields
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import event, inspect, select
+from sqlalchemy.orm import InstrumentedAttribute, Session
+
+from infra.chunks import in_chunks
+from infra.database.bulk import STATEMENT_ROWS
+from infra.database.changes import CHANGED, watch
+from infra.database.engine import WriteSession
+from infra.events import outbox
+from infra.events.event import Fact
+
+_EVENTS: dict[type[Any], tuple[Callable[[UUID], Fact], InstrumentedAttribute[bool] | None]] = {}
+
+
+def announce_changes(
+    model: type[Any],
+    event_of: Callable[[UUID], Fact],
+    response: type[Any],
+    *,
+    also: tuple[str, ...] = (),
+    unless: InstrumentedAttribute[bool] | None = None,
+    inserts: bool = True,
+) -> None:
+    """Publish `event_of(id)` whenever a row is added, deleted, or changed in what `response` shows.
+
+    A column is shown if `response` has a field of its name, or if it is in `also`. Rows where
+    `unless` is true are never announced. Turn off `inserts` if another event announces new rows.
+    """
+    shown = [each.name for each in fields(response) if each.name in inspect(model).columns]
+    watch(model, model.id, *shown, *also, inserts=inserts)
+    _EVENTS[model] = event_of, unless
+
+
+@event.listens_for(WriteSession, "before_commit")
+def _publish_changes(session: Session) -> None:
+    if session.in_nested_transaction():
+        return
+    session.flush()
+    changed: dict[type[Any], set[UUID]] = defaultdict(set)
+    for _, model, ids in session.info.pop(CHANGED, ()):
+        changed[model] |= ids
+    for model, (event_of, is_secret) in _EVENTS.items():
+        # The events are sorted, so that their order says nothing about what was done.
+        for part in in_chunks(sorted(changed[model]), STATEMENT_ROWS):
+            secret: set[UUID] = set()
+            if is_secret is not None:
+                secret.update(
+                    session.scalars(select(model.id).where(model.id.in_(part), is_secret))
+                )
+            outbox.append(session, *(event_of(each) for each in part if each not in secret))

@@ -1,0 +1,117 @@
+"""The flag `mail_opted_out`, which other systems get with an e-mail address."""
+
+from datetime import timedelta
+from uuid import UUID, uuid4
+
+from sqlalchemy import func, select
+
+from infra import clock
+from infra.database import Database
+from infra.events.outbox import OutboxRow
+from infra.security.caller import Person
+from services.membership.joining.prospects.models import Prospect
+from services.membership.member_details.contact_flags import (
+    OptOut,
+    export_flags,
+    find_opted_out,
+    mail_opt_out_times,
+    record_opt_outs,
+)
+from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import revision_of
+from services.membership.member_details.vault import Vault
+from services.membership.privacy.erasure import erase_member, erase_prospect
+from services.membership.register.correspondence.recipients import (
+    MailingChoiceData,
+    apply_mailing_choices,
+)
+from tests.membership.client import PURPOSE, Client
+from tests.membership.factories.members import clear_outbox, leave, seed_member
+from tests.membership.factories.prospects import create_prospect
+from tests.membership.joining.prospects.registration import post_prospect
+
+SCOPES = "membership:read membership:write membership:personal membership:export"
+
+
+def report(database: Database, person_id: UUID, what: str, hour: int = 0) -> tuple[bool, int]:
+    """Apply `on`, `off` or a recorded channel. Returns the flag and the number of announcements."""
+    clear_outbox(database)
+    at = clock.now() + timedelta(hours=hour)
+    with database.transaction() as session:
+        if what in ("on", "off"):
+            choice = MailingChoiceData(person_id=person_id, wanted=what == "on", changed_at=at)
+            apply_mailing_choices(session, [choice])
+        else:
+            record_opt_outs(session, [(person_id, what)], at)
+    with database.read_only() as session:
+        count = select(func.count()).where(OutboxRow.name.contains("member_changed"))
+        return bool(find_opted_out(session, [person_id])), session.scalars(count).one()
+
+
+def test_latest_word_holds_and_only_changes_are_announced(
+    any_database: Database, vault: Vault
+) -> None:
+    member_id = seed_member(any_database, vault)
+    assert report(any_database, member_id, "calls", 0) == (False, 0)
+    assert report(any_database, member_id, "mail", 2) == (True, 1)
+    assert report(any_database, member_id, "on", 1) == (True, 0)
+    assert report(any_database, member_id, "on", 4) == (False, 1)
+    assert report(any_database, member_id, "off", 5) == (True, 1)
+    assert report(any_database, member_id, "off", 3) == (True, 0)
+
+
+def test_own_choice_changes_nothing_that_officers_see(database: Database, vault: Vault) -> None:
+    member_id = seed_member(database, vault)
+    with database.read_only() as session:
+        revision = revision_of(session.get_one(Member, member_id))
+    report(database, member_id, "off")
+    with database.read_only() as session:
+        assert revision_of(session.get_one(Member, member_id)) == revision
+        assert mail_opt_out_times(session, [member_id]) == {}
+
+
+def test_choices_are_exported_and_stay_erased(database: Database, vault: Vault) -> None:
+    member_id, prospect_id = seed_member(database, vault), create_prospect(database, vault).id
+    report(database, member_id, "off")
+    assert report(database, prospect_id, "off") == (True, 0)
+    leave(database, member_id, clock.today())
+    with database.transaction() as session:
+        assert export_flags(session, vault, member_id)[0]["kind"] == "opt_out_turned_off"
+        erase_member(session, vault, session.get_one(Member, member_id), lambda _: True)
+        erase_prospect(session, vault, session.get_one(Prospect, prospect_id))
+    for each in (member_id, prospect_id):
+        report(database, each, "off", 1)
+    with database.read_only() as session:
+        assert session.scalars(select(OptOut)).all() == []
+
+
+def test_only_systems_get_the_flag_and_cannot_clear_it(membership: Client) -> None:
+    member, email = membership.post_member(), {"email": f"{uuid4().hex}@example.se"}
+    path, system = f"/members/{member['id']}", membership.token(f"connection {SCOPES}")
+    for method, suffix, body in (
+        ("POST", "/opt-out", {"mail": True}),
+        ("POST", "/opt-out", {"mail": False}),
+        ("PATCH", "", email),
+        ("POST", "/leave", {"left_on": "2024-06-01", "reason": "own_request"}),
+        ("POST", "/rejoin", {"joined_on": "2024-07-01", "unit": "1280", "source": "digital"}),
+    ):
+        assert membership.send(method, path + suffix, body, system, PURPOSE).ok
+    assert membership.get(path, system, PURPOSE)["mail_opted_out"] is True
+    assert "mail_opted_out" not in membership.get(path, system)
+
+    membership.appoint(member, "1280", "chair")
+    person = Person(UUID(member["id"]), uuid4(), ("chair",), "SE", clock.now())
+    officer = membership.token(SCOPES, "1280", subject=member["id"], person=person)
+    post_prospect(membership)
+    for each in (
+        path,
+        "/members",
+        "/members/search",
+        "/roles",
+        "/prospects",
+        "/fee-system/changes",
+    ):
+        for token in (system, officer):
+            response = membership.with_purpose(each, email if "search" in each else None, token)
+            assert response.ok, response.text
+            assert ("mail_opted_out" in response.text) == (token == system), each

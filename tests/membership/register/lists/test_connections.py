@@ -1,0 +1,49 @@
+"""What another system can find in the register."""
+
+from uuid import UUID, uuid4
+
+from infra.security.caller import Person
+from infra.security.scopes import PUBLIC_ONLY
+from tests.membership.client import Client
+
+
+def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) -> None:
+    number, fee = {"member_number": "880417"}, {"paid_until": "2027-12-31"}
+    member_id, scopes = membership.post_member(**number)["id"], f"membership:fees {PUBLIC_ONLY}"
+    token = membership.token(scopes, "1280", subject="fees")
+
+    paid = membership.send("PUT", f"/members/{member_id}/fee", fee, token, "A payment")
+    found = membership.with_purpose("/fees/search", number, token)
+    elsewhere = membership.with_purpose("/fees/search", number, membership.token(scopes, "1281"))
+
+    assert paid.json() == fee
+    assert found.json()["items"] == [{"id": member_id, "status": "member", **fee}]
+    assert elsewhere.json()["items"] == []
+    assert membership.readers(member_id) == [("fees", "patch"), ("fees", "search")]
+    for path in ("/fees", "/fee-system/changes.xlsx", f"/members/{member_id}"):
+        assert membership.with_purpose(path, token=token).status_code == 403
+
+
+def test_treasurer_cannot_learn_whose_number_it_is(membership: Client) -> None:
+    member = membership.post_member()
+    membership.appoint(member, "1280", "treasurer")
+    person = Person(UUID(member["id"]), uuid4(), ("treasurer",), "1280")
+    token = membership.token("membership:fees", "1280", subject=member["id"], person=person)
+
+    response = membership.with_purpose("/fees/search", {"member_number": "1"}, token)
+
+    assert "lacks the scope membership:personal" in response.text
+
+
+def test_connection_finds_no_record_with_a_code_name(membership: Client) -> None:
+    member = membership.post_member(unit="2425")
+    record = membership.with_purpose(f"/members/{member['id']}/pseudonymise", {}).json()
+    requests = {
+        "/members?unit=2425": None,
+        f"/members/{record['id']}": None,
+        "/members/search": {"name": record["code_name"]},
+    }
+    connection = membership.token(f"membership:read membership:personal {PUBLIC_ONLY}")
+    for path, body in requests.items():
+        assert record["id"] in membership.with_purpose(path, body).text
+        assert record["id"] not in membership.with_purpose(path, body, connection).text

@@ -1,0 +1,41 @@
+"""Changes to members and courses are announced for the sessions and completions that show them."""
+
+import pytest
+
+from infra import clock
+from infra.database import Database
+from infra.domain.organisation.units import load_tree
+from services.training.courses.catalogue import CourseChange, change_course
+from services.training.courses.models import Course
+from services.training.members.restorations import return_records
+from tests.support.changed_records import announces
+from tests.training.factories import (
+    course,
+    deliver,
+    enrol,
+    erased,
+    join,
+    merged,
+    people,
+    plan_day,
+    record_completion,
+)
+
+
+@pytest.mark.usefixtures("fixed_today")
+def test_merge_erasure_and_new_title_announce_the_affected_records(database: Database) -> None:
+    duplicate, member, other = people(3)
+    with database.transaction() as session:
+        tree = load_tree(session)
+        join(session, duplicate, member, other)
+        held = plan_day(session, tree, course(session, tree), clock.today())
+        enrol(session, held, duplicate, other)
+        completion, _ = record_completion(session, held, duplicate, clock.today())
+    with announces(database, completion.id) as session:
+        deliver(session, [merged(duplicate, member)])
+    with announces(database, completion.id) as session:
+        return_records(session, duplicate, member)
+    with announces(database, held.id) as session:
+        deliver(session, [erased(other)])
+    with announces(database, held.id) as session:
+        change_course(session, session.get_one(Course, held.course_id), CourseChange(title="Ny"))

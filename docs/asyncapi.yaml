@@ -2816,7 +2816,7 @@ components:
     training.completion_changed.v1:
       name: training.completion_changed.v1
       title: completion_changed
-      summary: A course completion was recorded, voided, or moved to another member. Fetch it.
+      summary: A course completion was recorded or changed, or its member was erased. Fetch it.
       contentType: application/json
       payload:
         allOf:
@@ -3460,8 +3460,8 @@ components:
     membership.member_changed.v1:
       title: membership.member_changed.v1
       description: A member was added or changed, which includes leaving, moving, merging and erasure.
-        Fetch the member, and delete your copy if they are erased, merged or outside your units. A member's
-        `revision` can change without this event, so fetch the member again before an edit.
+        Fetch the member, and delete your copy if they are merged, not found or outside your units. A
+        member's `revision` can change without this event, so fetch the member again before an edit.
       x-subject: member/{member_id}
       type: object
       properties:
@@ -4416,7 +4416,7 @@ components:
       - version
     training.completion_changed.v1:
       title: training.completion_changed.v1
-      description: A course completion was recorded, voided, or moved to another member. Fetch it.
+      description: A course completion was recorded or changed, or its member was erased. Fetch it.
       x-subject: completion/{completion_id}
       type: object
       properties:

@@ -41,6 +41,15 @@ def get(path, **query):
     return response.json()
 
 
+def fetch_member(member_id):
+    try:
+        return get(f"/members/{member_id}")
+    except requests.HTTPError as error:
+        if error.response.status_code != requests.codes.not_found:
+            raise
+        return {"id": member_id, "status": "erased"}
+
+
 def keep(member):
     if member["status"] == "member":
         details = [member["personal"][name] for name in DETAILS]
@@ -72,7 +81,7 @@ def follow_changes(position, epoch):
         copy_register()
         return
     member_ids = {event["data"]["member_id"] for event in page["items"]}
-    members = [get(f"/members/{member_id}") for member_id in member_ids]
+    members = [fetch_member(member_id) for member_id in member_ids]
     with db:  # The rows and the position are one commit, so the program can be killed at any time.
         for member in members:
             keep(member)

@@ -142,7 +142,13 @@ def describe_errors(detail: str, errors: Mapping[str, Sequence[str]]) -> str:
 
 
 class TooManyRequests(Problem):
+    """A limit is reached. Most limits are daily, so `Retry-After` is an hour by default."""
+
     status, title, code = 429, "Too many requests", "too_many_requests"
+
+    def __init__(self, detail: str = "", errors: dict[str, list[str]] | None = None) -> None:
+        super().__init__(detail, errors)
+        self.headers["Retry-After"] = "3600"
 
 
 class Unavailable(Problem):

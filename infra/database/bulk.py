@@ -120,9 +120,9 @@ def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) ->
     session.flush()
     # Convert model instances to dicts, using every column that is set on any instance.
     names_set = {name for row in rows if isinstance(row, Base) for name in vars(row)}
-    names = [column.name for column in _table(model).c if column.name in names_set]
+    names = {key: each.name for key, each in inspect(model).columns.items() if key in names_set}
     mappings = [
-        {name: getattr(row, name) for name in names} if isinstance(row, Base) else row
+        {name: getattr(row, key) for key, name in names.items()} if isinstance(row, Base) else row
         for row in rows
     ]
     return sorted(mappings, key=itemgetter(*_keys(model)))

@@ -94,7 +94,11 @@ def _note_executed(state: ORMExecuteState) -> Result[Any] | None:
     statement = cast("Update", state.statement)
     keys = [column.name for column in mapper.primary_key]
     names = {name for each in _WATCHES[mapper.class_] for name in (*keys, each.key, *each.columns)}
-    columns = [mapper.columns[name] for name in sorted(names)]
+    columns = [
+        column if column.name == name else column.label(name)
+        for name, column in mapper.columns.items()
+        if name in names
+    ]
     key_of, before = itemgetter(*keys), {}
     if state.is_update:
         condition = true() if statement.whereclause is None else statement.whereclause

@@ -30,3 +30,7 @@ class Base(DeclarativeBase):
     @classmethod
     def before_lock(cls, session: Session) -> None:
         """Take the locks that a route must hold before it locks a row of this table."""
+
+    def is_hidden_from_caller(self, session: Session) -> bool:
+        """Return whether `get_row` must answer the caller as if this row did not exist."""
+        return False

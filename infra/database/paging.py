@@ -40,10 +40,10 @@ def page(
     The last column of `key` must be unique. Raises Invalid for a bad cursor.
 
     A row whose key changes can move to a page that was already read, and a copy would then lack it.
-    A connection therefore gets the rows by primary key, unless `is_key_fixed` promises that no
+    Another system therefore gets the rows by primary key, unless `is_key_fixed` promises that no
     column of `key` is ever updated.
     """
-    if context.current().is_connection and not is_key_fixed:
+    if context.current().needs_fixed_order and not is_key_fixed:
         key = inspect(statement.column_descriptions[0]["entity"]).primary_key
     return _cut(session.scalars(_after(statement, key, paging, ascending)).all(), key, paging)
 

@@ -31,7 +31,7 @@ def get_row(session: Session, model: type[Row], row_id: UUID | str, *, lock: boo
     (id_column,) = inspect(model).primary_key
     query = select(model).where(id_column == row_id).execution_options(populate_existing=lock)
     row = session.scalars(query.with_for_update() if lock else query).one_or_none()
-    if row is None:
+    if row is None or row.is_hidden_from_caller(session):
         raise NotFound(f"There is no such {model.__tablename__.replace('_', ' ')}.")
     return row
 

@@ -20,6 +20,7 @@ from infra.http.exports import WORKBOOK_CONTENT_TYPE
 from infra.http.openapi_examples import add_example
 from infra.http.openapi_schemas import SchemaPlugin, Schemas
 from infra.http.route import HttpEntrypoint
+from infra.security.scopes import CONNECTION_SCOPES, INCLUDED_SCOPES
 
 PAGE = """<!doctype html>
 <html lang="en">
@@ -179,6 +180,11 @@ def _tag(route: Route) -> str:
 def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
     summary, _, details = (getdoc(method) or "").partition("\n")
     access = "Needs no token." if route.scope is None else f"Needs the scope `{route.scope}`."
+    for wider in CONNECTION_SCOPES:
+        if route.scope in INCLUDED_SCOPES.get(wider, ()):
+            access += f" The scope `{wider}` includes it."
+    if route.public and route.many:
+        access += " A connection gets the rows by id or code if their usual order could change."
     if route.takes_link_token:
         access += " A `token` in the query replaces the access token."
     done = {"description": "Done", "content": _content(route, schemas)}

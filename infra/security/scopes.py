@@ -101,5 +101,8 @@ They would let a system take over an officer's account, erase people, or read se
 as why members left), without any passkey check.
 """
 
+FIXED_ORDER = "fixed-order"
+"""The scope with which a token from `samtal token` gets public lists in a connection's order."""
+
 PUBLIC_ONLY = "connection"
 """The scope that limits an external system's token to the public API."""

@@ -109,12 +109,14 @@ class CallerProvider(DependencyProvider):
     def worker_setup(self, worker_ctx: Any) -> None:
         """Set the context for the worker's log lines and events."""
         data, caller = worker_ctx.data, worker_ctx.data.get("caller")
+        route = getattr(worker_ctx.entrypoint, "route", None)
         about = Context(
             data.get("correlation_id"),
             None,
             data.get("traceparent"),
             worker_ctx.service_name,
             client=data.get("client"),
+            is_public_operation=route is not None and route.public,
         )
         if caller is not None:
             about = about.of(caller.name, caller.unit, caller.person, caller.scopes)

@@ -197,7 +197,7 @@ def series(plan: Plan, members: list[Member]) -> Iterator[Fact]:
     activity = Activity(plan.id("series"), plan.demo, day, CIRCLE)
     signups = _signups(plan, activity, members, plan.started_on)
     body = _body(plan, activity) | {"mode": "hybrid", "link": "https://mote.example.org/skolan"}
-    body |= {"entry_id": None, "limit": max(1, len(signups) - 1), "every": "week"}
+    body |= {"entry_id": None, "capacity": max(1, len(signups) - 1), "every": "week"}
     body["count"] = SERIES_COUNT
     yield Fact(plan.started_on, [Request("campaign", "/activities/series", body), *signups])
 

@@ -3,7 +3,7 @@ import click
 from infra import config
 from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
-from infra.security.scopes import SCOPES
+from infra.security.scopes import FIXED_ORDER, SCOPES
 from samtal.client import CALLER, TOKEN_LIFE_SECONDS
 from samtal.integrations import event_types
 
@@ -24,4 +24,5 @@ def command(scope: str, unit: str, events: list[str]) -> None:
     For another system, use: samtal connection add
     """
     tokens = Tokens(config.load().secrets)
-    click.echo(tokens.sign(CALLER, scope, unit, TOKEN_LIFE_SECONDS, events=events or None))
+    scopes = f"{scope} {FIXED_ORDER}"
+    click.echo(tokens.sign(CALLER, scopes, unit, TOKEN_LIFE_SECONDS, events=events or None))

@@ -30,7 +30,7 @@ from tests.campaign.factories.visits import (
 )
 
 CANCEL = schemas.ActivityCancelRequest(reason="weather")
-CHANGE = schemas.ActivityChange(limit=5)
+CHANGE = schemas.ActivityChange(capacity=5)
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ import pytest
 
 from infra.config import SERVICES
 from infra.http import openapi
-from infra.security.scopes import CONNECTION_SCOPES, PUBLIC_ONLY
+from infra.security.scopes import CONNECTION_SCOPES, FIXED_ORDER, PUBLIC_ONLY
 from samtal.feeds.catalogue import public_facts
 from samtal.installation.run import service_class
 from scripts.published import documents
@@ -107,10 +107,11 @@ def test_connection_pages_every_list_by_a_key_that_cannot_change(given: Given) -
                 assert answer.ok, f"{op}: {answer.text}"
 
 
-def test_session_that_moves_between_two_pages_is_read_once(given: Given) -> None:
+@pytest.mark.parametrize("scope", [PUBLIC_ONLY, FIXED_ORDER])
+def test_session_that_moves_between_two_pages_is_read_once(given: Given, scope: str) -> None:
     api, course_id = given.api, given.training.course()
     ids = [given.training.upcoming_session(course_id=course_id) for _ in range(2)]
-    op, token = api.operation("training GET /sessions"), api.token(f"training:read {PUBLIC_ONLY}")
+    op, token = api.operation("training GET /sessions"), api.token(f"training:read {scope}")
     query = {"course_id": course_id, "limit": 1}
     first = api.send(op, query=query, token=token).json()
     (unread,) = set(ids) - {first["items"][0]["id"]}

@@ -709,7 +709,7 @@ def drive_seats(given: Given) -> None:
 
     members = [given.membership.known_member(), given.membership.known_member()]
     activity = f"/activities/{given.campaign.activity()}"
-    send("campaign", activity, {"limit": 1, "place": "Biblioteket"}, "PATCH")
+    send("campaign", activity, {"capacity": 1, "place": "Biblioteket"}, "PATCH")
     signups = [send("campaign", f"{activity}/signups", {"member_id": each}) for each in members]
     send("campaign", f"{signups[0]}/cancel", {})
     course_session = f"/sessions/{given.training.session()}"

@@ -224,7 +224,7 @@ def test_signed_up_and_regulars_are_ticked_without_searching(page: Page, embedde
 def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: System) -> None:
     unit = unused_branch()
     path = create_activity(embedded, unit, "Läger", "2040-03-17")
-    call(embedded, path, {"limit": 1, "place": "Gården"}, "PATCH")
+    call(embedded, path, {"capacity": 1, "place": "Gården"}, "PATCH")
     for name in ("Li", "Bo"):
         add_member(embedded, unit, f"{name} Sund")
     embedded.settle()
@@ -245,7 +245,7 @@ def test_waiting_list_moves_up_and_copy_takes_whole_days(page: Page, embedded: S
     field(page, "Antal dagar").fill("2")
     save(page, "24 mars 2040")
     copy = call(embedded, f"/activities?unit={unit}")["items"][1]
-    names = ("starts_at", "ends_at", "all_day", "limit")
+    names = ("starts_at", "ends_at", "all_day", "capacity")
     expected = ["2040-03-23T23:00:00Z", "2040-03-25T22:00:00Z", True, 1]
     assert [copy[name] for name in names] == expected
 

@@ -33,7 +33,7 @@ def test_member_waits_gets_a_seat_and_subscribes(page: Page, embedded: System) -
     other = Member(embedded, BRANCH)
     sign_in(page, embedded, "member", BRANCH)
     embedded.settle()
-    activity = plan(embedded, "Vården i Bjuv", mode="hybrid", place="Ugglan", link=LINK, limit=1)
+    activity = plan(embedded, "Vården i Bjuv", mode="hybrid", place="Ugglan", link=LINK, capacity=1)
     signups = f"/activities/{activity}/signups"
     seat = ok(embedded.call("POST", "campaign", signups, {"member_id": other.member_id}))
     page.goto("/me/calendar")

@@ -126,7 +126,8 @@ def _set_header(cipher: Cipher, webhook: Webhook, request: schemas.WebhookChange
     headers = {request.url: {header.name: header.value}} if header else {}
     if headers == stored.get("headers", {}):
         return False
-    webhook.secret = cipher.encrypt({**stored, "headers": headers})
+    stored["headers"] = headers
+    webhook.secret = cipher.encrypt(stored)
     return True
 
 

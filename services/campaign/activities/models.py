@@ -60,7 +60,7 @@ class Activity(Replayable):
     starts_at: Mapped[datetime] = mapped_column(Instant)
     ends_at: Mapped[datetime] = mapped_column(Instant)
     held_on: Mapped[date]
-    limit: Mapped[int | None]
+    capacity: Mapped[int | None] = mapped_column("limit")
     entry_id: Mapped[UUID | None]
     template_id: Mapped[UUID | None]
     series_id: Mapped[UUID | None]

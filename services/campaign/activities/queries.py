@@ -40,7 +40,7 @@ EXPORT_COLUMNS = (
     "held_on",
     "open",
     "closed_reason",
-    "limit",
+    "capacity",
     "entry_id",
     "partners",
     "other_partners",

@@ -113,7 +113,7 @@ class ActivityRequest:
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = None
     """Why the activity is not open to the public. Not needed if its kind is for members only."""
-    limit: Annotated[int | None, Count(1, MAX_PLACES)] = None
+    capacity: Annotated[int | None, Count(1, MAX_PLACES)] = None
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = None
     """The item in an annual plan (a list of activities to hold) that this activity fulfils."""
@@ -273,7 +273,7 @@ class ActivityChange:
     """Whether the public may attend. Members-only kinds of activity are never public."""
     closed_reason: Annotated[str | None, ImpersonalText()] = UNSET
     """Why the activity is not open to the public. Not needed if its kind is for members only."""
-    limit: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
+    capacity: Annotated[int | None, Count(1, MAX_PLACES)] = UNSET
     """The number of seats. Remote participants in a hybrid activity do not take a seat."""
     entry_id: UUID | None = UNSET
     """The item in an annual plan (a list of activities to hold) that this activity fulfils."""

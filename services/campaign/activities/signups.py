@@ -260,14 +260,14 @@ def _active_signups(activity: Activity) -> Select[Signup]:
 
 def free_places(session: Session, activity: Activity) -> int | None:
     """Return the number of free seats, or None if there is no limit. Public sign-ups take none."""
-    if activity.limit is None:
+    if activity.capacity is None:
         return None
     signed_up = select(func.count()).where(
         Signup.activity_id == activity.id, Signup.status == "signed_up", ~Signup.public
     )
     if activity.mode == "hybrid":
         signed_up = signed_up.where(~Signup.remote)
-    return max(0, activity.limit - (session.scalar(signed_up) or 0))
+    return max(0, activity.capacity - (session.scalar(signed_up) or 0))
 
 
 def get_signup(session: Session, activity: Activity, signup_id: UUID) -> Signup:
@@ -310,7 +310,7 @@ def fill_free_places(
 
 
 def update_signups(session: Session, activity: Activity) -> None:
-    """Update the sign-ups after the activity's mode or limit has changed.
+    """Update the sign-ups after the activity's mode or capacity has changed.
 
     The caller must have locked the activity.
     """

@@ -41,7 +41,7 @@ REQUEST_FIELDS = (
     "link",
     "open",
     "closed_reason",
-    "limit",
+    "capacity",
     "entry_id",
     "template_id",
     "leader_id",

@@ -116,6 +116,7 @@ class CorrectionRequest(ConversationRequest):
     """A complete conversation report that replaces a mistaken one. It needs a new id."""
 
     id: UUID
+    """A new id for the replacement. The mistaken report keeps its own."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -65,9 +65,6 @@ Several are allowed because a family can share a phone.
 """
 
 
-RETRY_SECONDS = 3600
-
-
 @dataclass(frozen=True, kw_only=True)
 class InterestRequest:
     """A person's request to be contacted, with their consent to store the details.
@@ -436,9 +433,7 @@ def _count_request(session: Session, vault: Vault, unit: str, client: str) -> No
 
 def _too_many(field: str, subject: str) -> TooManyRequests:
     message = f"{subject} has had too many requests in 24 hours. Try again tomorrow."
-    error = TooManyRequests(message, {field: [message]})
-    error.headers["Retry-After"] = str(RETRY_SECONDS)
-    return error
+    return TooManyRequests(message, {field: [message]})
 
 
 def prospect_to_reuse(session: Session, vault: Vault, request: InterestRequest) -> Prospect | None:

@@ -3,10 +3,8 @@ from operator import attrgetter
 
 from sqlalchemy.orm import Session
 
-from infra import context
 from infra.database.paging import Page
 from infra.domain.tree import ROOT, Tree
-from infra.errors import NotFound
 from infra.events.event import Event
 from infra.http import Created, route
 from infra.service import subscribe
@@ -50,8 +48,6 @@ class MemberRecordEntrypoints(EntrypointsBase):
 
         Reading personal data requires an `X-Purpose` header and the scope `membership:personal`.
         """
-        if member.has_code_name and context.current().is_connection:
-            raise NotFound("There is no such member.")
         view = self.member_view(session, headers.purpose)
         return view.show_members([member], "read")[0]
 

@@ -168,7 +168,7 @@ class MemberErased(MembershipFact, subject="member/{member_id}"):
 class MemberChanged(MembershipFact, subject="member/{member_id}"):
     """A member was added or changed, which includes leaving, moving, merging and erasure.
 
-    Fetch the member, and delete your copy if they are erased, merged or outside your units. A
+    Fetch the member, and delete your copy if they are merged, not found or outside your units. A
     member's `revision` can change without this event, so fetch the member again before an edit.
     """
 

@@ -17,9 +17,9 @@ from sqlalchemy import (
     func,
     types,
 )
-from sqlalchemy.orm import Mapped, mapped_column, validates
+from sqlalchemy.orm import Mapped, Session, mapped_column, validates
 
-from infra import clock
+from infra import clock, context
 from infra.database import Base, BigKey, Instant
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.programme.current import PROGRAMME
@@ -159,6 +159,14 @@ class Member(Joining, Base):
     def has_expired_fee(cls) -> ColumnElement[bool]:
         """SQL condition: the paid period has ended. Records kept under a code name never match."""
         return (cls.paid_until < clock.today()) & ~cls.has_code_name
+
+    def is_hidden_from_caller(self, session: Session) -> bool:
+        """Hide from connections every record that could tell pseudonymising from an erasure."""
+        if not context.current().is_connection:
+            return False
+        if self.merged_into:
+            return session.get_one(Member, self.merged_into).is_hidden_from_caller(session)
+        return self.has_code_name or self.status == "erased"
 
     def check_no_code_name(self) -> None:
         if self.has_code_name:

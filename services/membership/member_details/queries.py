@@ -101,7 +101,7 @@ def _is_in_union(personal: PersonalData, query: UnionQuery) -> bool:
 @dataclass(frozen=True, kw_only=True)
 class MembersQuery(UnitPageQuery, WordsQuery, UnionQuery):
     status: Annotated[str | None, Word(*STATUSES)] = None
-    """Only members with this status."""
+    """Only members with this status. A connection never gets erased or merged ones."""
 
 
 def get_own_member(session: Session, *, lock: bool = False) -> Member:
@@ -138,8 +138,9 @@ def lock_eligible_member(
 
 
 def is_shown_to_caller() -> ColumnElement[bool]:
-    """SQL condition that hides records with a code name from connections, which may keep copies."""
-    return ~Member.has_code_name if context.current().is_connection else true()
+    """SQL condition that keeps erased, merged and code-named records out of connections' lists."""
+    is_copied = Member.status.not_in(("erased", "merged")) & ~Member.has_code_name
+    return is_copied if context.current().is_connection else true()
 
 
 def list_members(session: Session, tree: Tree, query: MembersQuery) -> Page[Member]:

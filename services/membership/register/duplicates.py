@@ -161,6 +161,7 @@ def describe_pairs(
                     ShownMemberResponse,
                     describe_member(each),
                     personal=describe_personal(vault, each),
+                    mail_opted_out=UNSET,
                 )
                 for each in both
             ]

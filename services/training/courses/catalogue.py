@@ -54,7 +54,7 @@ Description = Annotated[str, Text(high=20_000)]
 
 
 Partners = Annotated[list[Annotated[str, Text(high=100)]], Length(max=20), check_distinct]
-"""The organisations that run the course together with the party."""
+"""The names of the organisations that run the course together with the party."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -69,8 +69,8 @@ class CourseRequest:
     unit: UnitCode = ROOT
     description: Description | None = None
     """The course's content and material."""
-    partners: Partners = field(default_factory=list)
-    """The organisations that run the course together with the party."""
+    partner_names: Partners = field(default_factory=list)
+    """The names of the organisations that run the course together with the party."""
     required: Prerequisites = field(default_factory=list)
     """The ids of the courses that a member must complete first."""
     always_open: bool = False
@@ -85,7 +85,7 @@ class CourseChange:
 
     title: str = UNSET
     description: Description | None = UNSET
-    partners: Partners = UNSET
+    partner_names: Partners = UNSET
     always_open: bool = UNSET
     link: Link | None = UNSET
 
@@ -133,7 +133,7 @@ MAX_REQUIRED_IN_TOTAL = 500
 """The maximum number of direct and indirect prerequisites of a course."""
 
 
-values = attrgetter("kind", "title", "unit", "description", "partners", "always_open", "link")
+values = attrgetter("kind", "title", "unit", "description", "partner_names", "always_open", "link")
 
 
 def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple[Course, bool]:
@@ -155,7 +155,7 @@ def create_course(session: Session, tree: Tree, request: CourseRequest) -> tuple
         title=request.title,
         unit=request.unit,
         description=request.description,
-        partners=request.partners or None,
+        partner_names=request.partner_names or None,
         always_open=request.always_open,
         link=request.link,
         version=1,
@@ -191,8 +191,8 @@ def create_first_courses(session: Session) -> None:
 def change_course(session: Session, course: Course, change: CourseChange) -> None:
     """Apply the provided fields to the course. The caller must hold the row lock."""
     changes = dict(provided_fields(change))
-    if "partners" in changes:
-        changes["partners"] = changes["partners"] or None
+    if "partner_names" in changes:
+        changes["partner_names"] = changes["partner_names"] or None
     changes = {name: value for name, value in changes.items() if getattr(course, name) != value}
     for name, value in changes.items():
         setattr(course, name, value)

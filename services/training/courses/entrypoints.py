@@ -198,7 +198,7 @@ def _course_responses(
         from_attributes(
             catalogue.CourseResponse,
             course,
-            partners=course.partners or [],
+            partner_names=course.partner_names or [],
             required=required[course.id],
             **grades.get(course.id, SUPPRESSED)._asdict(),
         )

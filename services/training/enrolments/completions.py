@@ -51,6 +51,7 @@ from services.training.obligations.use_cases import recompute_members
 @dataclass(frozen=True, kw_only=True)
 class CompletionRequest:
     id: UUID | None = None
+    """The completion's id, which you can choose. After a void, use a new one."""
     member_id: UUID
     completed_on: date
     """The day on which the member completed the course."""
@@ -116,7 +117,7 @@ class CourseCompletionVoided(CompletionFact, subject="session/{session_id}"):
 
 @dataclass(frozen=True, kw_only=True)
 class CompletionChanged(TrainingFact, subject="completion/{completion_id}"):
-    """A course completion was recorded, voided, or moved to another member. Fetch it."""
+    """A course completion was recorded or changed, or its member was erased. Fetch it."""
 
     completion_id: UUID
 

@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from sqlalchemy import update
+from sqlalchemy import select, update
 from sqlalchemy.orm import Session
 
 from infra.database import insert_ignore
+from infra.database.changes import note_changed
 from infra.domain.organisation.departures import JoinedData, LeftData, MemberData, store_departures
 from infra.domain.organisation.merges import MergeData, store_merges
 from infra.events.event import Event
@@ -35,7 +36,7 @@ from services.training.members.restorations import (
 from services.training.members.seats import erase_participants, reassign_enrolments
 from services.training.obligations.elected_offices import ElectedOffice
 from services.training.obligations.offers import erase_offer_details
-from services.training.obligations.records import Offer, remember_owners
+from services.training.obligations.records import Completion, Offer, remember_owners
 from services.training.obligations.use_cases import recompute_leader_education, recompute_members
 
 
@@ -165,6 +166,8 @@ def erase_members(session: Session, members: Collection[UUID]) -> None:
     mark_erased(session, members)
     # A late merge may have moved their records to a member who was already erased.
     members = {*members, *erased_members(session, resolve_merged_ids(session, members).values())}
+    hidden = select(Completion.id).where(Completion.member_id.in_(members))
+    note_changed(session, Completion, session.scalars(hidden))
     erase_participants(session, members)
     erase_offer_details(session, members)
     erase_restorations(session, members)

@@ -140,17 +140,17 @@ def test_areas_can_be_changed_for_door_knocking_activity(session: Session) -> No
 def test_raising_signup_limit_admits_people_from_waiting_list(
     session: Session,
 ) -> None:
-    activity = make_activity(session, limit=1)
+    activity = make_activity(session, capacity=1)
     signups = [sign_up(session, activity) for _ in range(4)]
 
     def now() -> list[str]:
         return [session.get_one(Signup, each.id).status for each in signups]
 
-    apply_change(session, activity, limit=2)
+    apply_change(session, activity, capacity=2)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]
-    apply_change(session, activity, limit=1)
+    apply_change(session, activity, capacity=1)
     assert now() == ["signed_up", "signed_up", "waiting", "waiting"]
-    apply_change(session, activity, limit=None)
+    apply_change(session, activity, capacity=None)
     assert now() == ["signed_up"] * 4
 
 

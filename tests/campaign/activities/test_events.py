@@ -34,7 +34,7 @@ def recorded(session: Session) -> list[tuple[str, bool]]:
 
 
 def test_new_signups_are_published_but_replays_are_not(session: Session) -> None:
-    activity, prospect_id, public_id = make_activity(session, limit=1), uuid4(), uuid4()
+    activity, prospect_id, public_id = make_activity(session, capacity=1), uuid4(), uuid4()
     first = sign_up(session, activity, member_id=ANNA)
     sign_up(session, activity, member_id=ANNA, id=first.id)
     sign_up(session, activity, member_id=BO)
@@ -45,9 +45,9 @@ def test_new_signups_are_published_but_replays_are_not(session: Session) -> None
 
 WAYS_TO_FREE_A_SEAT: dict[str, Callable[[Session, Activity, Signup], object]] = {
     "cancel": lambda session, activity, seat: signups.cancel_signup(session, activity, seat.id),
-    "limit": lambda session, activity, _: apply_change(session, activity, limit=3),
+    "capacity": lambda session, activity, _: apply_change(session, activity, capacity=3),
     "mode": lambda session, activity, _: apply_change(
-        session, activity, mode="hybrid", limit=None, link=LINK
+        session, activity, mode="hybrid", capacity=None, link=LINK
     ),
     "leave": lambda session, *_: release_signups(session, [ANNA]),
     "erasure": lambda session, *_: erase_members(session, [ANNA]),
@@ -57,7 +57,7 @@ WAYS_TO_FREE_A_SEAT: dict[str, Callable[[Session, Activity, Signup], object]] = 
 
 @pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
 def test_every_seat_from_the_waiting_list_is_published(session: Session, way: str) -> None:
-    activity = make_activity(session, limit=2)
+    activity = make_activity(session, capacity=2)
     seat, _, waiting = (sign_up(session, activity, member_id=each) for each in (ANNA, CILLA, BO))
     WAYS_TO_FREE_A_SEAT[way](session, activity, seat)
     assert published_data(session, "seat_assigned") == [
@@ -71,7 +71,7 @@ def released(session: Session) -> list[UUID]:
 
 @pytest.mark.parametrize("way", WAYS_TO_FREE_A_SEAT)
 def test_only_a_lost_seat_is_published_as_released(session: Session, way: str) -> None:
-    activity = make_activity(session, limit=2)
+    activity = make_activity(session, capacity=2)
     seat, _, waiting = (sign_up(session, activity, member_id=each) for each in (ANNA, CILLA, BO))
     signups.cancel_signup(session, activity, waiting.id)
     for _ in range(2):
@@ -80,7 +80,7 @@ def test_only_a_lost_seat_is_published_as_released(session: Session, way: str) -
 
 
 def test_merge_keeps_a_seat_before_an_earlier_wait(session: Session) -> None:
-    activity = make_activity(session, limit=1, mode="hybrid", link=LINK)
+    activity = make_activity(session, capacity=1, mode="hybrid", link=LINK)
     sign_up(session, activity, member_id=BO)
     sign_up(session, activity, member_id=ANNA)
     sign_up(session, activity, member_id=CILLA, remote=True)
@@ -97,7 +97,7 @@ def test_voided_merge_releases_the_merged_members_seat_once(session: Session) ->
 
 
 def test_public_seat_that_yields_to_a_wait_is_released(session: Session) -> None:
-    activity, prospect_id = make_activity(session, limit=1), uuid4()
+    activity, prospect_id = make_activity(session, capacity=1), uuid4()
     for each in (BO, ANNA):
         sign_up(session, activity, member_id=each)
     signups.sign_up_prospect(session, activity.id, prospect_id, uuid4())
@@ -116,7 +116,7 @@ def test_leaver_stays_a_participant_of_a_cancelled_activity(session: Session) ->
 
 
 def test_restored_signup_is_recorded_again(session: Session) -> None:
-    sign_up(session, make_activity(session, limit=1), member_id=ANNA)
+    sign_up(session, make_activity(session, capacity=1), member_id=ANNA)
     release_signups(session, [ANNA])
     restore_signups(session, [ANNA])
     assert recorded(session) == [(str(ANNA), False)] * 2
@@ -131,7 +131,7 @@ def test_restored_signup_is_recorded_again(session: Session) -> None:
         ({"place": "Biblioteket"}, True),
         ({"link": f"{LINK}2"}, True),
         ({"mode": "remote"}, True),
-        ({"title": "Vården", "limit": 5, "description": "Fika"}, False),
+        ({"title": "Vården", "capacity": 5, "description": "Fika"}, False),
     ],
 )
 def test_only_time_place_link_and_mode_move_an_activity(

@@ -26,7 +26,7 @@ pytestmark = pytest.mark.frozen(now=NOW)
 
 
 def test_withdrawal_passes_the_seat_on(session: Session) -> None:
-    activity = make_activity(session, limit=1)
+    activity = make_activity(session, capacity=1)
     sign_up(session, activity, SignupRequest(prospect_id=GUEST))
     sign_up(session, activity, SignupRequest(member_id=ANNA))
     token = guest_token(session, activity)

@@ -62,7 +62,7 @@ def test_closed_activity_of_another_unit_is_not_found(session: Session) -> None:
 
 
 def test_link_and_calendar_entry_need_a_seat(session: Session) -> None:
-    activity = make_activity(session, mode="remote", link=LINK, limit=1)
+    activity = make_activity(session, mode="remote", link=LINK, capacity=1)
     assert activities(session, ANNA)[0].link is None
     first, *_ = (sign_up(session, each, activity) for each in (ANNA, BO, CILLA))
     seen = [activities(session, each)[0] for each in (ANNA, BO, CILLA)]
@@ -128,7 +128,7 @@ def test_merge_ends_calendar_address_of_duplicate(session: Session) -> None:
 
 def test_last_seat_goes_to_one_of_simultaneous_members(postgresql: Database) -> None:
     with postgresql.transaction() as session:
-        activity = make_activity(session, limit=1)
+        activity = make_activity(session, capacity=1)
     requests = (ANNA, ANNA, BO, CILLA)
     together = Barrier(len(requests))
 

@@ -51,7 +51,7 @@ def test_cancelled_activity_refuses_attendance_and_signups(campaign: Client) -> 
 
 
 def test_cancelling_signup_promotes_next_on_waiting_list(campaign: Client) -> None:
-    path = create_planned_activity(campaign, limit=1)
+    path = create_planned_activity(campaign, capacity=1)
     payload = {"id": str(uuid4()), "member_id": str(ANNA)}
 
     first, again = (campaign.post(f"{path}/signups", payload) for _ in range(2))
@@ -98,7 +98,7 @@ def test_activities_are_listed_in_date_order(campaign: Client) -> None:
         ({"ends_at": f"{TOMORROW + timedelta(days=400)}T15:00:00Z"}, "ends_at"),
         ({"kind": "Dans"}, "kind"),
         ({"kind": "no_such_kind"}, "kind"),
-        ({"limit": 0}, "limit"),
+        ({"capacity": 0}, "capacity"),
         ({"leader_id": NOBODYS}, "leader_id"),
         ({"partners": ["lo", "lo"]}, "partners"),
         ({"areas": [NOBODYS] * 101}, "areas"),

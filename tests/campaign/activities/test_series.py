@@ -183,7 +183,7 @@ def announced(session: Session, name: str, dates: list[Activity]) -> list[list[i
 
 
 def test_series_signup_is_one_announcement_with_seats_first(session: Session) -> None:
-    dates = plan(session, tuesdays(limit=1))
+    dates = plan(session, tuesdays(capacity=1))
     sign_up(session, BO, dates[0], series=False)
     cancel_activity(session, dates[2], "weather")
     assert sign_up(session, ANNA, dates[0]).id == sign_up(session, ANNA, dates[0]).id
@@ -191,7 +191,7 @@ def test_series_signup_is_one_announcement_with_seats_first(session: Session) ->
 
 
 def test_series_withdrawal_and_departure_are_one_announcement_each(session: Session) -> None:
-    dates = plan(session, tuesdays(limit=1))
+    dates = plan(session, tuesdays(capacity=1))
     sign_up(session, ANNA, dates[0])
     sign_up(session, BO, dates[0])
     third = sign_up(session, ANNA, dates[2])

@@ -51,7 +51,7 @@ def attend_action(activity_id: UUID, *members: UUID) -> Callable[[Session], None
 
 
 def test_race_for_last_seat_puts_loser_on_waiting_list(postgresql: Database) -> None:
-    activity_id = create_planned_activity(postgresql, limit=1)
+    activity_id = create_planned_activity(postgresql, capacity=1)
 
     second = during(postgresql, sign_up_action(activity_id), sign_up_action(activity_id))
 
@@ -59,7 +59,7 @@ def test_race_for_last_seat_puts_loser_on_waiting_list(postgresql: Database) -> 
 
 
 def test_concurrent_requests_do_not_exceed_capacity(postgresql: Database) -> None:
-    activity_id = create_planned_activity(postgresql, limit=5)
+    activity_id = create_planned_activity(postgresql, capacity=5)
 
     def sign_one_up(_: int) -> str:
         with postgresql.transaction() as session:
@@ -98,7 +98,7 @@ def test_concurrent_requests_with_same_id_create_one_signup(postgresql: Database
 
 
 def test_concurrent_signup_cannot_jump_the_waiting_list(postgresql: Database) -> None:
-    activity_id = create_planned_activity(postgresql, limit=1)
+    activity_id = create_planned_activity(postgresql, capacity=1)
     with postgresql.transaction() as session:
         activity = get_activity(session, activity_id, lock=True)
         holder, waiting = (sign_up(session, activity).id for _ in range(2))

@@ -79,7 +79,7 @@ def test_member_cannot_sign_up_twice_for_same_activity(session: Session) -> None
 
 
 def test_waiting_list_is_promoted_in_signup_order(session: Session) -> None:
-    activity = make_activity(session, limit=2)
+    activity = make_activity(session, capacity=2)
     first, second, third, _ = (sign_up(session, activity) for _ in range(4))
     assert statuses(session, activity) == ["signed_up", "signed_up", "waiting", "waiting"]
     assert count_waiting(session, activity) == 2
@@ -95,7 +95,7 @@ def test_waiting_list_is_promoted_in_signup_order(session: Session) -> None:
 
 
 def test_leaving_waiting_list_does_not_affect_other_signups(session: Session) -> None:
-    activity = make_activity(session, limit=1)
+    activity = make_activity(session, capacity=1)
     _, waiting, _ = (sign_up(session, activity) for _ in range(3))
 
     cancel_signup(session, activity, waiting.id)
@@ -104,7 +104,7 @@ def test_leaving_waiting_list_does_not_affect_other_signups(session: Session) ->
 
 
 def test_remote_signup_takes_no_seat_at_hybrid_activity(session: Session) -> None:
-    activity = make_activity(session, mode="hybrid", link=LINK, limit=1)
+    activity = make_activity(session, mode="hybrid", link=LINK, capacity=1)
 
     at_home = [sign_up(session, activity, remote=True) for _ in range(2)]
     there, waiting = (sign_up(session, activity) for _ in range(2))
@@ -122,7 +122,7 @@ def test_public_signup_is_remote_at_a_remote_activity(session: Session) -> None:
 
 
 def test_remote_field_is_rejected_unless_activity_is_hybrid(session: Session) -> None:
-    remote = make_activity(session, mode="remote", link=LINK, limit=1)
+    remote = make_activity(session, mode="remote", link=LINK, capacity=1)
 
     assert sign_up(session, remote).remote
     assert sign_up(session, remote).status == "waiting"
@@ -180,7 +180,7 @@ def test_signup_cannot_be_cancelled_after_activity_is_cancelled(session: Session
 
 
 def test_public_signup_does_not_count_towards_limit(session: Session) -> None:
-    activity = make_activity(session, limit=1)
+    activity = make_activity(session, capacity=1)
 
     for _ in range(3):
         sign_up_prospect(session, activity.id, uuid4(), uuid4())

@@ -177,7 +177,7 @@ def test_merge_voids_one_of_two_attendances(session: Session) -> None:
 
 @frozen
 def test_seat_freed_by_merge_is_filled_while_cancelled(session: Session) -> None:
-    activity = make_activity(session, limit=2)
+    activity = make_activity(session, capacity=2)
     for member_id in (ANNA, BO):
         sign_up(session, activity, member_id=member_id)
     waiting = sign_up(session, activity, prospect_id=uuid4())

@@ -36,7 +36,7 @@ def activity_request(**changes: Any) -> ActivityRequest:
         ends_at=datetime(2026, 6, 2, 18, tzinfo=UTC),
         open=None,
         closed_reason=None,
-        limit=None,
+        capacity=None,
         entry_id=None,
         partners=[],
         other_partners=[],

@@ -82,7 +82,7 @@ def test_attendance_reported_after_merge_is_credited_to_surviving_member(session
 
 
 def test_duplicate_signup_is_cancelled_when_members_are_merged(session: Session) -> None:
-    activity = make_activity(session, limit=2)
+    activity = make_activity(session, capacity=2)
     first = sign_up(session, activity, member_id=BO)
     second = sign_up(session, activity, member_id=ANNA)
     waiting = sign_up(session, activity, member_id=CILLA)

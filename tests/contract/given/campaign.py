@@ -220,7 +220,7 @@ def _activity(given: Given) -> Body:
         "link": "https://mote.example.se/kampanj",
         **_times(given),
         "open": True,
-        "limit": 1000,
+        "capacity": 1000,
         "entry_id": given.campaign.entry_id,
         "template_id": given.campaign.template_id,
         "partners": ["lo"],

@@ -130,7 +130,7 @@ EXAMPLES = {
         lambda _: {
             "title": "En annan kurs",
             "description": "Fem kvällar om kommunen.",
-            "partners": ["Studieförbundet"],
+            "partner_names": ["Studieförbundet"],
             "link": "https://example.se/annan-kurs",
             "always_open": True,
         },

@@ -41,7 +41,9 @@ def hybrid_evening() -> dict[str, Any]:
 
 
 def plan_activity(mail: MailSystem) -> Occasion:
-    activity_id = mail.plan_activity(**hybrid_evening(), description=AGENDA, limit=1, place="Aulan")
+    activity_id = mail.plan_activity(
+        **hybrid_evening(), description=AGENDA, capacity=1, place="Aulan"
+    )
     return Occasion("campaign", f"/activities/{activity_id}", "place")
 
 
@@ -149,7 +151,7 @@ def test_lost_seat_cancels_the_calendar_entry(mail: MailSystem, plan: Any) -> No
 
 def test_member_who_has_died_gets_no_cancellation(mail: MailSystem) -> None:
     activity, people = plan_activity(mail), [mail.join(UNIT) for _ in range(2)]
-    assert mail.call("PATCH", "campaign", activity.path, {"limit": 2}).ok
+    assert mail.call("PATCH", "campaign", activity.path, {"capacity": 2}).ok
     mail.settle()
     for person, reason in zip(people, ("death", "unpaid"), strict=True):
         sign_up(mail, activity, person)
@@ -239,7 +241,7 @@ def test_replies_reach_the_organiser_and_the_welcoming_unit(mail: MailSystem) ->
         assert mail.call("PUT", "membership", f"/units/{unit}/contact-address", {"email": email}).ok
     person = mail.join("2482", joined_on=str(clock.today()))
     mail.settle()
-    signups = f"/activities/{mail.plan_activity('2481', limit=1)}/signups"
+    signups = f"/activities/{mail.plan_activity('2481', capacity=1)}/signups"
     mail.post("campaign", signups, {"member_id": person.id})
 
     confirmation = mail.wait_for_mail(person, "Du är anmäld")

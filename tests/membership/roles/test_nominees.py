@@ -53,8 +53,9 @@ def test_daily_limit_counts_attempts_but_no_replay(do: Changes) -> None:
     ids = [nominate(do, member) for _ in range(nominees.MAX_DAILY_NOMINATIONS)]
 
     assert nominate(do, member, id=ids[0]) == ids[0]
-    with pytest.raises(TooManyRequests):
+    with pytest.raises(TooManyRequests) as refused:
         nominate(do, member)
+    assert refused.value.headers["Retry-After"] == "3600"
 
 
 def test_match_needs_a_member_of_the_unit(do: Changes) -> None:

@@ -346,25 +346,35 @@ def test_interrupted_narrowing_is_completed_by_repeating_the_command(operator: O
     assert operator.bindings("osprey") == {"conversation_logged"}
 
 
-def test_internal_event_from_an_earlier_release_is_reported_and_taken_away(
-    operator: Operator, real: System
+@pytest.mark.parametrize(("name", "is_trusted"), [("raven", False), ("jackdaw", True)])
+def test_internal_events_from_an_earlier_release_are_taken_away_and_the_queue_is_kept(
+    operator: Operator, real: System, name: str, is_trusted: bool
 ) -> None:
-    settings, events = operator.add("raven"), [f"{LOGGED}.v1", "campaign.area_assigned.v1"]
-    user = rabbitmq_subscribers.find_user(operator.management, "raven")
+    management, settings = operator.management, operator.add(name, *["--trusted"] * is_trusted)
+    events = frozenset({f"{LOGGED}.v1", "campaign.area_assigned.v1", "mail.address_bounced.v1"})
+    user = rabbitmq_subscribers.find_user(management, name)
     assert user is not None
-    rabbitmq_subscribers.save(
-        operator.management, "raven", user["password_hash"], Grant(frozenset(events)), 9
-    )
+    rabbitmq_subscribers.save(management, name, user["password_hash"], Grant(events, is_trusted), 9)
     with (
         closing(database_of(real.running["access"], "access")) as database,
         database.transaction() as session,
     ):
-        session.get_one(Connection, "raven").events = " ".join(events)
+        session.get_one(Connection, name).events = " ".join(events)
     client = Mock(get_once=lambda service, path: real.call("GET", service, path).json())
-    with pytest.raises(ClickException, match="raven"):
-        check_users(operator.management, client)
-    assert read_settings(operator.says("add", "raven").stdout) == settings
-    assert operator.bindings("raven") == {"conversation_logged"}
+    with pytest.raises(ClickException, match=name):
+        check_users(management, client)
+    with pika.BlockingConnection(pika.URLParameters(settings["AMQP_URI"])) as connection:
+        channel = connection.channel()
+        if is_trusted:
+            channel.queue_declare(name, durable=True)
+            for key in ("conversation_logged", "area_assigned"):
+                channel.queue_bind(name, "campaign.events", key)
+        operator.publish("conversation_logged", 1)
+        rabbitmq_subscribers.withdraw_internal_events(management)
+        assert channel.basic_get(name, auto_ack=True)[2] == b"0"
+    assert operator.bindings(name) == {"conversation_logged"}
+    narrowed = Grant(frozenset({f"{LOGGED}.v1"}), is_trusted)
+    assert rabbitmq_subscribers.load_grants(management)[name] == narrowed
 
 
 def test_repeating_the_command_restores_lost_topic_permissions(operator: Operator) -> None:

@@ -37,5 +37,7 @@ def test_merge_erasure_and_new_title_announce_the_affected_records(database: Dat
         return_records(session, duplicate, member)
     with announces(database, held.id) as session:
         deliver(session, [erased(other)])
+    with announces(database, completion.id) as session:
+        deliver(session, [erased(duplicate)])
     with announces(database, held.id) as session:
         change_course(session, session.get_one(Course, held.course_id), CourseChange(title="Ny"))

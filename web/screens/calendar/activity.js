@@ -194,7 +194,7 @@ function detailsCard(activity, { contact, leader, invitations }) {
       [t("activities.time"), hoursOf(activity)],
       [t("activities.place"), placeOf(activity)],
       [t("activities.link"), link && html`<a href=${link} rel="noreferrer">${link}</a>`],
-      [t("activities.seats"), activity.limit && formatNumber(activity.limit)],
+      [t("activities.seats"), activity.capacity && formatNumber(activity.capacity)],
       [t("activities.kind"), kindOf(activity)],
       [t("activities.organiser"), activity.unit_name],
       [t("leaders.leader"), leaderOf(activity, leader.value)],

@@ -66,7 +66,7 @@ const changeButton = (course, { value: all }) =>
   all && button(t("courses.change"), () => change(course, all), { variant: "tertiary", about: course.title });
 
 /** @type {(fields: Fields, course: Partial<Course>, all: Course[]) => unknown} */
-function courseFields(fields, { id, description, partners, always_open, link, required = [] }, all) {
+function courseFields(fields, { id, description, partner_names, always_open, link, required = [] }, all) {
   const others = all.filter((each) => each.id !== id).map((each) => ({ value: each.id ?? "", label: each.title }));
   const linkOptions = {
     type: "url",
@@ -78,7 +78,7 @@ function courseFields(fields, { id, description, partners, always_open, link, re
   const requiredOptions = { values: required, isOptional: true, invalid: t("courses.required_invalid") };
   return html`
     ${fields.textarea("description", t("courses.description"), { value: description, isOptional: true, maxLength: 20_000 })}
-    ${fields.input("partners", t("courses.partners"), { value: partners?.join(", "), isOptional: true })}
+    ${fields.input("partner_names", t("courses.partners"), { value: partner_names?.join(", "), isOptional: true })}
     ${fields.checkbox("always_open", t("courses.always_open"), { value: always_open })}
     ${fields.input("link", t("courses.course_link"), linkOptions)}
     ${others.length ? fields.choices("required", t("courses.required"), others, requiredOptions) : nothing}`;
@@ -88,7 +88,7 @@ function courseFields(fields, { id, description, partners, always_open, link, re
 const readCourse = (values) => ({
   title: values.text("title"),
   description: values.optional("description"),
-  partners: [...new Set(values.text("partners").split(/\s*,\s*/))].filter(Boolean),
+  partner_names: [...new Set(values.text("partner_names").split(/\s*,\s*/))].filter(Boolean),
   always_open: values.isTicked("always_open"),
   link: values.optional("link"),
 });
@@ -113,7 +113,7 @@ function create(unit, all) {
 /** @type {(course: Course, all: Course[]) => Promise<unknown>} */
 function change(course, all) {
   const path = { course_id: course.id ?? "" };
-  const { title, description = null, partners = [], always_open = false, link = null, required = [] } = course;
+  const { title, description = null, partner_names = [], always_open = false, link = null, required = [] } = course;
   /** @type {(body: Training["CourseChange"], required: string[]) => Promise<unknown>} */
   const save = async (body, required) => {
     await put("/training/courses/{course_id}/required", { path, body: { required } });
@@ -124,7 +124,10 @@ function change(course, all) {
     fields: (fields) =>
       html`${fields.input("title", t("calls.name"), { value: title, maxLength: 200 })}${courseFields(fields, course, all)}`,
     save: async (values) => {
-      const { changes, earlier } = difference({ title, description, partners, always_open, link }, readCourse(values));
+      const { changes, earlier } = difference(
+        { title, description, partner_names, always_open, link },
+        readCourse(values),
+      );
       await save(changes, values.all("required"));
       return { done: t("courses.changed"), undo: () => save(earlier, required) };
     },

@@ -69,12 +69,12 @@ export function activityFields(fields, draft, times, { kind, repeat } = {}) {
   const about = aboutKind(draft.kind);
   const hint = about ? t("activities.description_hint", { about }) : undefined;
   const description = { ...impersonal, maxLength: 5000, isOptional: Boolean(about), hint, value: draft.description };
-  const limit = { type: "number", min: 1, max: 100_000, isOptional: true, value: draft.limit };
+  const capacity = { type: "number", min: 1, max: 100_000, isOptional: true, value: draft.capacity };
   // Choosing a template draws the title and the kind anew, since a field keeps what was typed.
   return html`
     ${keyed(draft.template_id, html`${fields.input("title", t("activities.what"), title)}${kind}`)}
     ${times.view(fields)} ${repeat} ${placeFields(fields, draft)}
-    ${fields.input("limit", t("activities.seats"), limit)}
+    ${fields.input("capacity", t("activities.seats"), capacity)}
     ${fields.textarea("description", t("activities.description"), { ...description, rows: 2 })}
     ${audienceFields(fields, draft)}`;
 }

@@ -95,7 +95,7 @@ function editableOf(activity) {
     link = null,
     open,
     closed_reason = null,
-    limit = null,
+    capacity = null,
     leader_id = null,
     other_partners = [],
   } = activity;
@@ -106,7 +106,7 @@ function editableOf(activity) {
   const known = /** @type {Partners} */ (Object.keys(programme.partners));
   const partners = known.filter((partner) => activity.partners?.includes(partner));
   const hosts = { leader_id, partners, other_partners };
-  return { title, description, mode, place, link, ...times, open, closed_reason, limit, ...hosts };
+  return { title, description, mode, place, link, ...times, open, closed_reason, capacity, ...hosts };
 }
 
 /** @type {(activity_id: string, body: Campaign["ActivityChange"]) => Promise<unknown>} */
@@ -188,6 +188,6 @@ const requestOf = (draft, times, values) => ({
   ...times.request(),
   open: values.isTicked("open"),
   closed_reason: values.optional("closed_reason"),
-  limit: values.number("limit") || null,
+  capacity: values.number("capacity") || null,
   ...hostsOf(draft, values),
 });

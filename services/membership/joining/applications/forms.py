@@ -62,8 +62,6 @@ MAX_DAILY_NEW_MEMBERSHIPS_PER_CLIENT = 100
 """After this many new members from one IP address in a day, further applicants need approval."""
 
 
-RETRY_SECONDS = 3600
-
 SIGN_IN_GRACE = timedelta(minutes=5)
 
 AWAITS_CODE = (Application.status == "unconfirmed") & Application.mailbox_index.is_not(None)
@@ -202,9 +200,7 @@ def check_unconfirmed_limits(session: Session, unit: str, client_index: bytes) -
     )
     limit = MAX_PER_CLIENT_IN_FULL_UNIT if is_unit_full else MAX_UNCONFIRMED_PER_CLIENT
     if _count_recent_forms(session, is_open & (Application.client_index == client_index)) >= limit:
-        error = TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
-        error.headers["Retry-After"] = str(RETRY_SECONDS)
-        raise error
+        raise TooManyRequests("Too many forms are unconfirmed. Try again tomorrow.")
 
 
 def has_too_many_new_memberships(session: Session, client_index: bytes | None) -> bool:

@@ -20,7 +20,6 @@ from infra.errors import Conflict, TooManyRequests
 from infra.events import outbox
 from infra.ids import new_id
 from infra.security.link_tokens import digest
-from services.membership.joining.interest_form import RETRY_SECONDS
 from services.membership.joining.personal_links import register_confirmed_prospect
 from services.membership.joining.petitions.models import (
     IS_SIGNED,
@@ -106,9 +105,7 @@ def _store_form(
     details["notice_version"] = resolve_version(session, request.notice_version)
     sender = f"{petition.id} {client}"
     if not use_attempt(session, vault, "signer", sender, MAX_DAILY_FORMS_PER_CLIENT):
-        error = TooManyRequests("Too many have signed from this network. Try again tomorrow.")
-        error.headers["Retry-After"] = str(RETRY_SECONDS)
-        raise error
+        raise TooManyRequests("Too many have signed from this network. Try again tomorrow.")
     signature = Signature(
         id=new_id(),
         petition_id=petition.id,

@@ -177,7 +177,7 @@ def describe_prospect_profile(
         member_id=prospect.member_id if is_seen else None,
         to_call=_read_contacts(view, tree, caller, prospect),
         # Despite the schema, this is null if the prospect joined and was then erased.
-        consent_at=prospect.consent_at,  # type: ignore[arg-type]
+        consent_at=prospect.consent_at,
     )
 
 

@@ -1,7 +1,11 @@
 """What another system can find in the register."""
 
+from itertools import pairwise, product
 from uuid import UUID, uuid4
 
+import pytest
+
+from infra import clock
 from infra.security.caller import Person
 from infra.security.scopes import PUBLIC_ONLY
 from tests.membership.client import Client
@@ -47,3 +51,28 @@ def test_connection_finds_no_record_with_a_code_name(membership: Client) -> None
     for path, body in requests.items():
         assert record["id"] in membership.with_purpose(path, body).text
         assert record["id"] not in membership.with_purpose(path, body, connection).text
+
+
+@pytest.mark.parametrize("action", ["erase", "pseudonymise"])
+def test_connection_cannot_tell_erased_records_from_unknown_ones(
+    membership: Client, action: str
+) -> None:
+    ids = [membership.post_member(unit="2425")["id"] for _ in range(3)]
+    scopes = f"membership:read membership:write {PUBLIC_ONLY}"
+    tokens = {unit: membership.token(scopes, unit) for unit in ("SE", "2425")}
+    for duplicate, into in pairwise(ids):
+        assert membership.with_purpose(f"/members/{duplicate}/merge", {"into": into}).ok
+        assert membership.get(f"/members/{duplicate}", tokens["SE"])["merged_into"] == into
+    departure = {"left_on": str(clock.today()), "reason": "own_request"}
+    if action == "erase":
+        assert membership.with_purpose(f"/members/{ids[-1]}/leave", departure).ok
+    record = membership.with_purpose(f"/members/{ids[-1]}/{action}", {}).json()
+
+    for (unit, token), each in product(tokens.items(), {*ids, record["id"]}):
+        assert each not in str(membership.get(f"/members?unit={unit}&limit=500", token))
+        for method, end, body in (
+            ("GET", "", None),
+            ("PATCH", "", {"interests": []}),
+            ("POST", "/leave", departure),
+        ):
+            assert membership.send(method, f"/members/{each}{end}", body, token).status_code == 404

@@ -50,7 +50,7 @@ x-settings: &settings
   SAMTAL_LOG_FORMAT: ${SAMTAL_LOG_FORMAT:-json}
   SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
   SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
-  SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
+  SAMTAL_TOKEN_JWKS: /run/secrets/public_keys.json
 
 x-environment: &environment
   <<: *settings
@@ -95,7 +95,7 @@ x-health: &health
   start_period: 10m
 
 services:
-  # Gives each container its own secrets, all made from secrets/samtal.env.
+  # Gives each container its own secrets, made from secrets/samtal.env and from a secret that never leaves this machine.
   secrets:
     <<: *samtal
     build: {context: ., dockerfile: infra/deploy/Dockerfile, args: {SAMTAL_COMMIT: "${SAMTAL_COMMIT:-}"}}

@@ -51,7 +51,7 @@ def measure(home: Path) -> Results:
             list(pool.map(send, [members[first::CONNECTIONS] for first in range(CONNECTIONS)]))
         seconds = time.perf_counter() - start
         campaign.call("POST", "campaign", f"{path}/close", {}).raise_for_status()
-        results = call(system, "campaign", f"{path}/results?unit=SE")
+        results = call(system, "campaign", f"{path}/results")
     if sum(results["statement_result"]["group_sizes"] or ()) != len(members):
         raise AssertionError(f"The two groups do not hold all {len(members)} ballots.")
     return {"ballots": len(members), "seconds": round(seconds, 1)}

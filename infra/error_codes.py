@@ -36,6 +36,7 @@ ConflictCode = Literal[
     "already_answered",
     "already_ended",
     "already_recorded",
+    "taken_down",
     "email_address_shared",
     "id_in_use",
     "not_current_member",

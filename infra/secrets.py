@@ -22,6 +22,11 @@ from cryptography.hazmat.primitives.serialization import (
 from infra.errors import ConfigError
 
 FILE = "secrets.json"
+TOKEN_FILE = "token-key.json"  # noqa: S105
+"""The file with embedded mode's signing key, which is separate because people keep copies of FILE.
+
+The `token_key` in FILE is used only by earlier versions, after a rollback.
+"""
 
 
 @dataclass(frozen=True)
@@ -83,7 +88,7 @@ def derive_webhook_keys(data_keys: Iterable[str]) -> tuple[str, ...]:
 def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) -> Secrets:
     """Return the keys for embedded mode.
 
-    Keys that are not configured come from the secrets file in the `home` folder. A data key is
+    Keys that are not configured come from files in the `home` folder. A data key is
     generated only for a new folder, and only if none is configured. Raises ConfigError if the
     folder is unusable, or if the data key is lost.
     """
@@ -95,6 +100,7 @@ def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) 
         if not (home / FILE).exists():
             _create(home / FILE, () if configured.data_keys else (new_data_key(home),))
         stored = _load(home / FILE)
+        token_key = _token_key(home / TOKEN_FILE) if needs_token_key else configured.token_key
     except OSError as error:
         raise ConfigError(
             f"can't use the folder {home}: {error.strerror}. "
@@ -105,9 +111,7 @@ def embedded_secrets(home: Path, configured: Secrets, *, decrypts: bool = True) 
             f"the data key of {home} is kept elsewhere. Set SAMTAL_DATA_KEY_FILE to its file."
         )
     return replace(
-        configured,
-        token_key=stored.token_key if needs_token_key else configured.token_key,
-        data_keys=configured.data_keys or stored.data_keys,
+        configured, token_key=token_key, data_keys=configured.data_keys or stored.data_keys
     )
 
 
@@ -131,14 +135,14 @@ def remove_data_keys(home: Path) -> None:
     _overwrite(home / FILE, replace(_load(home / FILE), data_keys=()))
 
 
-def stored_token_key(home: Path) -> str | None:
-    return _load(home / FILE).token_key if (home / FILE).exists() else None
-
-
-def store_token_key(home: Path, key: str) -> None:
-    """Replace the key that signs tokens in the secrets file in `home`, if that file exists."""
-    if (home / FILE).exists():
-        _overwrite(home / FILE, replace(_load(home / FILE), token_key=key))
+def _token_key(path: Path) -> str | None:
+    """Return the signing key in `path`, which is generated if the file is missing."""
+    if not path.exists():
+        _create(path, ())
+    try:
+        return _load(path).token_key
+    except ConfigError as error:
+        raise ConfigError(f"{path} is damaged: delete it, and Samtal creates another.") from error
 
 
 def _overwrite(path: Path, secrets: Secrets) -> None:

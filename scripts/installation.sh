@@ -1,4 +1,4 @@
-# What scripts/install and scripts/upgrade share. They source this file in the clone's folder.
+# What the operator's scripts share. They source this file in the clone's folder.
 # shellcheck shell=bash
 
 fail() { echo "$*" >&2; exit 1; }
@@ -14,7 +14,7 @@ claim_installation() {
     docker compose version >/dev/null 2>&1 || fail "Docker with Compose is missing: see https://docs.docker.com/engine/install/"
     docker version >/dev/null 2>&1 || fail "Docker does not answer: start it, or run this command with sudo."
     exec 9<.
-    flock --nonblock 9 || fail "scripts/install or scripts/upgrade is running already: let it finish, or stop it."
+    flock --nonblock 9 || fail "scripts/install, scripts/upgrade or scripts/rotate-secrets is running already: let it finish, or stop it."
 }
 
 # After sudo, git must run as the clone's owner. Otherwise it would leave files that the owner cannot change.
@@ -30,3 +30,17 @@ is_clone() { [[ -e .git ]] && git rev-parse --verify --quiet HEAD >/dev/null; }
 
 # build_image [OPTION…]: builds Samtal's image from the files of this folder.
 build_image() { SAMTAL_COMMIT=$(is_clone && git rev-parse --short HEAD) compose build "$@"; }
+
+# Saves the containers' logs beside the backups, where the watcher deletes them when they expire.
+save_logs() {
+    local name
+    if [[ -z $(docker compose ps --all --quiet) ]]; then
+        echo "There are no containers, and so no logs to save."
+        return
+    fi
+    name=logs-$(date -u +%Y%m%dT%H%M%SZ).gz
+    # Only Compose knows where the backup folder is.
+    docker compose logs --no-color --timestamps </dev/null | gzip --fast |
+        docker compose --progress quiet run --rm --no-deps --no-TTY --user "$(stat -c %u .):10001" migrate sh -c "umask 077 && cat >>/backups/$name" &&
+        echo "The logs are saved in the backup folder, as $name."
+}

@@ -12,7 +12,9 @@ from typing import Annotated, Any, get_args, get_origin, get_type_hints
 from sqlalchemy.orm import Session
 
 from infra.api.declaration import PATH_VARIABLE, Route
+from infra.api.results import Created
 from infra.database import Base
+from infra.database.change_log import Action, recording
 from infra.database.queries import get_row
 from infra.domain.tree import Tree
 from infra.security.caller import Caller
@@ -61,6 +63,7 @@ class Arguments:
         self.names = list(signature(method).parameters)[1:]
         variables = [match["name"] for match in PATH_VARIABLE.finditer(route.url)]
         self.request_names = variables + [name for name in self.names if name in REQUEST_PARTS]
+        self.variables = variables
         self.rows = _find_rows(method, variables)
         if self.rows and route.writes and "session" not in self.names:
             raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
@@ -96,19 +99,51 @@ class Arguments:
         if "vault" in self.names:
             # Open the vault before the session, because the first call may start a transaction.
             request["vault"] = service.open_vault()
-        if "session" in self.names:
-            with service.open_session(self.route, request) as session:
-                arguments = self._authorise(service, session, request, lock=self.route.writes)
-                return self.method(service, **arguments)
-        if self.rows or "tree" in self.names or self._units(request):
-            with service.database.read_only() as session:
-                request = self._authorise(service, session, request, lock=False)
-        return self.method(service, **request)
+        action = self._begin_action(service, request)
+        with recording(action):
+            if "session" in self.names:
+                with service.open_session(self.route, request) as session:
+                    values = self._authorise(service, session, request, lock=self.route.writes)
+                    return self._run(service, values, action)
+            if self.rows or "tree" in self.names or self._units(request):
+                with service.database.read_only() as session:
+                    request = self._authorise(service, session, request, lock=False)
+            return self._run(service, request, action)
+
+    def _begin_action(self, service: Any, request: Mapping[str, Any]) -> Action | None:
+        """Describe the request for the change log. A volunteer's phone is not recorded."""
+        if self.route.guard == "none" or service.caller.session:
+            return None
+        caller = service.caller
+        action = Action(self.method.__name__, caller.name, caller.unit, caller.person is not None)
+        action.is_routine = self.route.guard in ("routine", "audited")
+        action.unit = next(iter(self._units(request)), request.get("code"))
+        # A second id is left out, because it could tie a member to a union's course or meeting.
+        first, rest = self.variables[:1], self.variables[1:]
+        path = [str(request[name]) for name in first + [n for n in rest if not n.endswith("_id")]]
+        action.record = "/".join(path) or _id_of(request.get("body"))
+        return action
+
+    def _run(self, service: Any, values: Mapping[str, Any], action: Action | None) -> Any:
+        """Run the method of an authorised request, and note which unit and record it concerns."""
+        if self.route.guard in ("sensitive", "audited"):
+            service.caller.require_confirmation()
+        if action and self.rows and not action.unit:
+            unit = getattr(values[next(iter(self.rows))], "unit", None)
+            is_own = unit and service.caller.reaches(values["tree"], unit)
+            action.unit = unit if is_own else action.who_unit
+        result = self.method(service, **{name: values[name] for name in self.names})
+        if action:
+            stored = result.body if isinstance(result, Created) else result
+            action.unit = action.unit or getattr(stored, "unit", getattr(stored, "code", None))
+            if not self.variables:
+                action.record = _id_of(stored) or action.record
+        return result
 
     def _authorise(
         self, service: Any, session: Session, request: dict[str, Any], *, lock: bool
     ) -> dict[str, Any]:
-        """Check access to the units and rows in a request, and return the method's arguments."""
+        """Check access to the units and rows in a request, and return all that was loaded."""
         values, units = {**request, "session": session}, self._units(request)
         if units or self.rows or "tree" in self.names:
             tree = values["tree"] = service.unit_tree(session, lock=lock and "tree" in self.names)
@@ -120,7 +155,7 @@ class Arguments:
             for name, row in self.rows.items():
                 values[name] = row.load(session, request, lock=lock)
                 row.check(service.caller, tree, values[name])
-        return {name: values[name] for name in self.names}
+        return values
 
     def _units(self, request: Mapping[str, Any]) -> list[str]:
         """Return the unit codes in the path, query and body that need an access check."""
@@ -129,6 +164,11 @@ class Arguments:
         units = [request.get("unit"), request.get("code")]
         units += [getattr(request.get(part), "unit", None) for part in ("query", "body")]
         return [unit for unit in units if isinstance(unit, str)]
+
+
+def _id_of(record: object) -> str | None:
+    key = getattr(record, "id", None) or getattr(record, "code", None)
+    return str(key) if key else None
 
 
 def _find_rows(method: Callable[..., Any], variables: Collection[str]) -> dict[str, PathRow]:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Container, Mapping
 from dataclasses import KW_ONLY, dataclass
-from typing import Any
+from typing import Any, Literal
 
 from marshmallow import ValidationError
 
@@ -40,6 +40,16 @@ UNSUPPORTED_HEADERS = {
     "Content-Range": "Send the whole body in one request.",
 }
 """The headers that a write must not ignore, because its sender relies on them, with remedies."""
+
+Guard = Literal["sensitive", "audited", "lasting", "routine", "none"]
+"""Whether a route needs a recent passkey from a person, and how its changes are recorded.
+
+- `sensitive` needs the passkey, and leaves an entry that lasts as long as the audit log.
+- `audited` needs the passkey. Its entry is routine, because the audit log has one of its own.
+- `lasting` needs no passkey, but leaves a lasting entry.
+- `routine` needs no passkey. Its entry is hidden until asked for, and expires after 90 days.
+- `none` needs no passkey, and leaves no entry.
+"""
 
 
 @dataclass(frozen=True)
@@ -86,6 +96,7 @@ class Route:
     """Whether the route commits its transaction, and locks the rows that its URL names."""
     checks_itself: tuple[str, ...] = ()
     """The URL parameters (or the request's `unit`) to which the handler checks access itself."""
+    guard: Guard = "none"
 
     def authorise(self, caller: Caller) -> None:
         """Add the caller to the log context, and raise Forbidden if the token lacks the scope."""

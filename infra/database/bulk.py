@@ -14,6 +14,7 @@ from sqlalchemy import (
     column,
     func,
     inspect,
+    or_,
     select,
     text,
     update,
@@ -71,10 +72,17 @@ def increment_all(
 
 
 def upsert_all(
-    session: Session, model: type[Base], rows: Sequence[Row | Base], *columns: str
+    session: Session,
+    model: type[Base],
+    rows: Sequence[Row | Base],
+    *columns: str,
+    stamps: tuple[str, ...] = (),
 ) -> None:
-    """Insert the rows. On a primary key conflict, overwrite the stored `columns` instead."""
-    _upsert_all(session, model, rows, columns, add=False)
+    """Insert the rows. On a primary key conflict, overwrite the stored `columns` instead.
+
+    The columns in `stamps`, such as the time of the change, are overwritten only if others differ.
+    """
+    _upsert_all(session, model, rows, columns, stamps, add=False)
 
 
 def update_all(
@@ -103,6 +111,7 @@ def _upsert_all(
     model: type[Base],
     rows: Sequence[Row | Base],
     columns: tuple[str, ...],
+    stamps: tuple[str, ...] = (),
     *,
     add: bool,
 ) -> None:
@@ -110,7 +119,7 @@ def _upsert_all(
         ordered = _prepare(session, model, rows)
         note_written(session, model, ordered)
         note_written(session, model, ordered, columns)
-        statement = _upsert(model, tuple(ordered[0]), columns, add, _is_postgresql(session))
+        statement = _upsert(model, tuple(ordered[0]), columns, stamps, add, _is_postgresql(session))
         for batch in _batches(session, ordered):
             session.connection().execute(statement, batch)
 
@@ -172,15 +181,19 @@ def _upsert(
     model: type[Base],
     names: tuple[str, ...],
     columns: tuple[str, ...],
+    stamps: tuple[str, ...],
     add: bool,
     is_postgresql: bool,
 ) -> Any:
     table, insert = _table(model), _insert(model, names, is_postgresql)
     values = {
         name: table.c[name] + insert.excluded[name] if add else insert.excluded[name]
-        for name in columns
+        for name in columns + stamps
     }
-    return insert.on_conflict_do_update(index_elements=_keys(model), set_=values)
+    # A repeat must not count as a change. PostgreSQL can compare JSON only as text.
+    differs = [table.c[n].cast(Text).is_distinct_from(values[n].cast(Text)) for n in columns]
+    where = None if add else or_(*differs)
+    return insert.on_conflict_do_update(index_elements=_keys(model), set_=values, where=where)
 
 
 @cache

@@ -3,6 +3,7 @@
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 from typing import Any, Generic, TypeVar, TypeVarTuple
 
 import orjson
@@ -71,6 +72,15 @@ def page_of_items(items: Iterable[Item], key: Key, paging: Paging) -> Page[Item]
 
     last = [] if paging.cursor is None else _decode(paging.cursor, key)
     return _cut(sorted((each for each in items if values(each) > last), key=values), key, paging)
+
+
+def merge_pages(pages: Sequence[Page[Item]], key: Key, paging: Paging) -> Page[Item]:
+    """Combine descending pages that several tables returned for the same `key` and `paging`."""
+    rows = [item for each in pages for item in each.items]
+    rows.sort(key=attrgetter(*(str(column.key) for column in key)), reverse=True)
+    items = rows[: paging.limit]
+    has_more = len(rows) > len(items) or any(each.next for each in pages)
+    return Page(items, _encode(items[-1], key) if has_more else None)
 
 
 def _after(

@@ -25,7 +25,7 @@ class RetentionPeriods:
     """The retention period of each kind of personal data, always in whole days."""
 
     former_members: timedelta = timedelta(days=_CHOSEN.former_members_days)
-    """Everything about a member, counted from the day on which the membership ended."""
+    """Everything about a member, counted from their departure or a later last paid day."""
     recorded_departures: timedelta = timedelta(days=90)
     """The least time between recording a departure and the automatic erasure of the member."""
     prospects: timedelta = timedelta(days=_CHOSEN.prospects_days)
@@ -56,7 +56,8 @@ class RetentionPeriods:
     mail: timedelta = timedelta(days=400)
     """A message, and the record of who received it."""
     former_addresses: timedelta = timedelta(days=14)
-    """A replaced e-mail address. The mail service retries the notice to it for seven days."""
+    """A replaced e-mail address, and a notice of a changed membership with its e-mail address.
+    The mail service retries a notice for seven days."""
     merged_duplicates: timedelta = timedelta(days=30)
     """The details of a duplicate record, which are kept so that the merge can be undone."""
     uploads: timedelta = timedelta(days=7)
@@ -67,6 +68,8 @@ class RetentionPeriods:
     """The record of who read a person's details."""
     audit_log: timedelta = timedelta(days=_CHOSEN.audit_log_days)
     """The record of a sensitive action. An appointment is kept until the member is erased, too."""
+    routine_changes: timedelta = timedelta(days=90)
+    """The record of an everyday change, such as planning a meeting. Others follow `audit_log`."""
     officer_names: timedelta = timedelta(days=365)
     """The name of a renamed or erased officer, which the two logs show."""
     backups: timedelta = timedelta(days=30)

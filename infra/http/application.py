@@ -153,7 +153,8 @@ class Application:
     def _match_route(self, environ: WSGIEnvironment) -> tuple[Any, Any]:
         """As `_match`, but raise a Problem if no route matches."""
         # Stored text never contains NUL, so such a path cannot match anything.
-        if "\0" in environ["PATH_INFO"]:
+        # The gateway resolves `..` before it applies its limits, so `..` would evade them.
+        if "\0" in environ["PATH_INFO"] or ".." in environ["PATH_INFO"].split("/"):
             raise NotFound(NO_ROUTE)
         try:
             # werkzeug would fail later on a query that is not UTF-8.

@@ -10,7 +10,7 @@ from werkzeug.wrappers import Response
 
 from infra.api.admission import Admission
 from infra.api.arguments import Arguments
-from infra.api.declaration import MAX_BODY, SMALL_BODY, Route, parse_body
+from infra.api.declaration import MAX_BODY, SMALL_BODY, Guard, Route, parse_body
 from infra.api.event_wait import with_event_wait
 from infra.api.results import Created, Raw
 from infra.context import Client
@@ -47,6 +47,7 @@ def route(
     max_body: int | None = None,
     writes: bool | None = None,
     checks_itself: tuple[str, ...] = (),
+    guard: Guard = "sensitive",
 ) -> Callable[[Method], Method]:
     """Expose the decorated method over HTTP. See `Route` for the options.
 
@@ -54,8 +55,10 @@ def route(
 
     The request and response classes come from the method's type hints. Pass `response` to override
     the response class. `max_body` defaults to MAX_BODY for a batch and SMALL_BODY otherwise.
-    `writes` defaults to true for every method but GET.
+    `writes` defaults to true for every method but GET. `guard` does not apply to a GET, to an
+    anonymous route, or to what visitors and members do for themselves.
     """
+    is_guarded = method != "GET" and scope not in (None, "me") and not anonymous
 
     def register(function: Method) -> Method:
         hints = get_type_hints(function)
@@ -78,6 +81,7 @@ def route(
             max_body=max_body or (MAX_BODY if _is_batch(hints.get("body")) else SMALL_BODY),
             writes=method != "GET" if writes is None else writes,
             checks_itself=checks_itself,
+            guard=guard if is_guarded else "none",
         )
         arguments = Arguments(function, declared)
         function = arguments.wrap()

@@ -8,8 +8,16 @@ from uuid import UUID
 
 from sqlalchemy.orm import Session
 
-from infra.config import Config
+from infra.config import SERVICES, Config
 from infra.database import Database, migrate
+from infra.database.change_log import ChangeEntry
+from infra.database.change_queries import (
+    Changes,
+    ChangesRequest,
+    delete_expired_changes,
+    list_changes,
+)
+from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
 from infra.errors import Forbidden, Unavailable
@@ -17,6 +25,8 @@ from infra.events import feed, feed_table
 from infra.events.lag_report import Lag
 from infra.events.subscription import BATCH_SIZE
 from infra.http import Raw, Route, not_found, openapi, route
+from infra.rpc.call import Call
+from infra.rpc.internal import internal
 from infra.security.caller import Caller
 from infra.service import gauges
 from infra.service.conflicts import check_overrides, check_routes
@@ -30,6 +40,7 @@ from infra.service.dependencies import (
     SubscriptionProvider,
     UnitsProvider,
 )
+from infra.service.job import job
 from infra.service.job_monitor import JobMonitor, JobsReport
 from infra.service.schemas import FeedPage, Liveness, Readiness
 from infra.service.unit_access import UnitAccess
@@ -49,6 +60,9 @@ OVERRIDABLE = (
     "unit_tree",
 )
 """The attributes of `Service` that feature mixins are allowed to override."""
+
+LIST_CHANGES = {name: Call(name, "list_changes", ChangesRequest, Changes) for name in SERVICES}
+"""The calls that read each service's change log. One method answers them all."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -184,6 +198,18 @@ class Service(DeadLetters, UnitAccess):
     def list_jobs(self) -> JobsReport:
         """List the service's background jobs, and whether each fails, skips records or hangs."""
         return self.job_monitor.report()
+
+    @internal(LIST_CHANGES["membership"], "person:export")
+    def internal_list_changes(self, body: ChangesRequest) -> Changes:
+        """List this service's changes in a unit and its descendants, newest first."""
+        with self.database.read_only() as session:
+            where = is_within(ChangeEntry.unit, self.unit_tree(session), body.unit)
+            return list_changes(session, where, body)
+
+    @job(3600)
+    def delete_expired_changes(self) -> bool:
+        with self.database.transaction() as session:
+            return delete_expired_changes(session)
 
     def invalidate_caches(self) -> None:
         """Drop cached responses. Services that cache responses override this."""

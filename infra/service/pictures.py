@@ -1,8 +1,10 @@
 """What the routes that upload and serve pictures have in common."""
 
 from base64 import b64decode
+from typing import Any
 
 from eventlet import tpool
+from sqlalchemy import Select
 from sqlalchemy.exc import TimeoutError as WaitTimeout
 from sqlalchemy.orm import Session
 
@@ -13,6 +15,7 @@ from infra.database import Database
 from infra.database.fair_semaphore import FairSemaphore
 from infra.domain import pictures
 from infra.domain.pictures import Owner, PictureRequest, PictureResponse
+from infra.domain.takedowns import check_not_removed
 from infra.errors import Unavailable, invalid
 from infra.formats.images import ImageError, convert_image
 
@@ -22,14 +25,19 @@ _CONVERSIONS = FairSemaphore(1, HEAVY_WAIT_SECONDS)
 """One conversion runs at a time, because a decoded picture needs much memory."""
 
 
-def upload_picture(database: Database, owner: Owner, request: PictureRequest) -> PictureResponse:
+def upload_picture(
+    database: Database, owner: Owner, request: PictureRequest, title: Select[Any] | None = None
+) -> PictureResponse:
     """Convert and store a picture, or change only its alt text if the request has no image.
 
     The route must take no `session`, so that no lock is held during the conversion. For the same
     reason, a route that takes a database row as an argument declares `writes=False`.
+    `title` selects the owner's title, which shows whether it was taken down during the conversion.
     """
     files = _convert(request.image) if request.image else None
     with database.transaction() as session:
+        if title is not None:
+            check_not_removed(session.scalars(title.with_for_update()).one())
         if files:
             pictures.store_picture(session, owner, request.alt, *files)
         else:

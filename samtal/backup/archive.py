@@ -40,8 +40,8 @@ class Manifest:
     `revisions` names each database's newest migration. `files` maps each database to its file in
     the archive.
 
-    A restore tests the data key by decrypting `key_samples`. `encrypted_token_key` is embedded
-    mode's token signing key. `why_no_subscribers` says why the broker's users were not saved.
+    A restore tests the data key by decrypting `key_samples`. `why_no_subscribers` says why the
+    broker's users were not saved.
     """
 
     version: str
@@ -52,7 +52,6 @@ class Manifest:
     files: dict[str, str]
     revisions: Revisions
     key_samples: list[str]
-    encrypted_token_key: str | None
     why_no_subscribers: str | None
 
     def write(self, archive: ZipFile) -> None:
@@ -125,6 +124,8 @@ def read_manifest(path: Path, archive: ZipFile) -> Manifest:
         # The first backups did not have these fields.
         added = {"commit": None, "known_revisions": fields["revisions"], "why_no_subscribers": None}
         fields = added | fields
+        # Earlier backups have a signing key, which may since have been stolen and replaced.
+        fields.pop("encrypted_token_key", None)
         # This check comes first, because a newer manifest may have other fields.
         _check_not_newer(path, fields["version"], fields["commit"], fields["known_revisions"])
         manifest = Manifest(**fields)

@@ -1,4 +1,4 @@
-"""Takes one backup each night, and deletes the old backups."""
+"""Takes one backup each night, and deletes the old backups and saved logs."""
 
 import shutil
 from contextlib import suppress
@@ -11,7 +11,7 @@ import structlog
 from infra import clock
 from infra.config import Config
 from infra.domain.retention import RETENTION
-from samtal.backup.take import FILE_NAME, take
+from samtal.backup.take import FILE_NAME, REPLACED_FILE_NAME, take
 
 log = structlog.get_logger(__name__)
 
@@ -25,12 +25,16 @@ After a long stop or a lost disk, old backups may be the only ones.
 
 RESERVE_MB = 100
 
+LOGS_FILE_NAME = "logs-%Y%m%dT%H%M%SZ.gz"
+"""The name under which scripts/save-logs saves the containers' logs."""
+
 
 def back_up_if_due(settings: Config, folder: Path) -> None:
     """Delete expired backups, and take a new backup if none has been taken since last night."""
     try:
-        backups = _list_backups(folder)
-        for taken_at, path in backups[:-MIN_BACKUPS]:
+        backups = _list_files(folder, FILE_NAME)
+        evidence = _list_files(folder, REPLACED_FILE_NAME) + _list_files(folder, LOGS_FILE_NAME)
+        for taken_at, path in backups[:-MIN_BACKUPS] + evidence:
             if taken_at < clock.now() - RETENTION.backups:
                 path.unlink()
         if backups and backups[-1][0] >= last_night():
@@ -49,14 +53,14 @@ def back_up_if_due(settings: Config, folder: Path) -> None:
         log.warning("subscribers_not_saved", file=path.name, reason=manifest.why_no_subscribers)
 
 
-def _list_backups(folder: Path) -> list[tuple[datetime, Path]]:
-    """Return the time and path of each backup in the folder, oldest first."""
-    backups = []
+def _list_files(folder: Path, name_format: str) -> list[tuple[datetime, Path]]:
+    """Return the time and path of each file whose name has this format, oldest first."""
+    files = []
     for path in folder.iterdir():
         with suppress(ValueError):
-            backups.append((datetime.strptime(path.name, FILE_NAME).replace(tzinfo=UTC), path))
+            files.append((datetime.strptime(path.name, name_format).replace(tzinfo=UTC), path))
     # Ignore files dated in the future, which would otherwise count as tonight's backup.
-    return sorted(backup for backup in backups if backup[0] <= clock.now())
+    return sorted(each for each in files if each[0] <= clock.now())
 
 
 def last_night() -> datetime:

@@ -21,10 +21,9 @@ from infra.domain.organisation.units import load_tree
 from infra.domain.pictures import Picture
 from infra.events.feed_table import FeedHead
 from infra.security.encryption import Cipher
-from samtal.backup import opt_outs
+from samtal.backup import connections, opt_outs
 from samtal.backup.archive import move
 from samtal.installation.migrate import open_database
-from services.access.connections.models import Connection
 from services.access.links.canvasses import CanvassLink, gives_access
 from services.access.links.revocations import revoke_tokens
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
@@ -50,6 +49,7 @@ from services.membership.privacy.index_rotation import advance_indexes
 from services.membership.privacy.pseudonymise import pseudonymise
 from services.membership.register.duplicates import merged_ids_of
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.notices import without_notice
 
 FILE = "removals"
 
@@ -77,7 +77,7 @@ class Removals(TypedDict):
     signatures: list[str]
     pictures: dict[str, dict[str, str]]
     valid_keys: list[str]
-    connections: dict[str, tuple[str, str, str, str]]
+    connections: connections.Fingerprints
     recorded_opt_outs: opt_outs.Saved
     choices: opt_outs.Saved | None
 
@@ -103,10 +103,7 @@ def _read(settings: Config) -> Removals:
         keys = session.scalars(
             select(Passkey.id).union(select(CanvassLink.id).where(gives_access()))
         ).all()
-        connections = {
-            each.name: (each.scopes, each.events, each.unit, each.secret_digest.hex())
-            for each in session.scalars(select(Connection))
-        }
+        fingerprints = connections.read(session)
     erased = select(Member.id, Member.left_on, Member.departure_reason).filter_by(status="erased")
     became_erased = (Prospect.status == "joined") & Prospect.member_id.is_(None)
     prospects = select(Prospect.id).where(Prospect.status.in_((DELETED, WITHDRAWN)) | became_erased)
@@ -138,7 +135,7 @@ def _read(settings: Config) -> Removals:
             signatures=[str(each) for each in session.scalars(select(Signature.id))],
             pictures=_list_pictures(settings),
             valid_keys=[str(each) for each in keys],
-            connections=connections,
+            connections=fingerprints,
             recorded_opt_outs=opt_outs.read_recorded(settings),
             choices=opt_outs.read_choices(settings),
         )
@@ -188,8 +185,12 @@ def repeat(settings: Config, taken_at: datetime) -> str:
             _keep_out(session, removals, hasher)
     with open_database(settings, "access") as database, database.transaction() as session:
         ended = _end_keys(session, set(map(UUID, removals["valid_keys"])), known_until)
-        _update_connections(session, removals, known_until)
+        suspended = connections.repeat(
+            session, removals["connections"], knows_backup=taken_at <= known_until
+        )
     report = f"People erased again: {erased}. Passkeys and links ended again: {ended}."
+    for label in suspended:
+        report += f"\nThe {label} differs from the backup, and is suspended: give it a new secret."
     choices = removals.get("choices")
     opt_outs.repeat(settings, removals.get("recorded_opt_outs", []), choices or [])
     if choices is None:
@@ -253,7 +254,8 @@ def _erase_members(session: Session, vault: Vault, removals: Removals) -> int:
             # The backup may lack a later correction of the day on which the member joined or moved.
             if left_on <= max(member.joined_on, member.moved_on or date.min):
                 left_on = clock.today()
-            end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
+            with without_notice(member):
+                end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
         _, is_changed = erase_member(session, vault, member, reaches_all)
         count += is_changed
     return count
@@ -307,13 +309,3 @@ def _end_keys(session: Session, valid: set[UUID], known_until: datetime) -> int:
     for member_id in owners - set(session.scalars(select(Passkey.member_id))):
         revoke_tokens(session, load_tree(session), member_id, "account")
     return len(removed) + len(ended)
-
-
-def _update_connections(session: Session, removals: Removals, known_until: datetime) -> None:
-    """Reapply the changes to other systems' access, such as revocations, made after the backup."""
-    for each in session.scalars(select(Connection).where(Connection.created_at <= known_until)):
-        if newer := removals["connections"].get(each.name):
-            each.scopes, each.events, each.unit = newer[:3]
-            each.secret_digest = bytes.fromhex(newer[3])
-        else:
-            session.delete(each)

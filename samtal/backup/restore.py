@@ -15,7 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.database import migrate
-from infra.observability.remedies import start_command
+from infra.observability.remedies import is_compose, start_command
 from infra.security.encryption import Cipher
 from samtal.backup import (
     archive,
@@ -28,10 +28,10 @@ from samtal.backup import (
     sqlite,
     subscribers,
     target,
-    token_key,
 )
 from samtal.backup.archive import Manifest
 from samtal.backup.catch_up import catch_up
+from samtal.backup.take import REPLACED_FILE_NAME, save
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import Grant
 from samtal.demo.server_process import Stopped
@@ -39,6 +39,7 @@ from samtal.feeds.begin_epoch import begin_epoch
 from samtal.installation.migrate import first_line, open_database
 from samtal.installation.preflight import UNFINISHED_RESTORE
 from services.access.connections.models import Connection
+from services.membership.member_details.access_log import AccessLogGap
 
 
 @click.command("restore")
@@ -46,10 +47,11 @@ from services.access.connections.models import Connection
 @click.option(
     "--replace",
     is_flag=True,
-    help="Delete the present data, and repeat its erasures, opt-outs and resets.",
+    help="Back up and delete the present data, and repeat its erasures, opt-outs and resets.",
 )
+@click.option("--without-backup", is_flag=True, help="Do not back up the data that is replaced.")
 @click.option("--subscribers-only", is_flag=True, help="Restore only the broker's subscribers.")
-def command(path: Path, replace: bool, subscribers_only: bool) -> None:
+def command(path: Path, replace: bool, without_backup: bool, subscribers_only: bool) -> None:
     """Restore a backup into a stopped installation that has the backup's data key.
 
     The command first says how old the backup is. On a terminal, it asks before it replaces data.
@@ -77,6 +79,8 @@ def command(path: Path, replace: bool, subscribers_only: bool) -> None:
             _announce(manifest, replaces_data=has_data)
             # After a killed restore, the databases hold a part of the backup.
             if has_data and not (settings.home / UNFINISHED_RESTORE).exists():
+                if not without_backup:
+                    _back_up_present_data(settings, path)
                 removals.save(settings)
             report = _restore_or_clear(settings, manifest, file)
     except (OSError, sqlite3.Error, SQLAlchemyError) as error:
@@ -93,10 +97,10 @@ def command(path: Path, replace: bool, subscribers_only: bool) -> None:
             "This backup lacks the broker's users for other systems. If the broker has lost them, "
             "run samtal restore --subscribers-only with an earlier backup."
         )
-    click.echo("Repeat any later end of a role, change of address, revocation or rotation.")
+    click.echo("Repeat any later end of a role, change of address or revocation.")
     if len(settings.secrets.data_keys) > 1:
         click.echo("If the backup is older than your newest data key, run samtal rotate-keys now.")
-    _catch_up(config.load())  # The token key may have changed.
+    _catch_up(settings)
     click.echo(f"The restore is complete. Start Samtal with: {start_command()}")
 
 
@@ -134,6 +138,21 @@ def describe_age(age: timedelta) -> str:
     return "less than two minutes"
 
 
+def _back_up_present_data(settings: Config, backup: Path) -> None:
+    """Save the data that `backup` will replace, since it may be evidence of a breach."""
+    folder = Path("/backups") if is_compose() else backup.parent
+    try:
+        path, _ = save(settings, folder / clock.now().strftime(REPLACED_FILE_NAME))
+    except click.ClickException as error:
+        raise click.ClickException(
+            f"Nothing was restored, because the present data cannot be backed up. {error.message}\n"
+            "To restore all the same, and lose the present data for good, add --without-backup."
+        ) from error
+    # The file is encrypted, and the folder's owner must be able to copy it elsewhere.
+    path.chmod(0o644)
+    click.echo(f"The present data is saved in {path}. Restore that file to undo this restore.")
+
+
 def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> str:
     """Restore a backup and report the erasures that were reapplied. A failure leaves no data."""
     engine = sqlite if settings.embedded else postgres
@@ -151,9 +170,9 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
             _begin_epoch(settings, name)
         report = removals.repeat(settings, taken_at)
         last_backup.record(settings, taken_at)
-        if settings.embedded:
-            token_key.restore(settings, manifest.encrypted_token_key)
-        else:
+        with open_database(settings, "membership") as database, database.transaction() as session:
+            session.add(AccessLogGap(starts_at=taken_at, ends_at=clock.now()))
+        if not settings.embedded:
             subscribers.delete_service_queues(ManagementApi(settings))
             if archive.SUBSCRIBERS in file.namelist():
                 _restore_subscribers(settings, file)
@@ -183,13 +202,13 @@ def _restore_subscribers(settings: Config, file: ZipFile) -> None:
     with open_database(settings, "access") as database, database.read_only() as session:
         allowed = {
             each.name: Grant.of_connection(each.scopes.split(), each.events.split())
-            for each in session.scalars(select(Connection))
+            for each in session.scalars(select(Connection).filter_by(suspended_at=None))
         }
     saved = json.loads(file.read(archive.SUBSCRIBERS))
     for name in subscribers.restore(ManagementApi(settings), saved, allowed):
         click.echo(
             f"The subscriber {name} was not restored, because its connection has been revoked or "
-            f"narrowed since the backup. If you still need it, run samtal connection revoke "
+            f"changed since the backup. If you still need it, run samtal connection revoke "
             f"{name}, and then samtal subscriber add."
         )
 

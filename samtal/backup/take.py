@@ -16,7 +16,7 @@ from infra import clock, config
 from infra.config import SERVICES, Config
 from infra.database import Database, migrate
 from infra.security.encryption import Cipher
-from samtal.backup import archive, data_key, last_backup, postgres, sqlite, subscribers, token_key
+from samtal.backup import archive, data_key, last_backup, postgres, sqlite, subscribers
 from samtal.backup.archive import Manifest
 from samtal.backup.snapshots import open_snapshots
 from samtal.broker.management_api import ManagementApi
@@ -24,6 +24,8 @@ from samtal.installation import build
 from samtal.installation.migrate import first_line, open_database
 
 FILE_NAME = "samtal-%Y%m%dT%H%M%SZ.backup"
+REPLACED_FILE_NAME = "replaced-%Y%m%dT%H%M%S.%fZ.backup"
+"""The name for data that a restore has replaced, which must never pass for the newest backup."""
 
 
 @click.command("backup")
@@ -62,6 +64,13 @@ def command(path: Path) -> None:
 
 
 def take(settings: Config, path: Path) -> tuple[Path, Manifest]:
+    """Save a backup, and record it as the installation's latest."""
+    path, manifest = save(settings, path)
+    last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
+    return path, manifest
+
+
+def save(settings: Config, path: Path) -> tuple[Path, Manifest]:
     """Save a backup at `path`, which is a new file or an existing folder."""
     try:
         if path.is_dir():
@@ -79,7 +88,6 @@ def take(settings: Config, path: Path) -> tuple[Path, Manifest]:
         raise click.ClickException(
             f"{path} cannot be written ({reason}): {remedy}.{room}"
         ) from error
-    last_backup.record(settings, datetime.fromisoformat(manifest.taken_at))
     return path, manifest
 
 
@@ -103,7 +111,6 @@ def _write(settings: Config, path: Path) -> Manifest:
             engine=snapshots["membership"].dialect.name,
             revisions={name: migrate.read_revisions(snapshots[name]) for name in SERVICES},
             key_samples=data_key.read_samples(settings, snapshots["membership"]),
-            encrypted_token_key=token_key.export(settings),
             why_no_subscribers=why_no_subscribers,
             files={name: engine.dump(settings, snapshots[name], name, file) for name in SERVICES},
         )

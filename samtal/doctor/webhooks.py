@@ -38,7 +38,8 @@ def findings(settings: Config) -> Iterator[Finding]:
 
 def _suspension(name: str, command: str) -> Finding:
     text = (
-        "suspended, because its owner is no longer a chair. Ask a chair to take it over or remove "
-        f"it, under Settings. If you know and trust the system, you can instead run: {command}"
+        "suspended by a restore, or because its owner is no longer a chair. Ask a chair to take it "
+        "over or remove it, under Settings. If you know and trust the system, you can instead run: "
+        f"{command}"
     )
     return Finding(False, name, text, summary="suspended")

@@ -197,7 +197,7 @@ def _find_salt(
     settings: Config, user: dict[str, Any] | None, stored: dict[str, Any] | None
 ) -> bytes | None:
     """Return the salt from which a subscriber's credentials were derived, if they still work."""
-    if user is None or stored is None:
+    if user is None or stored is None or stored["suspended_at"]:
         return None
     salt = b64decode(user["password_hash"])[: users.SALT_BYTES]
     _, secret = _derive_credentials(settings, user["name"], salt)

@@ -6,7 +6,7 @@ from infra import config
 from infra.config import Config
 from infra.database import Database
 from infra.errors import Unavailable
-from infra.secrets import derive_webhook_keys
+from infra.secrets import TOKEN_FILE, derive_webhook_keys
 from infra.security.encryption import Cipher
 from samtal.backup.target import check_stopped
 from samtal.installation.migrate import open_database
@@ -22,13 +22,15 @@ from services.membership.privacy.key_rotation import count_encrypted_rows, rotat
 def command() -> None:
     """Encrypt personal data, ballots and webhook secrets with the first key of SAMTAL_DATA_KEY.
 
+    Under Compose, run scripts/rotate-secrets instead, which also replaces all other secrets.
+
     \b
-    1. Stop the services, and set SAMTAL_DATA_KEY=new,old (Compose: in secrets/samtal.env).
+    1. Stop the services, and set SAMTAL_DATA_KEY=new,old.
     2. Run this command, and start the services with the same keys.
     3. Remove the old key, when no backup needs it.
 
-    The command also replaces the key for blind indexes, with which Samtal looks people up.
-    If the command is interrupted, run it again.
+    The command also replaces the key for blind indexes, with which Samtal looks people up, and
+    the signing key that embedded mode has generated. If the command is interrupted, run it again.
     """
     settings = config.load(decrypts=True)
     cipher = Cipher(settings.secrets.data_keys)
@@ -43,6 +45,12 @@ def command() -> None:
     count += _rotate_campaign(settings, cipher)
     count += _rotate_webhooks(settings)
     is_replaced = _rotate_indexes(settings, cipher)
+    if (settings.home / TOKEN_FILE).exists():
+        check_stopped(
+            settings, [], "stop it and run this command again, to replace the signing key"
+        )
+        (settings.home / TOKEN_FILE).unlink()
+        click.echo("The signing key is replaced, so earlier tokens no longer work.")
     click.echo(
         f"{count} values encrypted again. All use the first key. Keep the older keys for as long "
         "as you keep backups from before the rotation, which cannot be restored without them."

@@ -1,7 +1,8 @@
-"""`samtal secrets`: creates the operator's key file, and derives each container's secrets from it.
+"""`samtal secrets`: creates the operator's key file, and each container's secrets.
 
-All passwords and signing keys are derived from SAMTAL_SECRET, so an old copy of the file still
-works when a later version needs more secrets. The data key is separate, so that it can be rotated.
+The operator keeps copies of the key file, so nothing that opens the running site may come from it.
+Signing keys and the passwords of reachable servers are derived from the server secret instead,
+which is in no backup either. A new machine simply generates another.
 """
 
 import hmac
@@ -28,6 +29,8 @@ from infra.security.public_keys import key_set
 MAX_CONNECTIONS = 250
 """The connection limit per service, so that one service cannot starve the others."""
 INSTALLED_COPY = "operator/samtal.env"
+SERVER_SECRET_FILE = "operator/server_secret"  # noqa: S105
+COMPOSE_DATABASE = "postgres:5432"
 
 
 @dataclass(frozen=True, repr=False)
@@ -51,11 +54,22 @@ class KeyFile:
             ) from None
         return cls(secret, data_keys)
 
+    @classmethod
+    def generate(cls, *older_data_keys: str) -> "KeyFile":
+        return cls(token_urlsafe(32), (Fernet.generate_key().decode(), *older_data_keys))
+
     def text(self) -> str:
         return (
             "# Keep a copy of this file, apart from the backups. They cannot be read without it.\n"
             f"SAMTAL_SECRET={self.secret}\nSAMTAL_DATA_KEY={','.join(self.data_keys)}"
         )
+
+
+@dataclass(frozen=True, repr=False)
+class Seed:
+    """A secret from which any number of passwords and keys can be derived."""
+
+    secret: str
 
     def derive(self, purpose: str) -> bytes:
         return hmac.digest(self.secret.encode(), purpose.encode(), "sha256")
@@ -71,20 +85,34 @@ class KeyFile:
 @click.command("secrets")
 @click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
-@click.option("--database", default="postgres:5432", help="PostgreSQL's host and port.")
+@click.option("--database", default=COMPOSE_DATABASE, help="PostgreSQL's host and port.")
 @click.option("--broker", multiple=True, default=["rabbitmq:5672"], help="Repeat it for a cluster.")
 @click.option(
     "--demo", is_flag=True, help="Use the demo's databases, to which anybody can sign in."
 )
-def command(file: Path, folder: Path, database: str, broker: tuple[str, ...], demo: bool) -> None:
+@click.option("--rotate", is_flag=True, help="Replace all secrets, as a step of a key rotation.")
+def command(
+    file: Path, folder: Path, database: str, broker: tuple[str, ...], demo: bool, rotate: bool
+) -> None:
     """Create FILE if it is missing, and write each container's secrets into a folder in FOLDER.
 
-    Compose runs this at each start. Keep a copy of FILE, because every secret is derived from it.
+    Compose runs this at each start. Keep a copy of FILE, because backups cannot be read without it.
+    Never copy FOLDER, whose keys open the running site.
     """
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         keys = _load_or_create(file, folder / INSTALLED_COPY)
-        for container, files in contents(keys, database, broker, is_demo=demo).items():
+        stored = folder / SERVER_SECRET_FILE
+        stored.parent.mkdir(exist_ok=True)
+        if rotate or not stored.exists():
+            _write(stored, token_urlsafe(32), 0o400)
+        if rotate:
+            keys = KeyFile.generate(*keys.data_keys)
+            # The installed copy comes first, because the key file can be recovered from it.
+            _write(folder / INSTALLED_COPY, keys.text(), 0o444)
+            _write(file, keys.text(), 0o600)
+        server = Seed(stored.read_text("utf-8").strip())
+        for container, files in contents(keys, server, database, broker, is_demo=demo).items():
             (folder / container).mkdir(exist_ok=True)
             for name, text in files.items():
                 # The containers have different user ids. Nobody else reaches their folders.
@@ -101,13 +129,14 @@ def _load_or_create(file: Path, installed_copy: Path) -> KeyFile:
     """Read or create the key file. Raises ConfigError if its keys do not fit the installed data."""
     installed = KeyFile.read(installed_copy) if installed_copy.exists() else None
     if not file.exists():
-        keys = installed or KeyFile(token_urlsafe(32), (Fernet.generate_key().decode(),))
+        keys = installed or KeyFile.generate()
         _write(file, keys.text(), 0o600)
     keys = KeyFile.read(file)
     if installed and keys.secret != installed.secret:
         raise ConfigError(
-            f"{file} belongs to another installation than the data here. To keep the data, move "
-            "the file away. To delete the data before a restore, run: docker compose down --volumes"
+            f"{file} belongs to another installation than the data here, or is from before a "
+            "rotation. To keep the data, move the file away. To delete the data before a restore, "
+            "run: docker compose down --volumes"
         )
     if installed and not set(keys.data_keys) & set(installed.data_keys):
         raise ConfigError(
@@ -127,28 +156,33 @@ def _write(path: Path, text: str, mode: int) -> None:
 
 
 def contents(
-    keys: KeyFile, database: str, broker: Sequence[str], *, is_demo: bool = False
+    keys: KeyFile, server: Seed, database: str, broker: Sequence[str], *, is_demo: bool = False
 ) -> dict[str, dict[str, str]]:
     """Return the text of each file, by container and file name."""
     database_name = DEMO_DATABASE if is_demo else "{service}"
-    signing_key, data_key = keys.private_key("operator"), ",".join(keys.data_keys)
-    service_keys = {name: keys.private_key(f"service:{name}") for name in SERVICES}
+    saved = Seed(keys.secret)
+    # Compose publishes no port of its database. Earlier versions derive these passwords from the
+    # key file, and must be able to connect during an upgrade and after a rollback.
+    database_seed = saved if database == COMPOSE_DATABASE else server
+    signing_key, data_key = server.private_key("operator"), ",".join(keys.data_keys)
+    service_keys = {name: server.private_key(f"service:{name}") for name in SERVICES}
     operator = users.operator()
-    passwords = {name: keys.password("broker", name) for name in (operator.name, *SERVICES)}
+    passwords = {name: server.password("broker", name) for name in (operator.name, *SERVICES)}
 
     def credentials(role: str, user: str) -> dict[str, str]:
-        login = f"{role}:{keys.password('database', role)}"
+        login = f"{role}:{database_seed.password('database', role)}"
         return {
             "database_url": f"postgresql://{login}@{database}/{database_name}",
             "amqp_uri": ";".join(f"amqp://{user}:{passwords[user]}@{at}/samtal" for at in broker),
-            "token_jwks.json": key_set(signing_key, service_keys),
+            # An earlier version keeps rereading its token_jwks.json during an upgrade.
+            "public_keys.json": key_set(signing_key, service_keys),
         }
 
     files = {
         name: {**credentials(name, name), "service_key": service_keys[name]} for name in SERVICES
     }
     files["membership"]["data_key"] = files["campaign"]["data_key"] = data_key
-    files["mail"]["data_key"] = urlsafe_b64encode(keys.derive("data key of mail")).decode()
+    files["mail"]["data_key"] = urlsafe_b64encode(saved.derive("data key of mail")).decode()
     files["access"]["signing_key"] = signing_key
     files["access"]["webhook_key"] = ",".join(derive_webhook_keys(keys.data_keys))
     broker_host = broker[0].rsplit(":", 1)[0]
@@ -162,8 +196,8 @@ def contents(
     # The operator switches to the service's role, so the service owns what migrations create.
     files["operator"]["database_url"] += "?options=-c%20role%3D{service}"
     files["postgres"] = {
-        "admin_password": keys.password("database", "postgres"),
-        "databases.sql": _create_databases(keys, database_name),
+        "admin_password": database_seed.password("database", "postgres"),
+        "databases.sql": _create_databases(database_seed, database_name),
     }
     broker_users = [operator, *map(users.service, SERVICES)]
     definitions = users.definitions("samtal", broker_users, passwords)
@@ -171,7 +205,7 @@ def contents(
     return files
 
 
-def _create_databases(keys: KeyFile, name_template: str) -> str:
+def _create_databases(seed: Seed, name_template: str) -> str:
     """Return an idempotent script for psql, which gives each service a role and a database."""
 
     def create(what: str, existing: str) -> str:
@@ -179,7 +213,7 @@ def _create_databases(keys: KeyFile, name_template: str) -> str:
 
     statements = [r"\set ON_ERROR_STOP on"]
     for role in ("operator", *SERVICES):
-        password = keys.password("database", role)
+        password = seed.password("database", role)
         statements += [
             create(f"ROLE {role} LOGIN", f"pg_roles WHERE rolname = '{role}'"),
             f"ALTER ROLE {role} PASSWORD '{password}' CONNECTION LIMIT {MAX_CONNECTIONS};",

@@ -42,6 +42,9 @@ def command(reader: str, path: Path, start: datetime | None, end: datetime | Non
     with open_database(settings, "membership") as database:
         with database.read_only() as session:
             vault = Vaults(Cipher(settings.secrets.data_keys)).open_in(session)
+            # This comes first, because a restore may have removed every trace of the reader.
+            for gap in affected.find_gaps(session, first_day, last_day):
+                _warn_of_gap(*gap)
             chosen = _choose(affected.find_readers(session, vault, reader))
         with database.read_only() as session:
             readings = affected.find_readings(session, chosen, first_day, last_day)
@@ -58,6 +61,14 @@ def command(reader: str, path: Path, start: datetime | None, end: datetime | Non
         click.echo(f"Harassment reports that were read, whose senders are not listed: {reports}.")
     if first_day < (oldest := clock.today() - RETENTION.access_log):
         click.echo(f"Readings before {oldest} may have been deleted from the access log.")
+
+
+def _warn_of_gap(start: datetime | None, end: datetime) -> None:
+    since = f"{clock.rfc3339(start)[:19]}Z" if start else "the time of its backup"
+    click.echo(
+        f"A restore has removed the readings from {since} to {clock.rfc3339(end)[:19]}Z, so people "
+        "may be missing. See docs/operating/runbook.md#readings-that-a-restore-removed"
+    )
 
 
 def _choose(readers: dict[str, affected.Reader]) -> affected.Reader:

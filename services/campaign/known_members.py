@@ -38,7 +38,8 @@ class MemberUnit(Base):
     """A member's unit according to one membership event. `since` is the start date.
 
     A member can have several rows. When they are sorted by (`revision`, `since`, `event_id`), the
-    last row gives the current unit.
+    last row gives the current unit. `recorded_at` is the event's time, which officers cannot
+    choose. It is None in rows that an earlier version stored.
     """
 
     __tablename__ = "member_unit"
@@ -48,6 +49,7 @@ class MemberUnit(Base):
     since: Mapped[date]
     revision: Mapped[int] = mapped_column(server_default="0")
     unit: Mapped[str] = mapped_column(String(64))
+    recorded_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 class MemberConfirmation(Base):
@@ -200,6 +202,7 @@ def store_units(
                 "since": since,
                 "revision": data.revision,
                 "unit": unit,
+                "recorded_at": datetime.fromisoformat(event.time),
             }
         )
     insert_ignore(session, MemberUnit, rows, "event_id")
@@ -270,12 +273,24 @@ def resolve_known_members(
     return current_ids
 
 
-_STANDING = select(
+_LATEST_UNIT = (
     select(MemberUnit.unit)
     .where(MemberUnit.member_id == bindparam("id"))
     .order_by(MemberUnit.revision.desc(), MemberUnit.since.desc(), MemberUnit.event_id.desc())
     .limit(1)
-    .scalar_subquery(),
+)
+_RECORDED_UNIT = _LATEST_UNIT.where(
+    MemberUnit.recorded_at.is_(None) | (MemberUnit.recorded_at <= bindparam("at"))
+)
+
+
+def unit_recorded_at(session: Session, member_id: UUID, at: datetime) -> str | None:
+    """Return the unit that the register showed at an instant, ignoring later corrections."""
+    return session.scalar(_RECORDED_UNIT, {"id": member_id, "at": at})
+
+
+_STANDING = select(
+    _LATEST_UNIT.scalar_subquery(),
     select(func.max(MemberConfirmation.confirmed_at))
     .where(MemberConfirmation.member_id == bindparam("id"))
     .scalar_subquery(),

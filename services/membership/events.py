@@ -16,9 +16,10 @@
 - `privacy/harassment.py`: ReportRecipientAlerted
 - `register/addresses.py`: AddressChanged, AddressRequested
 - `register/lapses/counts.py`: LapsesCounted
+- `register/notices.py`: MembersAlerted
 - `register/segments/published_numbers.py`: SegmentCounted
 - `roles/events.py`: RoleChanged, RoleEnded, RoleStarted, RoleTermChanged, RoleVoided
-- `roles/oversight.py`: ListExported
+- `roles/oversight.py`: ChairsAlerted, ListExported
 - `roles/report_recipients.py`: ReportRecipientChanged, ReportRecipientReset
 - `welcome/calls.py`: MemberWelcomed, WelcomeVoided
 - `welcome/mentorships.py`: MentorshipEnded, MentorshipStarted, MentorshipVoided

@@ -17,7 +17,6 @@ import requests
 from infra.secrets import Secrets
 from infra.security.auth import Tokens
 from infra.security.scopes import SCOPES
-from samtal.keys.secrets import KeyFile, contents
 from tests.servers import free_ports
 from tests.support.process import PROJECT, eventually
 
@@ -66,22 +65,22 @@ class Stack:
 
     @classmethod
     @contextmanager
-    def cloned(cls, folder: Path) -> Iterator["Stack"]:
+    def cloned(cls, folder: Path, source: Path = PROJECT) -> Iterator["Stack"]:
         """Clone the project. On exit, remove the containers and their data."""
         stack = cls(folder / "samtal")
         stack.folder.mkdir()
-        stack.copy()
+        stack.copy(source)
         try:
             yield stack
         finally:
             stack.compose("down", "--volumes", "--timeout", "5")
 
-    def copy(self) -> None:
+    def copy(self, source: Path = PROJECT) -> None:
         """Copy the project's files into the clone."""
-        for path in [path for pattern in CLONED for path in PROJECT.glob(pattern)]:
+        for path in [path for pattern in CLONED for path in source.glob(pattern)]:
             if path.is_dir():
                 ignored = shutil.ignore_patterns("__pycache__", "node_modules")
-                shutil.copytree(path, self.folder / path.relative_to(PROJECT), ignore=ignored)
+                shutil.copytree(path, self.folder / path.relative_to(source), ignore=ignored)
             else:
                 shutil.copy(path, self.folder)
         compose = self.folder / BASE[0]
@@ -162,8 +161,8 @@ class Stack:
 
     def secret(self, container: str, name: str) -> str:
         """Return the text of a file in a container's /run/secrets."""
-        keys = KeyFile.read(self.folder / "secrets/samtal.env")
-        return contents(keys, "postgres:5432", ["rabbitmq:5672"])[container][name]
+        path = f"/volumes/{container}/{name}"
+        return self.compose("run", "--rm", "--no-deps", "--no-TTY", "secrets", "cat", path).strip()
 
     def tokens(self) -> Tokens:
         """Return a token signer with the operator's key."""

@@ -147,7 +147,7 @@ def upgrade_and_roll_back(stack: Stack) -> None:
 def move_to_another_machine(old: Stack, backup: str) -> Stack:
     """Restore in a new clone that has nothing of the old installation but a backup and the keys."""
     old.compose("down", "--volumes")
-    new = Stack(old.folder.with_name("new-machine"), ports=old.ports)
+    new = Stack(old.folder.with_name("new-machine"), http=old.http, ports=old.ports)
     old.run("git", "clone", ".", str(new.folder))
     for name in ("secrets/samtal.env", backup):
         (new.folder / name).parent.mkdir()

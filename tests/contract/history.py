@@ -211,7 +211,7 @@ def _notices(history: History) -> None:
         application_declined lapses_counted list_exported mentorship_ended panel_sample_drawn
         panel_answered petition_outcome_written reading_limit_passed report_recipient_alerted
         report_recipient_reset segment_counted signature_submitted signatures_counted
-        subscription_requested
+        subscription_requested chairs_alerted members_alerted
     """
     for name in names.split():
         history.add(name, member_id=ERASED, chair_ids=[MOVER, ERASED])

@@ -51,6 +51,9 @@ PLUMBING = {
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
 """Matches timestamps, which comparisons ignore because a replay may update them."""
 
+RESENDS = re.compile("change_webhook|replay_webhook")
+"""Matches the entries of requests that restart a delivery, and so are recorded each time."""
+
 TIMED = {"obligation", "consultation", "consultation_unit"}
 """Tables that scheduled jobs update. Only their row counts are compared."""
 
@@ -77,7 +80,8 @@ class Stored:
             for name in names:
                 query = COUNT if name in TIMED else ROWS[self._mode]
                 cursor.execute(query.format(name=name))
-                tables[name] = {INSTANT.sub("", str(row)) for row in cursor.fetchall()}
+                rows = map(str, cursor.fetchall())
+                tables[name] = {INSTANT.sub("", row) for row in rows if not RESENDS.search(row)}
             return tables
 
     def waits(self, service: str) -> bool:

@@ -216,6 +216,12 @@ EVENTS: dict[str, Body] = {
         "is_imposed": bool,
         "cause": ("edit", "import", "merge", "merge_void", "number_added", "number_changed"),
     },
+    "membership.members_alerted.v1": {"batch_id": "id", "notice_ids": list},
+    "membership.chairs_alerted.v1": {
+        "unit": "unit",
+        "about": ("orders_paused", "payment_changed"),
+        "chair_ids": list,
+    },
     "membership.list_exported.v1": {"unit": "unit", "day": "day", "chair_ids": list},
     "membership.report_recipient_changed.v1": {"member_id": "id", "is_recipient": bool},
     "membership.report_recipient_alerted.v1": {"member_id": "id"},
@@ -537,6 +543,7 @@ def run_periodic_jobs(system: System) -> None:
     system.run_jobs(
         "campaign.count_years",
         "membership.count_lapses",
+        "membership.publish_notices",
         "membership.count_segments",
         "membership.expire_terms",
         "training.mark_overdue",
@@ -559,6 +566,7 @@ def drive(given: Given) -> None:
     api.system.settle()
     offer = given.training.offer(member_id=newcomer)
     for name, path in (
+        ("membership PUT /joining/rule", {}),
         ("membership PATCH /units/{code}", {"code": given.membership.unit()}),
         ("membership POST /units/{code}/merge", {"code": given.membership.unit()}),
         (

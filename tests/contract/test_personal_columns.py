@@ -124,6 +124,7 @@ NOT_EXPORTED = {
 COUNTS = "counts must stay right, also when late events arrive"
 LOG = "the party must be able to tell who read or changed personal data"
 NOT_ERASED = {
+    **{f"{service} change_entry.who": LOG for service in SERVICES},
     "access erased_member.member_id": "late events may still name the id",
     "mail erased_member.member_id": "late events may still name the id",
     "campaign former_member.into_id": "phones may still send the id",

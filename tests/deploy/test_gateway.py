@@ -3,7 +3,8 @@
 import re
 import socket
 import ssl
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
+from http.client import HTTPConnection
 from pathlib import Path
 from select import select
 from wsgiref.types import WSGIApplication
@@ -13,6 +14,7 @@ import requests
 from werkzeug.wrappers import Request, Response
 
 from infra.config import SERVICES
+from infra.domain.texts import CATALOGUES
 from infra.error_codes import ERROR_CODES
 from services.access.pages.files import current_version, find_file
 from services.mail.mailings.schemas import MAX_BODY
@@ -95,6 +97,23 @@ def test_rate_limit_cannot_be_bypassed_by_changing_authorization_header(tmp_path
             for n in range(10)
         ]
     assert {answer.status_code for answer in answers} == {503, 429}
+
+
+def test_public_pages_are_limited_and_two_slashes_are_refused(tmp_path: Path) -> None:
+    def lower(text: str) -> str:
+        return text.replace("rate=5r/s", "rate=1r/m").replace(" burst=200 delay=20", "")
+
+    names = ("meet", "join", "petition")
+    pages = [each["addresses"][name] for each in CATALOGUES.values() for name in names]
+    expected = {"/join": 503, "/access/join/x": 429, "/members": 503}
+    expected |= {f"{page}/x": 429 for page in pages}
+    with gateway(tmp_path, lower) as (url, _):
+        assert {
+            each: requests.get(url + each, timeout=60).status_code for each in expected
+        } == expected
+        with closing(HTTPConnection(url.removeprefix("http://"))) as connection:
+            connection.request("GET", "//other.example/")
+            assert connection.getresponse().status == 404
 
 
 def test_form_limit_does_not_apply_to_unsubscribing(tmp_path: Path) -> None:

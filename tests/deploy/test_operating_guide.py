@@ -5,7 +5,7 @@ import re
 from tests.support.operating_guide import BLOCK, FOLDER, shell_blocks
 
 GUIDE = "\n".join(path.read_text("utf-8") for path in sorted(FOLDER.glob("*.md")))
-COMMAND = r"(?:samtal|docker|git|scripts/\w+)\b"
+COMMAND = r"(?:samtal|docker|git|scripts/[\w-]+)\b"
 RUN_BLOCKS = {
     *shell_blocks().values(),
     *shell_blocks(["one-service"]).values(),  # tests/containers/test_service_image.py
@@ -19,6 +19,7 @@ RUN_ELSEWHERE = {
     "samtal connection change",  # tests/samtal/integrations/test_connection.py
     "samtal doctor --all",  # tests/chaos/copies.py
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
+    "samtal rotate-keys",  # tests/samtal/keys/test_rotate_keys.py
     "samtal token",  # tests/deploy/test_tutorial.py
     "samtal training open-obligations",  # tests/samtal/party/test_open_obligations.py
     "samtal webhook test atlas",  # tests/samtal/integrations/test_webhook.py

@@ -127,9 +127,29 @@ def test_second_run_changes_no_secret(folder: Path, key_file: Path) -> None:
     assert (folder.stat().st_mode & 0o777, key_file.stat().st_mode & 0o777) == (0o700, 0o600)
 
 
-def test_key_file_alone_gives_same_secrets_elsewhere(folder: Path) -> None:
-    make(folder.parent / "elsewhere")
-    assert contents(folder.parent / "elsewhere") == contents(folder)
+@pytest.mark.parametrize("database", ["postgres:5432", "db.example:5432"])
+def test_key_file_alone_gives_nothing_that_opens_the_site(folder: Path, database: str) -> None:
+    for each in (folder, folder.parent / "thief"):
+        make(each, "--database", database)
+    known = contents(folder.parent / "thief").items() & contents(folder).items()
+    expected = {"samtal.env", "data_key", "webhook_key"}
+    if database == "postgres:5432":
+        assert "ports" not in COMPOSE["postgres"]
+        expected |= {"database_url", "databases.sql", "admin_password"}
+    assert {Path(path).name for path, _ in known} == expected
+
+
+def test_rotation_replaces_every_secret(folder: Path, key_file: Path) -> None:
+    before, old = contents(folder), KeyFile.read(key_file)
+    make(folder, "--rotate")
+    after = contents(folder)
+    assert not {*before.values()} & {*after.values()}
+    assert KeyFile.read(key_file).data_keys[1:] == old.data_keys
+    make(folder)
+    assert contents(folder) == after
+    key_file.write_text(old.text(), "utf-8")
+    with pytest.raises(ConfigError, match="before a rotation"):
+        make(folder)
 
 
 def test_two_installations_share_no_secret(folder: Path, tmp_path: Path) -> None:
@@ -204,9 +224,11 @@ def test_container_receives_only_keys_it_needs(
     register_key = contents(folder)["operator/data_key"]
     assert (register_key in secrets.data_keys) == (name in WITH_DATA_KEY - {"mail"})
     assert secrets.can_sign == (name in WITH_SIGNING_KEY)
-    files = {str(file) for file in (folder / mounted(name)).iterdir() if file.name != "samtal.env"}
+    sources = ("samtal.env", "server_secret")
+    files = {str(file) for file in (folder / mounted(name)).iterdir() if file.name not in sources}
     assert files <= set(environment(name, folder).values())
-    assert (folder / mounted(name) / "samtal.env").exists() == (name == "migrate")
+    for source in sources:
+        assert (folder / mounted(name) / source).exists() == (name == "migrate")
 
 
 def test_metrics_service_verifies_tokens_but_cannot_sign_them(
@@ -219,7 +241,7 @@ def test_metrics_service_verifies_tokens_but_cannot_sign_them(
     with pytest.raises(ConfigError, match="SAMTAL_SIGNING_KEY"):
         metrics.sign("kim", "membership:read", "SE", 60)
     # The public key is not secret, so a token that uses it as an HMAC key must be refused.
-    key = json.loads(contents(folder)["metrics/token_jwks.json"])["keys"][0]
+    key = json.loads(contents(folder)["metrics/public_keys.json"])["keys"][0]
     claims = {"aud": "samtal", "sub": "kim", "scope": "ops", "unit": "SE", "exp": 4_000_000_000}
     forged = jwt.encode(claims, base64url_decode(key["x"]), "HS256")
     with pytest.raises(Unauthorized):
@@ -254,8 +276,8 @@ def test_each_service_can_connect_only_to_its_own_database(
 def test_service_owns_its_tables_after_operator_runs_migrations(
     folder: Path, server: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    create_roles(server, folder)
     make(folder, "--database", f"127.0.0.1:{server.port}")
+    create_roles(server, folder)
     env = environment("migrate", folder) | {"SAMTAL_TOKEN_KEY": "", "SAMTAL_DATA_KEY": ""}
     samtal(["migrate", "--service", "metrics"], tmp_path, env)
     settings = load("metrics", folder, monkeypatch)

@@ -44,7 +44,9 @@ def test_embedded_mode_is_the_default(
     assert first.database("metrics") == f"sqlite:///{tmp_path}/metrics.db"
     assert first.url("campaign") == "http://127.0.0.1:8002"
     assert first.secrets == second.secrets
-    file = tmp_path / "secrets.json"
+    copied, file = tmp_path / "secrets.json", tmp_path / "token-key.json"
+    assert str(first.secrets.token_key) not in copied.read_text(encoding="utf-8")
+    assert stat.S_IMODE(copied.stat().st_mode) == 0o600
     assert stat.S_IMODE(file.stat().st_mode) == 0o600
     assert json.loads(file.read_text(encoding="utf-8"))["token_key"] == first.secrets.token_key
 

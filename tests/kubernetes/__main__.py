@@ -58,6 +58,9 @@ class Cluster(Stack):
     def kubectl(self, command: str) -> str:
         return self.run("kubectl", "--namespace", "samtal", *command.split())
 
+    def secret(self, container: str, name: str) -> str:
+        return (self.folder / "secrets/kubernetes" / container / name).read_text("utf-8").strip()
+
     def url(self, service: str = "gateway") -> str:
         address = self.kubectl(f"get service {service} --output jsonpath={{.spec.clusterIP}}")
         return f"http://{address}:8080"

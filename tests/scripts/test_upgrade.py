@@ -24,12 +24,15 @@ FAKES = {
         case $* in
             info*) echo . ;;
             "compose build"*) echo "$SAMTAL_COMMIT" >../image ;;
+            "compose ps --all --quiet") echo container ;;
+            */backups/logs-*) cat >/dev/null ;;
             *printenv*) cat ../image ;;
             "compose rm"*) : >../watcher ;;
             *--remove-orphans) echo running >../watcher ;;
             *"--status running watch") cat ../watcher ;;
         esac
     """,
+    "xargs": "cat >/dev/null",
     "df": """printf 'header\\ndisk 0 0 %s\\n' "${FREE_MB:-9000}" """,
     "scripts/samtal": """docker samtal "$@" """,
 }
@@ -87,6 +90,13 @@ def test_unchanged_version_gets_new_base_images(clone: Clone) -> None:
     assert "nothing to go back to" in clone.upgrade("--rollback", ok=False)
 
 
+def test_logs_are_saved_before_the_containers_are_removed(clone: Clone) -> None:
+    clone.publish({"code": "new"})
+    assert "The logs are saved" in clone.upgrade()
+    assert clone.commands.index("/backups/logs-") < clone.commands.index("compose rm")
+    assert "logs could not be saved" in clone.upgrade("--rollback", FAILING="/backups/logs-")
+
+
 def test_service_with_its_own_image_is_not_left_behind(clone: Clone) -> None:
     override = "services:\n  metrics:\n    image: samtal-metrics:1.1.0\n"
     (clone.folder / "docker-compose.override.yml").write_text(override)
@@ -125,7 +135,7 @@ def test_repeated_upgrade_finishes_and_keeps_the_way_back(
     assert clone.commit == new
     clone.upgrade("--rollback")
     assert clone.commit == old
-    assert not any(word in clone.commands for word in ("pull", "restore", "backup", "psql"))
+    assert not any(word in clone.commands for word in ("pull", "restore", "samtal backup", "psql"))
 
 
 def test_rollback_of_an_unfinished_upgrade_returns_to_the_running_version(clone: Clone) -> None:

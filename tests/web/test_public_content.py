@@ -1,8 +1,12 @@
 """Officers choose what the public pages show: pictures, updates and the number of members."""
 
+import re
+from datetime import timedelta
+
 from PIL import Image
 from playwright.sync_api import Page, expect
 
+from infra.clock import now, rfc3339
 from tests.conftest import System
 from tests.support.branches import unused_branch
 from tests.support.images import SVG, as_file, plain_file
@@ -52,3 +56,35 @@ def test_chair_chooses_the_picture_and_the_member_count(page: Page, embedded: Sy
     page.get_by_role("dialog").get_by_role("button", name="Ta bort bilden").click()
     expect(page.get_by_alt_text("En buss")).to_have_count(0)
     check(page)
+
+
+def test_chair_takes_down_a_petition(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "chair", BRANCH)
+    page.goto("/")
+    start_petition(page)
+    page.get_by_role("button", name="Fler val").click()
+    page.get_by_role("button", name="Ta ner").click()
+    page.get_by_role("dialog").get_by_role("button", name="Ta ner").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Borttaget")
+
+
+def test_chair_takes_down_a_statement(page: Page, embedded: System) -> None:
+    body = {"unit": BRANCH, "question": "Vad vill vi?", "statements": ["Buss", "Tåg", "Förtal"]}
+    times = {"opens_at": rfc3339(now()), "closes_at": rfc3339(now() + timedelta(days=1))}
+    asked = embedded.call("POST", "campaign", "/consultations", body | times).json()
+    sign_in(page, embedded, "chair", BRANCH)
+    page.goto(f"/consultations/{asked['id']}")
+    page.get_by_role("button", name="Fler val").click()
+    page.get_by_role("button", name="Ta ner").click()
+    page.get_by_label("Förtal").check()
+    for w in (1280, 390):
+        page.set_viewport_size({"width": w, "height": 800})
+    page.get_by_role("dialog").get_by_role("button", name="Ta ner").click()
+    expect(page.locator(".rows")).to_contain_text("Borttaget")
+
+
+def test_repair_of_a_link_stays_on_the_site(page: Page) -> None:
+    page.goto("/bli-medlem")
+    site = page.evaluate("location.origin")
+    page.goto(f"{site}//bli-medlem%2F0180@other.example/%23", wait_until="commit")
+    expect(page).to_have_url(re.compile(f"^{site}/.*#$"))

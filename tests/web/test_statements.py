@@ -130,7 +130,7 @@ def test_result_says_that_too_few_answered_or_that_nothing_unites(
     waiting.get_by_role("link", name="Vad nu?").click()
     expect(page.get_by_role("heading", name="För få svarade")).to_be_visible()
 
-    page.route(f"**{path}/results?*", as_divided)
+    page.route(f"**{path}/results", as_divided)
     page.reload()
     expect(page.locator("[data-verdict=uniting]")).to_contain_text("Inget förenar oss än")
     first = page.locator("[data-verdict=dividing] li").first

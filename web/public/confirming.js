@@ -158,7 +158,7 @@ async function confirm(proof, email, requestId = newId()) {
   const session = hasJoined && (await send("/access/sign-in/joining", { token: proof.token }).catch(() => null));
   if (session) isSignedIn.write(true);
   pending.write(null);
-  history.replaceState(null, "", location.pathname + location.search);
+  history.replaceState(null, "", location.origin + location.pathname + location.search);
   if (result.confirmed) {
     const [{ name, email }, earlier] = [result.confirmed, visitor()];
     confirmed.write({ ...result.confirmed, form: formName, at: Date.now() });

@@ -10,7 +10,7 @@ const sharedUrl = location.origin + page.path;
 /** @param {string} language */
 function loadIn(language) {
   attempt(() => localStorage.setItem("lang", language));
-  location.replace(`${location.pathname}?lang=${language}${location.hash}`);
+  location.replace(`${location.origin}${location.pathname}?lang=${language}${location.hash}`);
 }
 
 async function copy() {
@@ -83,7 +83,9 @@ function start() {
 const [path, fragment] = location.pathname.split("%23");
 const ownScreen = findOwnScreen();
 const chosen = attempt(() => localStorage.getItem("lang")) ?? "";
-if (fragment !== undefined) location.replace(`${path}#${fragment.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
+// Without the origin, a path that begins with two slashes would name another site.
+if (fragment !== undefined)
+  location.replace(`${location.origin}${path}#${fragment.replace(/%3D/gi, "=").replace(/%26/g, "&")}`);
 else if (ownScreen) location.replace(ownScreen);
 else if (page.languages.includes(chosen) && chosen !== document.documentElement.lang) loadIn(chosen);
 else start();

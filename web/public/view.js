@@ -218,7 +218,7 @@ onShow.push(() => {
     }
 });
 
-const startAfresh = () => location.replace(location.pathname + location.search);
+const startAfresh = () => location.replace(location.origin + location.pathname + location.search);
 
 /** The next person at a shared screen gets neither this one's details nor the session that joining opened. */
 actions.forget = async () => {

@@ -11,7 +11,7 @@ items:
       SAMTAL_LOG_FORMAT: json
       SAMTAL_DATABASE_URL_FILE: /run/secrets/database_url
       SAMTAL_AMQP_URI_FILE: /run/secrets/amqp_uri
-      SAMTAL_TOKEN_JWKS: /run/secrets/token_jwks.json
+      SAMTAL_TOKEN_JWKS: /run/secrets/public_keys.json
 
   # Other namespaces reach the services only through the gateway, except to scrape them.
   - apiVersion: networking.k8s.io/v1

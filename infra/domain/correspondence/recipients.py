@@ -311,6 +311,50 @@ class FormerAddress:
     changed_at: datetime
 
 
+@dataclass(frozen=True, kw_only=True)
+class NoticesRequest:
+    notice_ids: Ids
+
+
+MembershipChange = Literal["ended", "lapsed", "restored", "moved", "scheduled", "unscheduled"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticeLetter:
+    """The data for a mail about a changed membership. `contacts` has one line for each unit."""
+
+    recipient: Recipient
+    change: MembershipChange
+    changed_at: datetime
+    left_on: date | None
+    contacts: Annotated[str, Text(high=2000)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticeLetters:
+    letters: list[NoticeLetter]
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuthorityRequest:
+    """Asks whether `author`, a token's subject, has any of the responsibilities in `unit`."""
+
+    author: str | None
+    unit: UnitCode
+    responsibilities: list[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Authority:
+    """Whether an author may still give an order, and the nearest chairs with their unit."""
+
+    is_held: bool
+    chair_unit: UnitCode
+    chair_ids: list[UUID]
+
+
+GET_AUTHORITY = Call("membership", "get_authority", AuthorityRequest, Authority)
+GET_NOTICE_LETTERS = Call("membership", "get_notice_letters", NoticesRequest, NoticeLetters)
 GET_AUTHORS = Call("campaign", "get_authors", AuthorsRequest, Authors)
 GET_PAPER_COPY = Call("mail", "get_paper_copy", PaperRequest, PaperResponse)
 GET_APPLICANT_LETTER = Call("membership", "get_applicant_letter", ApplicantRequest, ApplicantLetter)

@@ -5,10 +5,11 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, Uuid, or_
+from sqlalchemy import Select, Uuid, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from infra import clock
+from infra.database.change_log import ChangeEntry
 from infra.domain.privacy.schemas import PersonRequest, Rows
 
 
@@ -37,13 +38,22 @@ class Section:
         return [{str(key): row[key] for key in row} for row in session.execute(query).mappings()]
 
 
+_CHANGES = select(ChangeEntry.at, ChangeEntry.operation, ChangeEntry.effect, ChangeEntry.unit)
+CHANGE_SECTIONS = {
+    "changes": Section(_CHANGES, ChangeEntry.record),
+    # A registrar who makes an export may not read the log of what an officer has done.
+    "changes_made": Section(_CHANGES, ChangeEntry.who, is_secret=True),
+}
+"""The sections that every service adds to its own."""
+
+
 def read_sections(
     session: Session, sections: Mapping[str, Section], request: PersonRequest
 ) -> dict[str, Rows]:
     """Read a person's export. An officer gets no secret sections, and dates in place of times."""
     rows = {
         name: section.read(session, request.ids)
-        for name, section in sections.items()
+        for name, section in {**sections, **CHANGE_SECTIONS}.items()
         if request.is_own or not section.is_secret
     }
     return rows if request.is_own else by_day(rows)

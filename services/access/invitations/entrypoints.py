@@ -37,7 +37,7 @@ class InvitationEntrypoints(AccessBase):
         check_caller(session, self.caller)
         return list_holders(session, tree, query, is_demo=self.settings.plays_demo)
 
-    @route("POST", "/invitations", "membership:appoint")
+    @route("POST", "/invitations", "membership:appoint", guard="audited")
     def invite_again(self, body: schemas.InvitationRequest) -> schemas.InvitationResponse:
         """Reset an officer's access, and mail them a new invitation to register a passkey.
 
@@ -58,7 +58,6 @@ class InvitationEntrypoints(AccessBase):
                 )
             for held_role in roles:
                 self.caller.must_reach(tree, held_role.unit)
-            self.caller.require_confirmation()
             if is_shared:
                 text = "Another member could use the invitation. Enter an address of their own."
                 raise Conflict("email_address_shared", text, {"member_id": [text]})
@@ -67,7 +66,7 @@ class InvitationEntrypoints(AccessBase):
             invitation = use_cases.invite(session, roles[0], "reset", sender_id)
             return from_attributes(schemas.InvitationResponse, invitation)
 
-    @route("POST", "/invitations/setup", "ops")
+    @route("POST", "/invitations/setup", "ops", guard="audited")
     def invite_first_chair(self, body: schemas.InvitationRequest) -> schemas.SetupInvitation:
         """Create the party's first chair's invitation to register a passkey, for `samtal setup`.
 

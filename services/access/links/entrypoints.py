@@ -35,7 +35,7 @@ from services.access.sessions.use_cases import check_caller, lock_member
 
 
 class LinkEntrypoints(AccessBase):
-    @route("POST", "/canvass-links", "access:invite")
+    @route("POST", "/canvass-links", "access:invite", guard="routine")
     def create_canvass_link(
         self, tree: Tree, body: canvasses.CanvassLinkRequest
     ) -> Created[canvasses.CanvassLinkResponse]:
@@ -70,7 +70,7 @@ class LinkEntrypoints(AccessBase):
         ]
         return Page(items, links.next)
 
-    @route("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite")
+    @route("POST", "/canvass-links/<uuid:link_id>/revoke", "access:invite", guard="routine")
     def revoke_canvass_link(
         self, session: Session, link: CanvassLink, body: canvasses.RevokeRequest
     ) -> canvasses.CanvassLinkResponse:
@@ -200,7 +200,11 @@ class LinkEntrypoints(AccessBase):
         return phones.list_devices(session, tree, query)
 
     @route(
-        "POST", "/sessions/<uuid:session_id>/revoke", "access:invite", checks_itself=("session_id",)
+        "POST",
+        "/sessions/<uuid:session_id>/revoke",
+        "access:invite",
+        checks_itself=("session_id",),
+        guard="routine",
     )
     def revoke_session(
         self, session: Session, session_id: UUID, body: EmptyRequest

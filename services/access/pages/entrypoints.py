@@ -129,7 +129,7 @@ class PageEntrypoints(Service):
         self.authorise_unit(session, ROOT)
         return status.read_status(session, is_demo=self.settings.plays_demo)
 
-    @route("PUT", "/status", "ops", polled=True)
+    @route("PUT", "/status", "ops", polled=True, guard="none")
     def report_status(self, session: Session, body: StatusRequest) -> InstallationStatus:
         """Store the latest status report from `samtal watch`, replacing the previous report."""
         self.authorise_unit(session, ROOT)

@@ -34,7 +34,9 @@ class PageCache(Generic[Page]):
         """Return the page for `key`, and call `render` first if it is missing or has expired."""
         entry = self._entries[key] = self._entries.pop(key, _Entry())
         if len(self._entries) > MAX_PAGES:
-            del self._entries[next(iter(self._entries))]
+            # A request for an invented id leaves an empty entry, which must not push out a page.
+            empty = (old for old, each in self._entries.items() if each.page is None and old != key)
+            del self._entries[next(empty, next(iter(self._entries)))]
         is_recent = monotonic() < entry.expires_at + STALE_SECONDS
         if entry.page is not None and entry.lock.locked() and is_recent:
             return entry.page

@@ -1,6 +1,7 @@
 import re
 from base64 import b64encode
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha256
@@ -11,7 +12,7 @@ from infra.domain.public_pages import (
     LIST_PUBLIC_ACTIVITIES,
 )
 from infra.domain.texts import ADDRESSES
-from infra.errors import Problem
+from infra.errors import NotFound, Problem
 from infra.http import Raw, route
 from infra.rpc.call import Call, Request, Response
 from infra.rpc.client import RpcClient
@@ -20,7 +21,7 @@ from infra.validation.fields import Text
 from services.access.pages import files
 from services.access.pages.branding import read_organisation
 from services.access.public_pages.cache import PageCache
-from services.access.public_pages.rendering import Html, Renderer
+from services.access.public_pages.rendering import MISSING, PageKey, Renderer, choose_page
 from services.access.public_pages.wording import Wording, choose_language
 
 CALL_TIMEOUT_SECONDS = 4.0
@@ -28,8 +29,6 @@ CALL_TIMEOUT_SECONDS = 4.0
 
 PATH = re.compile(r"([\w-]{0,100})(?:/([\w-]{1,100}))?")
 """Matches the two segments after a page's name, without punctuation that mail programs add."""
-
-Render = Callable[[Renderer, str, str], Html]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,39 +46,41 @@ class PublicPageEntrypoints(Service):
     @route("GET", ADDRESSES["meet"], None, polled=True)
     def show_branch_choice(self, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
         """The page on which a visitor chooses a branch."""
-        return self._serve(Renderer.render_meet, "", headers, parameters)
+        return self._serve("meet", "", headers, parameters)
 
     @route("GET", f"{ADDRESSES['meet']}/<path:name>", None, polled=True)
     def show_branch(self, name: str, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
         """The page of a branch, or of an open activity if its id follows the unit's code."""
-        return self._serve(Renderer.render_meet, name, headers, parameters)
+        return self._serve("meet", name, headers, parameters)
 
     @route("GET", f"{ADDRESSES['petition']}/<path:name>", None, polled=True)
     def show_petition(self, name: str, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
         """The page of a petition."""
-        return self._serve(Renderer.render_petition, name, headers, parameters)
+        return self._serve("petition", name, headers, parameters)
 
     @route("GET", ADDRESSES["join"], None, polled=True)
     def show_joining(self, headers: PageHeaders, parameters: Mapping[str, str]) -> Raw:
         """The form for joining."""
-        return self._serve(Renderer.render_join, "", headers, parameters)
+        return self._serve("join", "", headers, parameters)
 
     @route("GET", f"{ADDRESSES['join']}/<path:name>", None, polled=True)
     def show_joining_in_branch(
         self, name: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> Raw:
         """The form for joining, with a branch chosen."""
-        return self._serve(Renderer.render_join, name, headers, parameters)
+        return self._serve("join", name, headers, parameters)
 
     def _serve(
-        self, render: Render, path: str, headers: PageHeaders, parameters: Mapping[str, str]
+        self, address: str, path: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> Raw:
         language = choose_language(parameters.get("lang"), headers.languages)
-        first, second = PATH.findall(path)[0]
-        key = (render, first, second, language)
-        return self.page_cache.get(key, partial(self._render_page, *key))
+        with self.database.read_only() as session:
+            key = choose_page(self.unit_tree(session), address, *PATH.findall(path)[0])
+        with suppress(NotFound):
+            return self.page_cache.get((key, language), partial(self._render, key, language))
+        return self.page_cache.get((MISSING, language), partial(self._render, MISSING, language))
 
-    def _render_page(self, render: Render, first: str, second: str, language: str) -> Raw:
+    def _render(self, key: PageKey, language: str) -> Raw:
         with self.database.read_only() as session:
             tree, organisation = self.unit_tree(session), read_organisation(session)
         is_demo = self.settings.plays_demo
@@ -92,7 +93,8 @@ class PublicPageEntrypoints(Service):
             ask_campaign=lambda request: self._ask(LIST_PUBLIC_ACTIVITIES, request),
             ask_membership=lambda request: self._ask(GET_PUBLIC_DETAILS, request),
         )
-        html = render(renderer, first, second)
+        render, arguments = key
+        html = render(renderer, *arguments)
         digest = b64encode(sha256(html.style.encode()).digest()).decode()
         policy = files.POLICY.replace("style-src 'self'", f"style-src 'self' 'sha256-{digest}'")
         headers = {**files.HEADERS, "Content-Security-Policy": policy}

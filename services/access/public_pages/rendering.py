@@ -23,6 +23,7 @@ from infra.domain.retention import RETENTION
 from infra.domain.texts import ADDRESSES, CATALOGUES
 from infra.domain.texts.sorting import name_key
 from infra.domain.tree import ROOT, Node, Tree
+from infra.errors import NotFound
 from infra.formats.markdown import format_links
 from services.access.pages import covers, files
 from services.access.pages.branding import OrganisationResponse
@@ -54,57 +55,36 @@ class Renderer:
     ask_campaign: Callable[[PublicActivitiesRequest], PublicActivities | None]
     ask_membership: Callable[[PublicDetailsRequest], PublicDetails | None]
 
-    def render_meet(self, code: str, activity_id: str) -> Html:
-        """Render an activity's page or a branch's page. Above a branch, let the visitor choose."""
-        if activity_id:
-            return self._render_activity(code, activity_id)
-        branch = self._find_branch(code)
-        if branch is None:
-            unit = self._find_unit(code)
-            offers_choice = not code or (unit is not None and unit.open)
-            return self._render("choice") if offers_choice else self._render_missing()
+    def render_choice(self) -> Html:
+        return self._render("choice")
+
+    def render_branch(self, branch: Node) -> Html:
         found = self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
         activities = found and found.items
         details = self._ask_details(branch, activities or [])
         return self._render("branch", branch, details, activities=activities)
 
-    def _render_activity(self, code: str, activity_id: str) -> Html:
-        if not (wanted := _parse_id(activity_id)):
-            return self._render_missing()
+    def render_activity(self, branch: Node | None, wanted: UUID) -> Html:
         found = self.ask_campaign(PublicActivitiesRequest(activity_id=wanted))
         if found is None or not found.items:
-            return self._render_missing() if found else self._render("away", status=503)
+            return self._render_away(found)
         [activity] = found.items
-        branch = self._find_branch(code) or self._find_branch(activity.unit)
+        branch = branch or find_branch(self.tree, activity.unit)
         details = self._ask_details(branch, found.items)
         return self._render("activity", branch, details, activity=activity)
 
-    def render_petition(self, petition_id: str, _rest: str) -> Html:
-        if not (wanted := _parse_id(petition_id)):
-            return self._render_missing()
+    def render_petition(self, wanted: UUID) -> Html:
         details = self.ask_membership(PublicDetailsRequest(petition_id=wanted))
         if details is None or not details.petitions:
-            return self._render_missing() if details else self._render("away", status=503)
+            return self._render_away(details)
         [petition] = details.petitions
-        branch = self._find_branch(petition.unit)
+        branch = find_branch(self.tree, petition.unit)
         found = branch and self.ask_campaign(PublicActivitiesRequest(unit=branch.code))
         activity = found.items[0] if found and found.items else None
         return self._render("petition", branch, details, petition=petition, activity=activity)
 
-    def render_join(self, code: str, _rest: str) -> Html:
-        branch = self._find_branch(code)
+    def render_join(self, branch: Node | None) -> Html:
         return self._render("join", branch, self._ask_details(branch, []))
-
-    def _find_unit(self, code: str) -> Node | None:
-        """Return a unit, also if its code was typed in another case or lost its leading zero."""
-        alike = (each for each in self.tree if each.code.lower() in (code.lower(), f"0{code}"))
-        return self.tree.get(code) or next(alike, None)
-
-    def _find_branch(self, code: str) -> Node | None:
-        """Return the open branch that a unit is or belongs to, if there is one."""
-        unit = self._find_unit(code)
-        nodes = map(self.tree.get, self.tree.path(unit.code) if unit else ())
-        return next((node for node in nodes if node and node.kind == "branch" and node.open), None)
 
     def _ask_details(
         self, branch: Node | None, activities: list[PublicActivity]
@@ -113,7 +93,13 @@ class Renderer:
         unit = branch.code if branch else ROOT
         return self.ask_membership(PublicDetailsRequest(unit=unit, leader_ids=leader_ids))
 
-    def _render_missing(self) -> Html:
+    def _render_away(self, answer: object) -> Html:
+        """Say that a service is down, or raise NotFound if it answered but found nothing."""
+        if answer is not None:
+            raise NotFound("There is no such page.")
+        return self._render("away", status=503)
+
+    def render_missing(self) -> Html:
         return self._render("missing", status=404)
 
     def _render(
@@ -141,11 +127,47 @@ class Renderer:
         return Html(text, style, status)
 
 
+PageKey = tuple[Callable[..., Html], tuple[object, ...]]
+"""A method of `Renderer`, and its arguments."""
+
+MISSING: PageKey = (Renderer.render_missing, ())
+
+
 def _build_style(colour: str, assets: str) -> str:
     """Return all CSS of a page. It is inlined, because a slow network makes a round trip costly."""
     sheets = (files.find_file(name) for name in ("parts/theme.css", "public/public.css"))
     style = "".join(map(files.text_of, sheets)).replace('url("../', f'url("{assets}/')
     return f"{style}:root {{ --brand: {colour}; --on-brand: {text_colour_on(colour)}; }}"
+
+
+def find_unit(tree: Tree, code: str) -> Node | None:
+    """Return a unit, also if its code was typed in another case or lost its leading zero."""
+    alike = (each for each in tree if each.code.lower() in (code.lower(), f"0{code}"))
+    return tree.get(code) or next(alike, None)
+
+
+def find_branch(tree: Tree, code: str) -> Node | None:
+    """Return the open branch that a unit is or belongs to, if there is one."""
+    unit = find_unit(tree, code)
+    nodes = map(tree.get, tree.path(unit.code) if unit else ())
+    return next((node for node in nodes if node and node.kind == "branch" and node.open), None)
+
+
+def choose_page(tree: Tree, address: str, first: str, second: str) -> PageKey:
+    """Return the page that a URL's segments name. All spellings of a URL give the same key."""
+    if address == "petition":
+        wanted = _parse_id(first)
+        return (Renderer.render_petition, (wanted,)) if wanted else MISSING
+    branch = find_branch(tree, first)
+    if address == "join":
+        return Renderer.render_join, (branch,)
+    if second:
+        wanted = _parse_id(second)
+        return (Renderer.render_activity, (branch, wanted)) if wanted else MISSING
+    if branch:
+        return Renderer.render_branch, (branch,)
+    unit = find_unit(tree, first)
+    return (Renderer.render_choice, ()) if not first or (unit and unit.open) else MISSING
 
 
 def _parse_id(text: str) -> UUID | None:

@@ -16,6 +16,7 @@ from infra import clock
 from infra.domain.country.countries import COUNTRIES
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.names import fill_names
+from infra.domain.takedowns import REMOVED
 from infra.domain.texts import CATALOGUES
 from infra.domain.texts.sorting import name_key
 from services.access.pages.files import FOLDER
@@ -81,5 +82,6 @@ class Wording:
 @cache
 def _list_translations(language: str, is_demo: bool) -> Mapping[str, str]:
     titles = {each.title[PROGRAMME.language]: each.title[language] for each in PROGRAMME.templates}
+    titles[REMOVED] = CATALOGUES[language]["takedowns"]["removed"]
     of_demo = FOLDER / "demo" / f"{language}.json"
     return titles | (orjson.loads(of_demo.read_bytes()) if is_demo and of_demo.is_file() else {})

@@ -121,7 +121,7 @@ class WebhookEntrypoints(AccessBase):
         use_cases.replay(session, webhook, body)
         return use_cases.describe(session, self.deliverer.cipher, webhook)
 
-    @route("POST", "/connections/<name>/webhook/test", "access:settings")
+    @route("POST", "/connections/<name>/webhook/test", "access:settings", guard="none")
     def send_test_event(self, name: str, body: EmptyRequest) -> schemas.WebhookTestResult:
         """Send a signed test event to a webhook, once. Needs recent authentication."""
         with self.database.transaction() as session:

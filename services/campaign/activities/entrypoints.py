@@ -31,6 +31,7 @@ from infra.domain.public_pages import (
     PublicActivities,
     PublicActivitiesRequest,
 )
+from infra.domain.takedowns import CHAIR_SCOPE
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, based_on_copy, unknown_member
 from infra.events.event import Event
@@ -128,7 +129,12 @@ class ActivityEntrypoints(Service):
                 raise ProgrammeError(PROGRAMME.folder, faults)
 
     @route(
-        "POST", "/activities", "campaign:activities", response=schemas.ActivityResponse, public=True
+        "POST",
+        "/activities",
+        "campaign:activities",
+        response=schemas.ActivityResponse,
+        public=True,
+        guard="routine",
     )
     def plan_activity(
         self, session: Session, tree: Tree, body: schemas.ActivityRequest
@@ -236,6 +242,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
+        guard="routine",
     )
     def change_activity(
         self,
@@ -266,6 +273,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
+        guard="routine",
     )
     def record_attendance(
         self, session: Session, activity: OrganisedActivity, body: schemas.AttendanceRequest
@@ -280,6 +288,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
+        guard="routine",
     )
     def cancel_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityCancelRequest
@@ -293,6 +302,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/attendance/void",
         "campaign:activities",
         response=schemas.ActivityResponse,
+        guard="routine",
     )
     def void_attendance(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
@@ -307,6 +317,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=schemas.ActivityResponse,
         public=True,
+        guard="routine",
     )
     def restore_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityUndoRequest
@@ -320,6 +331,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/evaluation",
         "campaign:activities",
         response=schemas.ActivityResponse,
+        guard="routine",
     )
     def evaluate_activity(
         self, session: Session, activity: OrganisedActivity, body: schemas.ActivityEvaluationRequest
@@ -341,7 +353,13 @@ class ActivityEntrypoints(Service):
         self.authorise_unit(session, ROOT)
         return Created(*add_kind(session, body))
 
-    @route("POST", "/activities/series", "campaign:activities", response=ActivityResponse)
+    @route(
+        "POST",
+        "/activities/series",
+        "campaign:activities",
+        response=ActivityResponse,
+        guard="routine",
+    )
     def plan_series(self, session: Session, tree: Tree, body: SeriesRequest) -> Created[Activity]:
         """Plan a series of repeating activities, and return the first activity.
 
@@ -360,6 +378,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series",
         "campaign:activities",
         response=ActivityResponse,
+        guard="routine",
     )
     def change_series(
         self,
@@ -384,6 +403,7 @@ class ActivityEntrypoints(Service):
         "/activities/<uuid:activity_id>/series/cancel",
         "campaign:activities",
         response=ActivityResponse,
+        guard="routine",
     )
     def cancel_series(
         self,
@@ -396,10 +416,21 @@ class ActivityEntrypoints(Service):
         return activity
 
     @route(
+        "POST", "/activities/<uuid:activity_id>/take-down", CHAIR_SCOPE, response=ActivityResponse
+    )
+    def take_down_activity(
+        self, session: Session, tree: Tree, activity: Annotated[OrganisedActivity, UNLOCKED]
+    ) -> Activity:
+        """Remove the texts and picture of an activity and its series, and cancel coming dates."""
+        series.take_down_series(session, activity, tree.subtree(self.caller.unit))
+        return activity
+
+    @route(
         "POST",
         "/activities/<uuid:activity_id>/signups",
         "campaign:activities",
         response=SignupResponse,
+        guard="routine",
     )
     def sign_up(
         self,
@@ -435,6 +466,7 @@ class ActivityEntrypoints(Service):
         "campaign:activities",
         response=SignupResponse,
         checks_itself=("signup_id",),
+        guard="routine",
     )
     def cancel_signup(
         self,

@@ -67,8 +67,8 @@ def get_activity(session: Session, activity_id: UUID, *, lock: bool = False) -> 
     return get_row(session, Activity, activity_id, lock=lock)
 
 
-def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
-    """Lock the activity's whole series, and return its later planned activities, earliest first."""
+def lock_series(session: Session, activity: Activity) -> list[Activity]:
+    """Lock and return the activity and the other dates of its series, earliest first."""
     lock_merges(session)
     query = select(Activity).where(
         Activity.series_id == activity.series_id
@@ -76,7 +76,12 @@ def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
         else Activity.id == activity.id
     )
     query = query.order_by(Activity.id).with_for_update().execution_options(populate_existing=True)
-    dates = sorted(session.scalars(query), key=lambda each: each.starts_at)
+    return sorted(session.scalars(query), key=lambda each: each.starts_at)
+
+
+def lock_later_dates(session: Session, activity: Activity) -> list[Activity]:
+    """Lock the activity's whole series, and return its later planned activities, earliest first."""
+    dates = lock_series(session, activity)
     later = [each for each in dates if each.starts_at >= activity.starts_at and each != activity]
     # Leave out other units' dates: after a merge of units, future dates belong to the successor.
     return [each for each in later if each.status == "planned" and each.unit == activity.unit]

@@ -1,7 +1,7 @@
 """Series of repeating activities. Each date is a separate activity, at the same local time."""
 
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
@@ -13,13 +13,15 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import ID_IN_USE
+from infra.domain.pictures import delete_picture
+from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
 from infra.errors import Conflict, invalid
 from infra.validation.fields import Count
 from infra.validation.schema import from_attributes, provided_fields
 from services.campaign.activities.announcements import one_change
 from services.campaign.activities.models import Activity
-from services.campaign.activities.queries import lock_later_dates
+from services.campaign.activities.queries import lock_later_dates, lock_series
 from services.campaign.activities.schemas import LAST_INSTANT, ActivityChange, ActivityRequest
 from services.campaign.activities.use_cases import cancel_activity, change_activity, plan_activity
 
@@ -174,3 +176,19 @@ def cancel_series(session: Session, first: Activity, reason: str) -> None:
     with one_change(session):
         for activity in (first, *lock_later_dates(session, first)):
             cancel_activity(session, activity, reason)
+
+
+def take_down_series(session: Session, activity: Activity, units: Container[str]) -> None:
+    """Overwrite the texts of an activity and its other dates in `units`, and delete the picture.
+
+    Coming dates are cancelled, which stops waiting invitations and updates participants' calendars.
+    """
+    dates = [each for each in lock_series(session, activity) if each.unit in units]
+    with one_change(session):
+        for each in dates:
+            each.title, each.closed_reason = REMOVED, each.closed_reason and REMOVED
+            each.description, each.place, each.link, each.other_partners = None, None, None, []
+            each.version += 1
+            if each.status == "planned" and each.starts_at > clock.now():
+                cancel_activity(session, each, "other")
+    delete_picture(session, activity.picture_owner)

@@ -11,6 +11,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest
+from infra.domain.takedowns import check_not_removed
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
@@ -104,6 +105,7 @@ def change_activity(
             changes[name] = getattr(changed, name)
     if not changes:
         return
+    check_not_removed(activity.title)
     activity.check_planned()
     changed.board_only = activity.board_only
     _check_change(session, tree, changed, changes.keys())
@@ -233,6 +235,7 @@ def cancel_activity(session: Session, activity: Activity, reason: str) -> None:
 def restore_activity(session: Session, activity: Activity) -> None:
     """Undo an activity's cancellation, if it is cancelled. Its sign-ups are kept."""
     if activity.status == "cancelled":
+        check_not_removed(activity.title)
         activity.status, activity.cancel_reason = "planned", None
         publish_activity(session, activity)
         announce(

@@ -94,7 +94,13 @@ def check_template_visible(caller: Caller, tree: Tree, template: Template) -> No
 
 
 class AnnualPlanEntrypoints(Service):
-    @route("POST", "/annual-plans", "campaign:write", response=schemas.AnnualPlanResponse)
+    @route(
+        "POST",
+        "/annual-plans",
+        "campaign:write",
+        response=schemas.AnnualPlanResponse,
+        guard="routine",
+    )
     def plan_annual_plan(
         self, session: Session, tree: Tree, body: schemas.AnnualPlanRequest
     ) -> Created[AnnualPlan]:
@@ -137,6 +143,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/publish",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
+        guard="lasting",
     )
     def publish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
@@ -149,6 +156,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/unpublish",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
+        guard="lasting",
     )
     def unpublish_annual_plan(
         self, session: Session, plan: AnnualPlan, body: schemas.PublishRequest
@@ -162,6 +170,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/next",
         "campaign:write",
         response=schemas.AnnualPlanResponse,
+        guard="routine",
     )
     def plan_next_annual_plan(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.NextAnnualPlanRequest
@@ -174,6 +183,7 @@ class AnnualPlanEntrypoints(Service):
         "/annual-plans/<uuid:plan_id>/entries",
         "campaign:write",
         response=schemas.EntryResponse,
+        guard="routine",
     )
     def add_annual_plan_entry(
         self, session: Session, tree: Tree, plan: AnnualPlan, body: schemas.EntryRequest
@@ -206,6 +216,7 @@ class AnnualPlanEntrypoints(Service):
         "campaign:write",
         response=schemas.EntryResponse,
         checks_itself=("entry_id",),
+        guard="routine",
     )
     def change_annual_plan_entry(
         self, session: Session, plan: AnnualPlan, entry_id: UUID, body: schemas.EntryChange
@@ -219,6 +230,7 @@ class AnnualPlanEntrypoints(Service):
         "campaign:write",
         response=schemas.AdaptationResponse,
         checks_itself=("entry_id",),
+        guard="routine",
     )
     def adapt_annual_plan_entry(
         self,
@@ -244,7 +256,7 @@ class AnnualPlanEntrypoints(Service):
         unit = self._viewing_unit(tree, plan, query.unit)
         return annual_plan_progress(session, tree, plan.id, unit or plan.unit)
 
-    @route("POST", "/templates", "campaign:activities")
+    @route("POST", "/templates", "campaign:activities", guard="routine")
     def add_template(
         self, session: Session, tree: Tree, body: TemplateRequest
     ) -> Created[TemplateResponse]:
@@ -257,6 +269,7 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/versions",
         "campaign:activities",
         response=VersionResponse,
+        guard="routine",
     )
     def add_template_version(
         self, session: Session, template: Template, body: VersionRequest
@@ -264,7 +277,7 @@ class AnnualPlanEntrypoints(Service):
         """Add a version to a template."""
         return Created(*templates.add_version(session, template, body))
 
-    @route("POST", "/templates/<uuid:template_id>/share", "campaign:activities")
+    @route("POST", "/templates/<uuid:template_id>/share", "campaign:activities", guard="routine")
     def share_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -272,7 +285,7 @@ class AnnualPlanEntrypoints(Service):
         template.share()
         return describe_template(session, template)
 
-    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities")
+    @route("POST", "/templates/<uuid:template_id>/unshare", "campaign:activities", guard="routine")
     def unshare_template(
         self, session: Session, template: Template, body: ShareRequest
     ) -> TemplateResponse:
@@ -304,6 +317,7 @@ class AnnualPlanEntrypoints(Service):
         "/templates/<uuid:template_id>/reviews",
         "campaign:activities",
         response=ReviewResponse,
+        guard="routine",
     )
     def review_template(
         self,
@@ -329,6 +343,7 @@ class AnnualPlanEntrypoints(Service):
         "/conferences/<uuid:activity_id>/attendance",
         "campaign:write",
         checks_itself=("activity_id",),
+        guard="routine",
     )
     def attend_conference(
         self, session: Session, tree: Tree, activity_id: UUID, body: ConferenceRequest
@@ -398,7 +413,7 @@ class AnnualPlanEntrypoints(Service):
             self.authorise_unit(session, ROOT)
             return own_calendars.open_calendar(session, body)
 
-    @route("POST", "/units/<code>/calendar", "campaign:write")
+    @route("POST", "/units/<code>/calendar", "campaign:write", guard="routine")
     def create_calendar_token(
         self, session: Session, tree: Tree, code: str, body: CalendarTokenRequest
     ) -> Created[CalendarTokenMade]:
@@ -424,6 +439,7 @@ class AnnualPlanEntrypoints(Service):
         "/calendars/<uuid:calendar_id>/revoke",
         "campaign:write",
         response=CalendarTokenResponse,
+        guard="routine",
     )
     def revoke_calendar_token(
         self, session: Session, calendar: CalendarToken, body: RevokeRequest

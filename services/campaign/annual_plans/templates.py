@@ -358,8 +358,9 @@ def review_template(
         "template_id": template.id,
         "reviewed_at": clock.now(),
     }
-    upsert_all(session, TemplateReview, [row], "grade", "text", "tried_on", "reviewed_at")
-    return TemplateReview(**row)
+    upsert_all(session, TemplateReview, [row], "grade", "text", "tried_on", stamps=("reviewed_at",))
+    key = {name: row[name] for name in ("template_id", "version", "unit")}
+    return session.get_one(TemplateReview, key)
 
 
 def list_reviews(session: Session, template_id: UUID, query: Paging) -> Page[TemplateReview]:

@@ -34,7 +34,7 @@ EXPIRY_BATCH_SIZE = 500
 
 
 class AreaEntrypoints(Service):
-    @route("POST", "/areas", "campaign:write")
+    @route("POST", "/areas", "campaign:write", guard="routine")
     def create_area(
         self, session: Session, tree: Tree, body: schemas.AreaRequest
     ) -> Created[schemas.AreaResponse]:
@@ -55,7 +55,7 @@ class AreaEntrypoints(Service):
         rounds = rounds_of_area(session, area.id, area.door_count)
         return from_attributes(schemas.AreaDoneResponse, _response(session, area), rounds=rounds)
 
-    @route("PATCH", "/areas/<uuid:area_id>", "campaign:write")
+    @route("PATCH", "/areas/<uuid:area_id>", "campaign:write", guard="routine")
     def change_area(
         self,
         session: Session,
@@ -71,7 +71,7 @@ class AreaEntrypoints(Service):
         use_cases.change_area(session, tree, area, body)
         return _response(session, area)
 
-    @route("DELETE", "/areas/<uuid:area_id>", "campaign:write")
+    @route("DELETE", "/areas/<uuid:area_id>", "campaign:write", guard="routine")
     def delete_area(self, session: Session, area: Area) -> schemas.AreaResponse:
         """Delete an area that was never assigned and is in no planned activity, and return it."""
         response = _response(session, area)
@@ -79,7 +79,7 @@ class AreaEntrypoints(Service):
         use_cases.delete_area(session, area)
         return response
 
-    @route("POST", "/areas/<uuid:area_id>/reopen", "campaign:write")
+    @route("POST", "/areas/<uuid:area_id>/reopen", "campaign:write", guard="routine")
     def reopen_area(
         self, session: Session, area: Area, body: schemas.ReopenRequest
     ) -> schemas.AreaResponse:
@@ -94,7 +94,7 @@ class AreaEntrypoints(Service):
         """List an area's assignments, latest first."""
         return queries.list_assignments(session, area.id, query)
 
-    @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write")
+    @route("POST", "/areas/<uuid:area_id>/rounds", "campaign:write", guard="routine")
     def begin_area_round(
         self, session: Session, area: Area, body: schemas.RoundRequest
     ) -> schemas.AreaResponse:
@@ -107,6 +107,7 @@ class AreaEntrypoints(Service):
         "/areas/<uuid:area_id>/assignments",
         "campaign:write",
         response=schemas.AreaAssignmentResponse,
+        guard="routine",
     )
     def assign_area(
         self, session: Session, tree: Tree, area: Area, body: schemas.AreaAssignmentRequest
@@ -119,6 +120,7 @@ class AreaEntrypoints(Service):
         "/areas/<uuid:area_id>/release",
         "campaign:report",
         response=schemas.AreaAssignmentResponse,
+        guard="routine",
     )
     def release_area(
         self, session: Session, area: Area, body: schemas.ReleaseRequest
@@ -159,7 +161,7 @@ class AreaEntrypoints(Service):
         """Show a unit's own election districts, with their turnout and the party's vote share."""
         return describe_districts(session, query.unit)
 
-    @route("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY)
+    @route("PUT", "/election-districts", "campaign:write", max_body=MAX_BODY, guard="routine")
     def replace_election_districts(self, tree: Tree, body: DistrictsRequest) -> DistrictsResponse:
         """Replace a unit's election districts, without changing its door-knocking areas.
 
@@ -172,7 +174,7 @@ class AreaEntrypoints(Service):
             election_districts.replace_districts(session, tree, body.unit, districts)
             return describe_districts(session, body.unit)
 
-    @route("PUT", "/election-results", "campaign:write", max_body=MAX_BODY)
+    @route("PUT", "/election-results", "campaign:write", max_body=MAX_BODY, guard="routine")
     def replace_election_results(
         self, session: Session, body: ElectionResultsRequest
     ) -> DistrictsResponse:

@@ -264,7 +264,7 @@ def set_campaign_goal(
     if target is None:
         session.execute(delete(CampaignGoal).filter_by(campaign_id=campaign.id, unit=unit))
     else:
-        upsert_all(session, CampaignGoal, [row], "target", "set_at")
+        upsert_all(session, CampaignGoal, [row], "target", stamps=("set_at",))
     return CampaignGoalResponse(campaign_id=campaign.id, unit=unit, target=target)
 
 

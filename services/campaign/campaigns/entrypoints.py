@@ -40,7 +40,7 @@ from services.campaign.known_members import signed_in_member
 
 
 class CampaignEntrypoints(Service):
-    @route("POST", "/campaigns", "campaign:write", response=CampaignResponse)
+    @route("POST", "/campaigns", "campaign:write", response=CampaignResponse, guard="routine")
     def create_campaign(
         self, session: Session, tree: Tree, body: CampaignRequest
     ) -> Created[Campaign]:
@@ -63,7 +63,13 @@ class CampaignEntrypoints(Service):
         """Show a campaign."""
         return campaign
 
-    @route("PATCH", "/campaigns/<uuid:campaign_id>", "campaign:write", response=CampaignResponse)
+    @route(
+        "PATCH",
+        "/campaigns/<uuid:campaign_id>",
+        "campaign:write",
+        response=CampaignResponse,
+        guard="routine",
+    )
     def change_campaign(
         self, session: Session, tree: Tree, campaign: Campaign, body: CampaignChange
     ) -> Campaign:
@@ -71,7 +77,13 @@ class CampaignEntrypoints(Service):
         campaigns.change_campaign(session, tree, campaign, body)
         return campaign
 
-    @route("POST", "/campaigns/<uuid:campaign_id>/end", "campaign:write", response=CampaignResponse)
+    @route(
+        "POST",
+        "/campaigns/<uuid:campaign_id>/end",
+        "campaign:write",
+        response=CampaignResponse,
+        guard="routine",
+    )
     def end_campaign(
         self, session: Session, campaign: Campaign, body: CampaignEndRequest
     ) -> Campaign:
@@ -79,13 +91,19 @@ class CampaignEntrypoints(Service):
         campaign.end(body.ended_on)
         return campaign
 
-    @route("DELETE", "/campaigns/<uuid:campaign_id>", "campaign:write", response=CampaignResponse)
+    @route(
+        "DELETE",
+        "/campaigns/<uuid:campaign_id>",
+        "campaign:write",
+        response=CampaignResponse,
+        guard="routine",
+    )
     def delete_campaign(self, session: Session, campaign: Campaign) -> Campaign:
         """Delete a campaign that has no conversations, areas or activities."""
         delete_unused_campaign(session, campaign)
         return campaign
 
-    @route("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write")
+    @route("PUT", "/campaigns/<uuid:campaign_id>/goals/<unit>", "campaign:write", guard="routine")
     def set_campaign_goal(
         self,
         session: Session,
@@ -108,7 +126,7 @@ class CampaignEntrypoints(Service):
         """List the topics that a conversation can have."""
         return topics.list_topics(session, query)
 
-    @route("POST", "/topics", "campaign:write")
+    @route("POST", "/topics", "campaign:write", guard="routine")
     def add_topics(self, session: Session, body: TopicsRequest) -> TopicsResponse:
         """Add topics for the whole party."""
         self.authorise_unit(session, ROOT)

@@ -36,10 +36,9 @@ class BallotSums(TypedDict):
 
 
 class BallotBox(Base):
-    """One unit's answers to a consultation: their number, and the encrypted count per option.
+    """A consultation's answers: their number, and their encrypted sums.
 
-    A consultation with statements has a single box, which belongs to the unit that asks. The length
-    of `sums` never changes, so that it says nothing about the answers.
+    `unit` is the unit that asks. The length of `sums` never changes, so it reveals nothing.
     """
 
     __tablename__ = "consultation_ballot_box"
@@ -99,16 +98,6 @@ def add_respondent(session: Session, consultation_id: UUID, member_id: UUID) -> 
         )
 
 
-def add_option(
-    session: Session, cipher: Cipher, consultation: Consultation, unit: str, option: int
-) -> None:
-    box = _lock_box(session, cipher, consultation, unit)
-    sums = box.read(cipher)
-    sums[option] += 1
-    box.write(cipher, sums)
-    session.flush()
-
-
 def read_ballot(
     session: Session, consultation_id: UUID, answers: Sequence[StatementAnswer]
 ) -> list[int | None]:
@@ -127,17 +116,6 @@ def read_ballot(
     return [values.get(each) for each in statement_ids]
 
 
-def add_ballot(
-    session: Session, cipher: Cipher, consultation: Consultation, ballot: Sequence[int | None]
-) -> None:
-    """Add the values from `read_ballot` to the consultation's sums."""
-    box = _lock_box(session, cipher, consultation, consultation.unit)
-    sums = box.read_statements(cipher, len(ballot))
-    sums.add(ballot)
-    box.write_statements(cipher, sums)
-    session.flush()
-
-
 def statement_sums(session: Session, cipher: Cipher, consultation: Consultation) -> Sums:
     """Return the sums of a consultation with statements. They are empty if nobody has answered."""
     box = session.get(BallotBox, (consultation.id, consultation.unit))
@@ -145,16 +123,12 @@ def statement_sums(session: Session, cipher: Cipher, consultation: Consultation)
     return box.read_statements(cipher, size) if box else Sums(size)
 
 
-def _lock_box(session: Session, cipher: Cipher, consultation: Consultation, unit: str) -> BallotBox:
-    """Lock and return a unit's ballot box. The first answer creates the box."""
-    key = {"id": consultation.id, "unit": unit}
+def lock_box(session: Session, consultation: Consultation) -> BallotBox:
+    """Lock and return the ballot box. A new box has no sums, so the caller must write them."""
+    key = {"id": consultation.id, "unit": consultation.unit}
     if box := session.scalar(LOCKED_BOX, key):
         return box
-    empty = BallotBox(consultation_id=consultation.id, unit=unit)
-    if consultation.options:
-        empty.write(cipher, [0] * len(consultation.options))
-    else:
-        empty.write_statements(cipher, Sums(len(consultation.statements)))
+    empty = BallotBox(consultation_id=consultation.id, unit=consultation.unit, answers=0, sums=b"")
     insert_ignore(session, BallotBox, [empty], "unit")
     return session.scalars(LOCKED_BOX, key).one()
 

@@ -6,6 +6,7 @@ from sqlalchemy.orm import Session
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.correspondence.recipients import GET_QUESTION, Question, QuestionRequest
+from infra.domain.takedowns import CHAIR_SCOPE, REMOVED, TakedownRequest, is_removed
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Forbidden, NotFound, based_on_copy
 from infra.http import Created, Raw, exports, route
@@ -14,7 +15,6 @@ from infra.security.caller import Caller
 from infra.security.encryption import Cipher
 from infra.service import Service
 from infra.service.job import job
-from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.campaign.consultations import board_answers, drafts, schemas, use_cases
 from services.campaign.consultations.models import Consultation
@@ -28,7 +28,7 @@ from services.campaign.consultations.results import (
 )
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.known_members import signed_in_member
-from services.campaign.proposals.outcomes import release_proposals
+from services.campaign.proposals.outcomes import release_proposals, take_down_statements
 
 
 def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> None:
@@ -39,7 +39,7 @@ def check_concerned(caller: Caller, tree: Tree, consultation: Consultation) -> N
 
 
 class ConsultationEntrypoints(Service):
-    @route("POST", "/consultations", "campaign:write")
+    @route("POST", "/consultations", "campaign:write", guard="lasting")
     def plan_consultation(
         self, session: Session, tree: Tree, body: schemas.ConsultationRequest
     ) -> Created[schemas.ConsultationResponse]:
@@ -62,7 +62,7 @@ class ConsultationEntrypoints(Service):
         """Show a consultation."""
         return describe_consultation(tree, consultation)
 
-    @route("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write")
+    @route("PATCH", "/consultations/<uuid:consultation_id>", "campaign:write", guard="routine")
     def change_draft(
         self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
     ) -> schemas.ConsultationResponse:
@@ -71,7 +71,12 @@ class ConsultationEntrypoints(Service):
         consultation.question = body.question
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/statements", "campaign:write")
+    @route(
+        "POST",
+        "/consultations/<uuid:consultation_id>/statements",
+        "campaign:write",
+        guard="routine",
+    )
     def add_statement(
         self,
         session: Session,
@@ -88,6 +93,7 @@ class ConsultationEntrypoints(Service):
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
         checks_itself=("statement_id",),
+        guard="routine",
     )
     def reword_statement(
         self,
@@ -106,6 +112,7 @@ class ConsultationEntrypoints(Service):
         "/consultations/<uuid:consultation_id>/statements/<uuid:statement_id>",
         "campaign:write",
         checks_itself=("statement_id",),
+        guard="routine",
     )
     def remove_statement(
         self, session: Session, tree: Tree, consultation: Consultation, statement_id: UUID
@@ -114,7 +121,7 @@ class ConsultationEntrypoints(Service):
         drafts.remove_statement(consultation, statement_id)
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/open", "campaign:write")
+    @route("POST", "/consultations/<uuid:consultation_id>/open", "campaign:write", guard="lasting")
     def open_consultation(
         self,
         session: Session,
@@ -126,7 +133,9 @@ class ConsultationEntrypoints(Service):
         use_cases.open_draft(session, tree, consultation, body)
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/withdraw", "campaign:write")
+    @route(
+        "POST", "/consultations/<uuid:consultation_id>/withdraw", "campaign:write", guard="lasting"
+    )
     def withdraw_consultation(
         self,
         session: Session,
@@ -139,7 +148,7 @@ class ConsultationEntrypoints(Service):
         release_proposals(session, consultation)
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write")
+    @route("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write", guard="lasting")
     def close_consultation(
         self,
         session: Session,
@@ -151,7 +160,12 @@ class ConsultationEntrypoints(Service):
         close_early(session, tree, self._cipher(), consultation)
         return describe_consultation(tree, consultation)
 
-    @route("POST", "/consultations/<uuid:consultation_id>/board-answer", "campaign:write")
+    @route(
+        "POST",
+        "/consultations/<uuid:consultation_id>/board-answer",
+        "campaign:write",
+        guard="lasting",
+    )
     def publish_board_answer(
         self,
         session: Session,
@@ -161,6 +175,23 @@ class ConsultationEntrypoints(Service):
     ) -> schemas.ConsultationResponse:
         """Publish the board's final answer to a result, and mail it to everybody who was asked."""
         board_answers.publish_board_answer(session, consultation, body.text)
+        return describe_consultation(tree, consultation)
+
+    @route("POST", "/consultations/<uuid:consultation_id>/take-down", CHAIR_SCOPE)
+    def take_down_consultation(
+        self, session: Session, tree: Tree, consultation: Consultation, body: TakedownRequest
+    ) -> schemas.ConsultationResponse:
+        """Replace a consultation's texts with "Removed", for good. Ballots and results are kept.
+
+        `part` is `question`, `board_answer`, a statement's id, or `all`, which also ends it.
+        """
+        statements = use_cases.take_down_texts(consultation, body.part)
+        take_down_statements(session, consultation.unit, statements)
+        if body.part == "all" and consultation.status == "open":
+            close_early(session, tree, self._cipher(), consultation)
+        elif body.part == "all" and consultation.status != "closed":
+            use_cases.withdraw_consultation(session, consultation, REMOVED)
+            release_proposals(session, consultation)
         return describe_consultation(tree, consultation)
 
     @route("GET", "/board-answers/latest", "campaign:report")
@@ -218,30 +249,17 @@ class ConsultationEntrypoints(Service):
 
     @route("GET", "/consultations/<uuid:consultation_id>/results", "campaign:read")
     def get_consultation_results(
-        self,
-        session: Session,
-        tree: Tree,
-        consultation: Annotated[Consultation, check_concerned],
-        query: UnitQuery,
+        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
     ) -> schemas.ResultsResponse:
-        """Show a consultation's results for a unit and its direct children.
-
-        Results are hidden for units with too few answers.
-        """
-        return show_results(session, tree, consultation, query.unit)
+        """Show a consultation's result, which covers everybody who was asked."""
+        return show_results(session, tree, consultation)
 
     @route("GET", "/consultations/<uuid:consultation_id>/results.xlsx", "campaign:read")
     def export_consultation_workbook(
-        self,
-        session: Session,
-        tree: Tree,
-        consultation: Annotated[Consultation, check_concerned],
-        query: UnitQuery,
+        self, session: Session, tree: Tree, consultation: Annotated[Consultation, check_concerned]
     ) -> Raw:
         """Export a consultation's results as an Excel file."""
-        return exports.table_as_workbook(
-            results_table(show_results(session, tree, consultation, query.unit))
-        )
+        return exports.table_as_workbook(results_table(show_results(session, tree, consultation)))
 
     @internal(GET_QUESTION["campaign"], "campaign:mail")
     def internal_get_question(self, body: QuestionRequest) -> Question:
@@ -251,14 +269,14 @@ class ConsultationEntrypoints(Service):
             row = get_row(session, Consultation, body.id)
         if row.is_draft:
             raise NotFound("The consultation is a draft. Open it first.")
-        is_over = row.status in ("closed", "withdrawn")
+        is_over = row.status in ("closed", "withdrawn") or is_removed(row.question)
         return from_attributes(
             Question,
             row,
             title=row.question,
             opens_at=row.opening,
             is_over=is_over,
-            board_answer=row.answer_text,
+            board_answer=None if is_removed(row.answer_text) else row.answer_text,
         )
 
     @job(5)

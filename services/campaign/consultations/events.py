@@ -46,12 +46,10 @@ class OptionCount:
 
 @dataclass(frozen=True, kw_only=True)
 class ConsultationClosed(CampaignFact, subject="consultation/{consultation_id}"):
-    """A consultation (a poll of members) has closed. `results` covers the party and each district.
+    """A consultation (a poll of members) has closed. `results` is for the unit that asked.
 
-    To keep the ballot secret, units with fewer than 5 answers are left out. If their results could
-    be worked out by subtracting the others from the party's, the smallest other unit is left out
-    too. `results` is empty if members agreed or disagreed with statements instead of choosing among
-    options.
+    `results` is empty if fewer than 5 members answered, or if they reacted to statements instead of
+    choosing among options. Older events have results for the party and each district.
     """
 
     consultation_id: UUID

@@ -17,9 +17,9 @@ MIN_ANSWERS = 7
 """How many statements a ballot must answer, unless the consultation has fewer."""
 
 Results = dict[str, list[int | None]]
-"""Maps a unit code to [total answers, count for option 0, count for option 1, ...].
+"""Maps the unit that asked to [total answers, count for option 0, count for option 1, ...].
 
-The option counts are None if showing them could reveal how a small group answered.
+The option counts are None if fewer than five members answered.
 """
 
 
@@ -137,9 +137,9 @@ class Consultation(Replayable):
         is_new, self.withdrawal_reason = self.withdrawal_reason is None, reason
         return is_new
 
-    def asks(self, tree: Tree, unit: str) -> bool:
+    def asks(self, tree: Tree, unit: str | None) -> bool:
         """Return whether members of the unit may answer this consultation."""
-        return any(tree.within(unit, asked) for asked in self.units)
+        return unit is not None and any(tree.within(unit, asked) for asked in self.units)
 
     def concerns(self, tree: Tree, unit: str) -> bool:
         """Return whether the consultation is relevant to the given unit.

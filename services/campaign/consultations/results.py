@@ -1,6 +1,5 @@
 """Lists consultations and shows their results, to officers and to the members who are asked."""
 
-from collections import Counter, defaultdict
 from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
@@ -12,12 +11,11 @@ from sqlalchemy.orm import Session, selectinload
 from infra import clock
 from infra.database.paging import Page, page
 from infra.database.queries import agrees, is_related, is_within
-from infra.domain.tree import ROOT, Node, Tree
-from infra.security.encryption import Cipher
+from infra.domain.tree import Tree
 from infra.validation.schema import from_attributes, schema_of
 from services.campaign.consultations.ballots import BallotBox, has_answered
 from services.campaign.consultations.board_answers import IS_UNANSWERED, owing_unit
-from services.campaign.consultations.models import AskedUnit, Consultation, Results
+from services.campaign.consultations.models import AskedUnit, Consultation
 from services.campaign.consultations.schemas import (
     ConsultationResponse,
     ConsultationsQuery,
@@ -26,10 +24,13 @@ from services.campaign.consultations.schemas import (
     ResultsResponse,
     StatementResponse,
     StatementResult,
-    UnitResult,
 )
-from services.campaign.consultations.suppression import units_to_show
-from services.campaign.known_members import CurrentMember, has_imposed_address
+from services.campaign.known_members import (
+    CurrentMember,
+    MemberUnit,
+    has_imposed_address,
+    unit_recorded_at,
+)
 
 VISIBLE_AFTER_ANSWER = timedelta(days=30)
 """How long members see a result after the board's answer, or after that answer was due."""
@@ -85,100 +86,32 @@ def list_consultations(
     return page(session, statement, (Consultation.opens_at, Consultation.id), query)
 
 
-def final_results(
-    session: Session, tree: Tree, cipher: Cipher, consultation: Consultation
-) -> Results:
-    """Compute the results to store when a consultation (a poll of members) closes.
-
-    If a unit's counts per option could reveal how a small group voted, only its number of answers
-    is stored. The same goes for a consultation with statements, which has no options.
-    """
-    if not consultation.options:
-        return {
-            unit: [count] for unit, count in _count_by_unit(session, tree, consultation).items()
-        }
-    counts = _count_answers(session, tree, cipher, consultation)
-    answers = {unit: sum(of_unit) for unit, of_unit in counts.items()}
-    shown = units_to_show(tree, answers)
-    suppressed = [None] * len(consultation.options)
-    return {
-        unit: [answers[unit], *(of_unit if unit in shown else suppressed)]
-        for unit, of_unit in counts.items()
-    }
-
-
-def show_results(
-    session: Session, tree: Tree, consultation: Consultation, unit: str
-) -> ResultsResponse:
-    """Return the results for a unit, with a breakdown by the child units that were asked.
-
-    The counts per option are hidden until the consultation closes. A consultation with statements
-    has only one result, which is that of the unit that asked.
-    """
-    nodes = [tree.check_known(unit if consultation.options else consultation.unit)]
-    for code in tree.children(unit) if consultation.options else ():
-        is_above_asked = any(tree.within(asked, code) for asked in consultation.units)
-        if is_above_asked or consultation.asks(tree, code):
-            nodes.append(tree.check_known(code))
-    suppressed = [None] * len(consultation.options)
-    results = consultation.results
-    if results is None:
-        totals = _count_by_unit(session, tree, consultation)
-        results = {code: [answers, *suppressed] for code, answers in totals.items()}
-    own, *children = [
-        _unit_result(node, *results.get(node.code, [0, *suppressed])) for node in nodes
-    ]
+def show_results(session: Session, tree: Tree, consultation: Consultation) -> ResultsResponse:
+    """Return a consultation's result. Until the close, it has only the number of answers."""
+    so_far = select(func.sum(BallotBox.answers)).filter_by(consultation_id=consultation.id)
+    final = (consultation.results or {}).get(consultation.unit)
+    answers, *counts = final or [session.scalar(so_far), *[None] * len(consultation.options)]
     stored = consultation.statement_result
     result = schema_of(StatementResult, ignore_unknown=True).load(stored) if stored else None
     return from_attributes(
         ResultsResponse,
         consultation,
-        **vars(own),
+        name=tree.check_known(consultation.unit).name,
+        answers=answers or 0,
+        counts=counts,
         is_final=consultation.results is not None,
         consultation_id=consultation.id,
         statements=_describe_statements(tree, consultation),
         statement_result=result,
-        children=children,
     )
 
 
-def _count_by_unit(session: Session, tree: Tree, consultation: Consultation) -> Counter[str]:
-    """Count the answers per unit. Each unit's count includes its descendants."""
-    query = select(BallotBox.unit, BallotBox.answers).filter_by(consultation_id=consultation.id)
-    totals: Counter[str] = Counter()
-    for unit, count in session.execute(query):
-        for ancestor in {*tree.path(unit), ROOT}:
-            totals[ancestor] += count
-    return totals
-
-
-def _count_answers(
-    session: Session, tree: Tree, cipher: Cipher, consultation: Consultation
-) -> dict[str, list[int]]:
-    """Count the answers per unit and option, including each unit's descendants."""
-    counts: dict[str, list[int]] = defaultdict(lambda: [0] * len(consultation.options))
-    for box in session.scalars(select(BallotBox).filter_by(consultation_id=consultation.id)):
-        for option, count in enumerate(box.read(cipher)):
-            for ancestor in {*tree.path(box.unit), ROOT}:
-                counts[ancestor][option] += count
-    return counts
-
-
-def _unit_result(node: Node, answers: int | None, *counts: int | None) -> UnitResult:
-    return UnitResult(unit=node.code, name=node.name, answers=answers, counts=list(counts))
-
-
 def results_table(results: ResultsResponse) -> list[Sequence[Any]]:
-    """Return the results as a table, with one row for the unit and one for each child unit.
-
-    The first row is a header. Counts that are hidden for privacy are empty. A consultation with
-    statements has one row for each statement instead.
-    """
+    """Return a header, and one row with the options' counts or one row for each statement."""
     if results.kind == "statements":
         return _statements_table(results)
-    units = (results, *results.children)
-    rows = ((each.unit, each.name, each.answers, *each.counts) for each in units)
-    return [("unit", "name", "answers", *results.options), *rows]
+    row = (results.unit, results.name, results.answers, *results.counts)
+    return [("unit", "name", "answers", *results.options), row]
 
 
 def _statements_table(results: ResultsResponse) -> list[Sequence[Any]]:
@@ -198,9 +131,10 @@ def list_own_questions(
 ) -> list[OwnQuestionResponse]:
     """Return a member's open consultations and still visible results, latest closing first."""
     now = clock.now()
+    units = session.scalars(select(MemberUnit.unit).filter_by(member_id=member.id))
     is_asked = exists().where(
         AskedUnit.consultation_id == Consultation.id,
-        AskedUnit.unit.in_(tree.path(member.unit or ROOT)),
+        AskedUnit.unit.in_({code for unit in units for code in tree.path(unit)}),
     )
     today = clock.today()
     answer_day = func.coalesce(Consultation.answered_on, Consultation.answer_due_on, today)
@@ -215,6 +149,7 @@ def list_own_questions(
         OwnQuestionResponse(id=each.id, **vars(show_question(session, tree, each, member.id)))
         for each in session.scalars(query.order_by(Consultation.closes_at.desc(), Consultation.id))
         if each.admits(member.confirmed_at)
+        and each.asks(tree, unit_recorded_at(session, member.id, each.opening))
     ]
 
 
@@ -223,8 +158,8 @@ def show_question(
 ) -> QuestionResponse:
     """Return the question, whether the member has answered, and any published results."""
     answers = counts = statement_result = None
-    if consultation.results is not None or not consultation.options:
-        results = show_results(session, tree, consultation, consultation.unit)
+    if consultation.results is not None or consultation.kind == "statements":
+        results = show_results(session, tree, consultation)
         answers, counts = results.answers, results.counts
         statement_result = results.statement_result
     return from_attributes(

@@ -3,22 +3,23 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-import orjson
 from sqlalchemy import Select, select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.job_records import take_first
 from infra.domain.programme.current import PROGRAMME
-from infra.domain.tree import ROOT, Tree
+from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.events import outbox
 from infra.security.encryption import Cipher
-from services.campaign.consultations.ballots import delete_ballots, statement_sums
-from services.campaign.consultations.common_ground import summarise
+from infra.validation.schema import from_attributes
+from services.campaign.consultations.ballots import delete_ballots
 from services.campaign.consultations.events import ConsultationClosed, OptionCount
-from services.campaign.consultations.models import Consultation, Results
-from services.campaign.consultations.results import final_results
+from services.campaign.consultations.kinds import POLLS
+from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.results import show_results
+from services.campaign.consultations.schemas import ResultsResponse
 from services.campaign.consultations.use_cases import publish_opened
 
 
@@ -75,15 +76,11 @@ def _close_one(session: Session, tree: Tree, cipher: Cipher, now: datetime) -> b
 def _close(
     session: Session, tree: Tree, cipher: Cipher, consultation: Consultation, now: datetime
 ) -> None:
-    consultation.results = final_results(session, tree, cipher, consultation)
-    if not consultation.options:
-        statement_ids = [each.id for each in consultation.statements]
-        result = summarise(statement_ids, statement_sums(session, cipher, consultation))
-        consultation.statement_result = orjson.loads(orjson.dumps(result))
+    POLLS[consultation.kind](session, cipher, consultation).store_result()
     consultation.closed_at = now
     consultation.answer_due_on = clock.day_of(now) + timedelta(days=PROGRAMME.board_answer_days)
     delete_ballots(session, consultation.id)
-    outbox.append(session, _closed_event(tree, consultation, consultation.results))
+    outbox.append(session, _closed_event(show_results(session, tree, consultation)))
 
 
 def _lock_first(session: Session, due: Select[Any]) -> Consultation | None:
@@ -91,13 +88,10 @@ def _lock_first(session: Session, due: Select[Any]) -> Consultation | None:
     return take_first(session, due.with_for_update(skip_locked=True), Consultation.id)
 
 
-def _closed_event(tree: Tree, consultation: Consultation, results: Results) -> ConsultationClosed:
-    published = []
-    for unit in [ROOT, *(node.code for node in tree if node.kind == "district")]:
-        for option, count in enumerate(results.get(unit, [0])[1:]):
-            if count is not None:
-                published.append(OptionCount(unit=unit, option=option, count=count))
-    answers = results.get(ROOT, [0])[0] or 0
-    return ConsultationClosed(
-        consultation_id=consultation.id, unit=consultation.unit, answers=answers, results=published
-    )
+def _closed_event(result: ResultsResponse) -> ConsultationClosed:
+    counts = [
+        OptionCount(unit=result.unit, option=option, count=count)
+        for option, count in enumerate(result.counts)
+        if count is not None
+    ]
+    return from_attributes(ConsultationClosed, result, results=counts)

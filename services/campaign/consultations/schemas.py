@@ -250,31 +250,20 @@ class ConsultationsQuery(UnitPageQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnitResult:
-    """One unit's results in a consultation. `counts` is the number of answers for each option.
+class ResultsResponse(ConsultationContent):
+    """A consultation's one result, for the unit that asked. `is_final` is true once it is counted.
 
-    The counts are null until the consultation closes. They stay null for a unit with fewer than 5
-    answers. If subtracting from the parent unit's totals would reveal those hidden counts, the
-    counts of the smallest other unit are null too.
+    `counts` has the number of answers for each option. The counts are null until the consultation
+    closes, and stay null if fewer than 5 members answered.
     """
 
     unit: UnitCode
     name: str
-    answers: int | None
+    answers: int
     counts: list[int | None]
-
-
-@dataclass(frozen=True, kw_only=True)
-class ResultsResponse(UnitResult, ConsultationContent):
-    """A consultation's results. `is_final` is true once it has closed and been counted.
-
-    A consultation with statements has one result, for the unit that asked, and no `children`.
-    """
-
     is_final: bool
     consultation_id: UUID
     statement_result: StatementResult | None
-    children: list[UnitResult]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,23 +7,19 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
-from infra.domain.tree import ROOT, Tree
+from infra.domain.takedowns import REMOVED
+from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid, unknown_member
 from infra.events import outbox
 from infra.security.encryption import Cipher
-from services.campaign.consultations.ballots import (
-    add_ballot,
-    add_option,
-    add_respondent,
-    delete_ballots,
-    read_ballot,
-)
+from services.campaign.consultations.ballots import delete_ballots
 from services.campaign.consultations.drafts import add_statement
 from services.campaign.consultations.events import (
     ConsultationOpened,
     ConsultationWithdrawn,
 )
-from services.campaign.consultations.models import MAX_DURATION, AskedUnit, Consultation
+from services.campaign.consultations.kinds import POLLS
+from services.campaign.consultations.models import MAX_DURATION, AskedUnit, Consultation, Statement
 from services.campaign.consultations.schemas import (
     MIN_STATEMENTS,
     ConsultationAnswerRequest,
@@ -35,6 +31,7 @@ from services.campaign.known_members import (
     find_current_member,
     has_imposed_address,
     lock_merges,
+    unit_recorded_at,
 )
 
 FORMER_MEMBER = "The owner of this link is no longer a member."
@@ -147,7 +144,7 @@ def _schedule(
         raise invalid(
             "closes_at", "The instant is more than a year after `opens_at`. Use an earlier one."
         )
-    if not consultation.options and len(consultation.statements) < MIN_STATEMENTS:
+    if consultation.kind == "statements" and len(consultation.statements) < MIN_STATEMENTS:
         raise invalid("statements", f"There are fewer than {MIN_STATEMENTS} statements. Add more.")
     consultation.is_draft = False
     consultation.opens_at = opens_at.astimezone(UTC)
@@ -180,6 +177,22 @@ def withdraw_consultation(session: Session, consultation: Consultation, reason: 
         )
 
 
+def take_down_texts(consultation: Consultation, part: str) -> list[Statement]:
+    """Overwrite the consultation's own texts in `part`, and return the statements in `part`."""
+    statements = [each for each in consultation.statements if part in ("all", str(each.id))]
+    if part == "all":
+        consultation.question, consultation.options = REMOVED, [REMOVED] * len(consultation.options)
+        consultation.answer_text = consultation.answer_text and REMOVED
+        consultation.withdrawal_reason = consultation.withdrawal_reason and REMOVED
+    elif part == "question":
+        consultation.question = REMOVED
+    elif part == "board_answer" and consultation.answer_text:
+        consultation.answer_text = REMOVED
+    elif not statements:
+        raise invalid("part", "The consultation has no such text. Choose one that it has.")
+    return statements
+
+
 def answer_consultation(
     session: Session,
     tree: Tree,
@@ -188,7 +201,7 @@ def answer_consultation(
     answer: ConsultationAnswerRequest,
     member_id: UUID,
 ) -> None:
-    """Add a member's option to their unit's sums, or their ballot to the consultation's sums.
+    """Add a member's answer to the consultation's sums.
 
     A second answer raises Conflict even if it equals the first. Otherwise somebody could find out
     how the member voted by trying each option.
@@ -201,26 +214,15 @@ def answer_consultation(
     if consultation is None:
         raise NotFound("There is no such consultation.")
     member = resolve_respondent(session, member_id)
-    unit = _check_respondent(session, tree, consultation, member_id, member)
-    if consultation.options:
-        if answer.ballot is not None:
-            raise invalid("ballot", "The consultation has no statements. Send only `option`.")
-        if answer.option is None or answer.option >= len(consultation.options):
-            raise invalid("option", "There is no such option.")
-        add_respondent(session, consultation.id, member.id)
-        add_option(session, cipher, consultation, unit, answer.option)
-    else:
-        if answer.option is not None:
-            raise invalid("option", "The consultation has no options. Send only `ballot`.")
-        ballot = read_ballot(session, consultation.id, answer.ballot or [])
-        add_respondent(session, consultation.id, member.id)
-        add_ballot(session, cipher, consultation, ballot)
+    _check_respondent(session, tree, consultation, member_id, member)
+    POLLS[consultation.kind](session, cipher, consultation).add_answer(member.id, answer)
+    session.flush()
 
 
 def _check_respondent(
     session: Session, tree: Tree, consultation: Consultation, member_id: UUID, member: CurrentMember
-) -> str:
-    """Raise unless the member may answer now, and return the member's unit."""
+) -> None:
+    """Raise unless the member may answer now."""
     if consultation.status != "open":
         raise Conflict(
             "consultation_not_open",
@@ -233,11 +235,11 @@ def _check_respondent(
                 code="not_asked",
             )
         )
-    unit = member.unit or ROOT
-    tree.check_active_on(unit, clock.today())
-    if not consultation.asks(tree, unit):
+    if not consultation.asks(tree, unit_recorded_at(session, member.id, consultation.opening)):
         raise based_on_copy(
-            Forbidden("The consultation does not ask the members of your unit.", code="not_asked")
+            Forbidden(
+                "The consultation does not ask the unit you had when it opened.", code="not_asked"
+            )
         )
     # Check both ids, because a token that was issued before a merge still names the duplicate.
     if has_imposed_address(session, {member_id, member.id}, consultation.opening):
@@ -246,7 +248,6 @@ def _check_respondent(
             "opened. You cannot answer this one, but you can answer the next.",
             code="email_changed_after_opening",
         )
-    return unit
 
 
 def resolve_respondent(session: Session, member_id: UUID) -> CurrentMember:

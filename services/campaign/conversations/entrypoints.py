@@ -72,7 +72,7 @@ class ConversationsBatch(Batch):
 
 
 class ConversationEntrypoints(Service):
-    @route("POST", "/conversations", "campaign:report", public=True)
+    @route("POST", "/conversations", "campaign:report", public=True, guard="none")
     def log_conversation(
         self, session: Session, tree: Tree, body: schemas.ConversationRequest
     ) -> Created[schemas.LoggedResponse]:
@@ -85,7 +85,7 @@ class ConversationEntrypoints(Service):
         stored, new = outcome.result()
         return Created(_response(body, stored), new)
 
-    @route("POST", "/conversations/batch", "campaign:report", public=True)
+    @route("POST", "/conversations/batch", "campaign:report", public=True, guard="none")
     def log_conversations(self, body: ConversationsBatch) -> schemas.ConversationReportsResponse:
         """Log up to 1,000 conversation reports and return a result for each."""
         return self._log_all(body.items)
@@ -128,6 +128,7 @@ class ConversationEntrypoints(Service):
         "campaign:report",
         response=schemas.ConversationResponse,
         public=True,
+        guard="routine",
     )
     def void_conversation(
         self,
@@ -143,7 +144,13 @@ class ConversationEntrypoints(Service):
         check_day(self.caller, "id", conversation.held_on)
         return void_conversation_at_door(session, conversation.id, body.reason)
 
-    @route("POST", "/conversations/<uuid:conversation_id>/correct", "campaign:write", public=True)
+    @route(
+        "POST",
+        "/conversations/<uuid:conversation_id>/correct",
+        "campaign:write",
+        public=True,
+        guard="routine",
+    )
     def correct_conversation(
         self,
         session: Session,
@@ -230,7 +237,7 @@ class ConversationEntrypoints(Service):
         year = query.year or clock.today().year
         return workplaces_reached(session, tree, query.unit, year)
 
-    @route("POST", "/workplaces", "campaign:write", response=WorkplaceRequest)
+    @route("POST", "/workplaces", "campaign:write", response=WorkplaceRequest, guard="none")
     def add_workplace(
         self, session: Session, tree: Tree, body: WorkplaceRequest
     ) -> Created[Workplace]:
@@ -251,7 +258,13 @@ class ConversationEntrypoints(Service):
         """Show a workplace, and the activities there that the caller has access to."""
         return workplaces.describe_workplace(session, tree, workplace, self.caller.unit)
 
-    @route("PATCH", "/workplaces/<uuid:workplace_id>", "campaign:write", response=WorkplaceRequest)
+    @route(
+        "PATCH",
+        "/workplaces/<uuid:workplace_id>",
+        "campaign:write",
+        response=WorkplaceRequest,
+        guard="none",
+    )
     def rename_workplace(
         self, session: Session, tree: Tree, workplace: Workplace, body: WorkplaceChange
     ) -> Workplace:
@@ -259,7 +272,13 @@ class ConversationEntrypoints(Service):
         workplaces.rename_workplace(session, tree, workplace, body.name)
         return workplace
 
-    @route("DELETE", "/workplaces/<uuid:workplace_id>", "campaign:write", response=WorkplaceRequest)
+    @route(
+        "DELETE",
+        "/workplaces/<uuid:workplace_id>",
+        "campaign:write",
+        response=WorkplaceRequest,
+        guard="none",
+    )
     def delete_workplace(self, session: Session, workplace: Workplace) -> Workplace:
         """Delete a workplace that has no reports of conversations."""
         workplaces.delete_workplace(session, workplace)

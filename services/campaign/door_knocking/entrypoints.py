@@ -79,7 +79,13 @@ class DoorKnockingEntrypoints(Service):
         assignee = query.assignee or self.caller.subject
         return Page(list_held_areas(session, tree, self.caller.unit, assignee), None)
 
-    @route("POST", "/areas/hand-out", "campaign:report", response=AreaAssignmentResponse)
+    @route(
+        "POST",
+        "/areas/hand-out",
+        "campaign:report",
+        response=AreaAssignmentResponse,
+        guard="routine",
+    )
     def hand_out_area(
         self, session: Session, tree: Tree, body: HandOutRequest
     ) -> Created[AreaAssignment]:
@@ -95,14 +101,14 @@ class DoorKnockingEntrypoints(Service):
         self.caller.must_reach(tree, activity.unit)
         return Created(*hand_out_area_of_activity(session, tree, activity, body))
 
-    @route("POST", "/areas/take-back", "campaign:write")
+    @route("POST", "/areas/take-back", "campaign:write", guard="routine")
     def take_back_areas(
         self, session: Session, tree: Tree, body: TakeBackRequest
     ) -> TakeBackResponse:
         """Release all areas assigned to one volunteer."""
         return take_back_areas(session, tree, body)
 
-    @route("POST", "/visits/batch", "campaign:report")
+    @route("POST", "/visits/batch", "campaign:report", guard="none")
     def log_visits(self, body: VisitsBatch) -> ConversationReportsResponse:
         """Log up to 1,000 visits to doors and return a result for each.
 
@@ -127,7 +133,13 @@ class DoorKnockingEntrypoints(Service):
         response = batch.store_items(schemas.VisitRequest, body.items, store, self.event_wait)
         return name_dropped(response, dropped)
 
-    @route("POST", "/areas/<uuid:area_id>/tallies", "campaign:report", checks_itself=("area_id",))
+    @route(
+        "POST",
+        "/areas/<uuid:area_id>/tallies",
+        "campaign:report",
+        checks_itself=("area_id",),
+        guard="none",
+    )
     def log_tally(
         self, session: Session, tree: Tree, area_id: UUID, body: schemas.TallyRequest
     ) -> Created[schemas.LoggedTallyResponse]:
@@ -145,7 +157,13 @@ class DoorKnockingEntrypoints(Service):
         )
         return Created(response, new)
 
-    @route("POST", "/visits/<uuid:visit_id>/void", "campaign:report", checks_itself=("visit_id",))
+    @route(
+        "POST",
+        "/visits/<uuid:visit_id>/void",
+        "campaign:report",
+        checks_itself=("visit_id",),
+        guard="routine",
+    )
     def void_visit(
         self, session: Session, visit_id: UUID, body: VoidRequest
     ) -> schemas.VisitResponse:
@@ -164,6 +182,7 @@ class DoorKnockingEntrypoints(Service):
         "campaign:report",
         response=schemas.TallyResponse,
         checks_itself=("tally_id",),
+        guard="routine",
     )
     def void_tally(self, session: Session, tally_id: UUID, body: VoidRequest) -> Tally:
         """Void a tally (one area's door-knocking totals for a day) and its conversations."""
@@ -174,7 +193,7 @@ class DoorKnockingEntrypoints(Service):
         void.void_tally(session, area, tally, body.reason)
         return tally
 
-    @route("POST", "/conversations/void", "campaign:write")
+    @route("POST", "/conversations/void", "campaign:write", guard="lasting")
     def void_device_reports(
         self, tree: Tree, body: schemas.DeviceVoidRequest
     ) -> schemas.DeviceVoidResponse:

@@ -74,6 +74,7 @@ class ProposalEntrypoints(Service):
         "/activities/<uuid:activity_id>/proposals",
         "campaign:activities",
         response=ProposalReceipt,
+        guard="none",
     )
     def submit_meeting_proposal(
         self,
@@ -112,21 +113,21 @@ class ProposalEntrypoints(Service):
         waiting = queries.summarise_inboxes(session, [query.unit]).get(query.unit)
         return ProposalCount(count=waiting.count if waiting else 0)
 
-    @route("POST", "/proposals/answer", "campaign:write")
+    @route("POST", "/proposals/answer", "campaign:write", guard="routine")
     def answer_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalAnswerRequest
     ) -> ProposalCount:
         """Answer proposals, or decline them with a reason. This is final."""
         return ProposalCount(count=outcomes.answer_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/pass", "campaign:write")
+    @route("POST", "/proposals/pass", "campaign:write", guard="routine")
     def pass_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalPassRequest
     ) -> ProposalCount:
         """Pass proposals to a unit above, which then gives the outcome."""
         return ProposalCount(count=outcomes.pass_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/include", "campaign:write")
+    @route("POST", "/proposals/include", "campaign:write", guard="routine")
     def include_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalInclusionRequest
     ) -> ProposalCount:
@@ -136,14 +137,14 @@ class ProposalEntrypoints(Service):
         """
         return ProposalCount(count=outcomes.include_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/join", "campaign:write")
+    @route("POST", "/proposals/join", "campaign:write", guard="routine")
     def join_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalJoinRequest
     ) -> ProposalCount:
         """Join duplicates to a waiting proposal, so that they get its outcome, or separate them."""
         return ProposalCount(count=outcomes.join_proposals(session, tree, self.caller, body))
 
-    @route("POST", "/proposals/delete", "campaign:write")
+    @route("POST", "/proposals/delete", "campaign:write", guard="lasting")
     def delete_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalSelection
     ) -> ProposalCount:

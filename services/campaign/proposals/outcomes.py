@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import in_chunks
 from infra.database.job_records import take_batch, take_unless_failed
+from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
 from infra.errors import Conflict, based_on_copy, invalid
 from infra.events import outbox
@@ -103,6 +104,17 @@ def delete_proposals(session: Session, tree: Tree, caller: Caller, ids: Collecti
     _lock_reachable(session, tree, caller, ids)
     session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
     return len(set(ids))
+
+
+def take_down_statements(session: Session, unit: str, statements: Sequence[Statement]) -> None:
+    """Overwrite a unit's statements, and the proposals that they were made from."""
+    lock_proposals(session)
+    for each in statements:
+        # A withdrawn consultation's proposals are back in the inbox, and only their text matches.
+        is_copy = (Proposal.to_unit == unit) & (Proposal.text == each.text)
+        sources = update(Proposal).where(is_copy | (Proposal.statement_id == each.id))
+        session.execute(sources.values(text=REMOVED))
+        each.text = REMOVED
 
 
 def release_proposals(session: Session, consultation: Consultation) -> None:

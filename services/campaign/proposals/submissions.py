@@ -5,19 +5,21 @@ from datetime import date
 from operator import attrgetter
 from uuid import UUID
 
-from sqlalchemy import delete, func, select
+from sqlalchemy import delete, exists, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.idempotent_create import ID_IN_USE, create_one
 from infra.database.job_records import take_batch
 from infra.domain.retention import RETENTION
+from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
 from infra.security.encryption import Cipher
 from services.campaign.activities.models import Activity
 from services.campaign.campaigns.topics import known_topics
+from services.campaign.consultations.models import Consultation, Statement
 from services.campaign.known_members import CurrentMember, own_ids
 from services.campaign.proposals.authors import (
     SLOTS_PER_WEEK,
@@ -155,4 +157,17 @@ def delete_expired(session: Session) -> bool:
     expired = select(Proposal.id).where(Proposal.week < clock.today() - RETENTION.proposals)
     ids = take_batch(session, expired.limit(DELETE_BATCH_SIZE), Proposal.id)
     session.execute(delete(Proposal).where(Proposal.id.in_(ids)))
+    _expire_statements(session)
     return len(ids) == DELETE_BATCH_SIZE
+
+
+def _expire_statements(session: Session) -> None:
+    """Overwrite the statements that were made from proposals, in consultations that are as old."""
+    old = select(Consultation.id).where(Consultation.closes_at < clock.now() - RETENTION.proposals)
+    copies = update(Statement).where(
+        Statement.consultation_id.in_(old),
+        Statement.origin != "board",
+        Statement.text != REMOVED,
+        ~exists().where(Proposal.statement_id == Statement.id),
+    )
+    session.execute(copies.values(text=REMOVED))

@@ -208,6 +208,17 @@ class AutomaticMailEntrypoints(MailBase):
                 session, event, "list_exported", event.data.chair_ids, unit=event.data.unit
             )
 
+    @subscribe("membership.members_alerted.v1")
+    def alert_members(self, session: Session, events: list[Event[schemas.NoticesData]]) -> None:
+        for event in new_events(session, events):
+            queue_notice(session, event, "membership_changed", event.data.notice_ids)
+
+    @subscribe("membership.chairs_alerted.v1")
+    def alert_chairs(self, session: Session, events: list[Event[schemas.ChairsData]]) -> None:
+        for event in new_events(session, events):
+            alert = event.data
+            queue_notice(session, event, alert.about, alert.chair_ids, unit=alert.unit)
+
     # Not at the start, when the other services may not be listening yet.
     @job(600, at_start=False)
     def remind_participants(self) -> bool:

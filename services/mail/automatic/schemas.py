@@ -138,3 +138,15 @@ class ReadingData:
     unit: UnitCode
     day: date
     chair_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class NoticesData:
+    notice_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChairsData:
+    unit: UnitCode
+    about: str
+    chair_ids: list[UUID]

@@ -25,11 +25,13 @@ from infra.formats.markdown import format_text
 from infra.http import Created, route
 from infra.rpc.internal import internal
 from infra.service import subscribe
+from infra.service.job import job
 from infra.validation.query_strings import Paging
 from services.mail.dependencies import MailBase
 from services.mail.mailings import audiences, missed, news, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
+from services.mail.sending import orders
 from services.mail.sending.smtp import mailbox_path
 from services.mail.texts.phrases import PHRASES
 from services.mail.texts.templates import template_for
@@ -38,7 +40,7 @@ OfficersMessage = Annotated[Message, use_cases.check_visible]
 
 
 class MailingEntrypoints(MailBase):
-    @route("POST", "/audience", "mail:send")
+    @route("POST", "/audience", "mail:send", guard="none")
     def count_audience(self, tree: Tree, body: schemas.Addressees) -> schemas.AudienceResponse:
         """Count the members who would get a mailing, and say why the others would not."""
         tree.check_active_on(body.unit, clock.today())
@@ -46,12 +48,12 @@ class MailingEntrypoints(MailBase):
         counts = audiences.count_audience(self.database, self.lookups(), audience)
         return schemas.AudienceResponse(**counts, local_mailbox=self._is_local())
 
-    @route("POST", "/mailings/preview", "mail:invite", max_body=100_000)
+    @route("POST", "/mailings/preview", "mail:invite", max_body=100_000, guard="none")
     def preview_text(self, body: schemas.PreviewRequest) -> schemas.PreviewResponse:
         """Format the text of a mailing or an invitation, as its recipients will see it."""
         return schemas.PreviewResponse(html=format_text(body.text).html)
 
-    @route("POST", "/mailings/test", "mail:send", max_body=schemas.MAX_BODY)
+    @route("POST", "/mailings/test", "mail:send", max_body=schemas.MAX_BODY, guard="none")
     def send_test_mailing(self, tree: Tree, body: schemas.Draft) -> schemas.SentTestResponse:
         """Send a test of a mailing at once, to the person who has signed in."""
         tree.check_active_on(body.unit, clock.today())
@@ -72,7 +74,7 @@ class MailingEntrypoints(MailBase):
         use_cases.send_test_mail(self.settings, templates[language], body, unit_name, own[0])
         return schemas.SentTestResponse(local_mailbox=self._is_local())
 
-    @route("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY)
+    @route("POST", "/mailings", "mail:send", max_body=schemas.MAX_BODY, guard="lasting")
     def send_mailing(
         self, tree: Tree, body: schemas.MailingRequest
     ) -> Created[schemas.MessageResponse]:
@@ -84,7 +86,7 @@ class MailingEntrypoints(MailBase):
         message = use_cases.new_mailing(self.lookups(), body)
         return self._create(tree, message)
 
-    @route("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY)
+    @route("POST", "/invitations", "mail:invite", max_body=schemas.MAX_BODY, guard="routine")
     def send_invitation(
         self, tree: Tree, body: schemas.InvitationRequest
     ) -> Created[schemas.MessageResponse]:
@@ -126,13 +128,29 @@ class MailingEntrypoints(MailBase):
         """Get a mailing or an invitation, with its deliveries counted by state."""
         return use_cases.with_results(session, [message])[0]
 
-    @route("POST", "/messages/<uuid:message_id>/stop", "mail:send")
+    @route("POST", "/messages/<uuid:message_id>/stop", "mail:send", guard="lasting")
     def stop_message(
         self, session: Session, message: OfficersMessage, body: schemas.StopRequest
     ) -> schemas.MessageResponse:
         """Stop a mailing or an invitation. Sent messages cannot be recalled."""
-        use_cases.stop_message(session, message)
+        orders.stop_message(session, message)
         return use_cases.with_results(session, [message])[0]
+
+    @route("POST", "/messages/<uuid:message_id>/confirm", "membership:appoint")
+    def confirm_message(
+        self, session: Session, message: OfficersMessage, body: schemas.ResendRequest
+    ) -> schemas.MessageResponse:
+        """Take over a paused message, which is then sent at its time, or at once if that is past.
+
+        Any other message is returned unchanged, so a stopped one still has `stopped_at`.
+        """
+        orders.confirm_message(session, message)
+        return use_cases.with_results(session, [message])[0]
+
+    @job(60, at_start=False)
+    def pause_messages(self) -> bool:
+        orders.pause_messages(self.database, self.lookups())
+        return False
 
     @route("GET", "/messages/<uuid:message_id>/missed", "mail:send")
     def list_missed_members(
@@ -145,7 +163,13 @@ class MailingEntrypoints(MailBase):
         """
         return missed.list_missed(self.database, self.lookups(), message, query)
 
-    @route("POST", "/messages/<uuid:message_id>/resend", "mail:send", checks_itself=("message_id",))
+    @route(
+        "POST",
+        "/messages/<uuid:message_id>/resend",
+        "mail:send",
+        checks_itself=("message_id",),
+        guard="routine",
+    )
     def resend_message(
         self, tree: Tree, message_id: UUID, body: schemas.ResendRequest
     ) -> missed.ResendResponse:
@@ -173,6 +197,7 @@ class MailingEntrypoints(MailBase):
 
     def _create(self, tree: Tree, message: Message) -> Created[schemas.MessageResponse]:
         message.creator = self.caller.person.member_id if self.caller.person else None
+        message.ordered_by = self.caller.subject
         is_to_board = (message.audience or {}).get("member_list") == "board"
         message.board_only = is_to_board and message.unit in boards_of_caller(self.caller)
         with self.database.transaction() as session:

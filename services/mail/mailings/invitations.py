@@ -50,6 +50,7 @@ def new_invitation(
         units=topic.units,
         only_confirmed=topic.only_confirmed,
         confirmed_by=topic.confirmed_by,
+        in_units_since=clock.day_of(topic.confirmed_by) if topic.confirmed_by else None,
     )
     check_audience(lookups, audience)
     return new_message(

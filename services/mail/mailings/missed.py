@@ -7,7 +7,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import Session
 
-from infra import clock
+from infra import clock, context
 from infra.chunks import in_chunks
 from infra.database import Database
 from infra.database.paging import Page, page
@@ -133,6 +133,7 @@ def _reopen(session: Session, message: Message) -> None:
         # The stop may have come before everybody had a delivery.
         message.stopped_at, message.is_prepared = None, False
     message.due_at = clock.now()
+    message.ordered_by, message.paused_at = context.current().caller, None
 
 
 def _has_letters(message: Message) -> bool:

@@ -172,6 +172,8 @@ class MessageResponse:
     send_at: datetime | None
     due_at: datetime
     stopped_at: datetime | None
+    paused_at: datetime | None
+    """Set while the message is stopped because its author lost the right to send it."""
     is_prepared: bool
     is_finished: bool
     deliveries: list[DeliveryCount]
@@ -181,6 +183,7 @@ class MessageResponse:
 @dataclass(frozen=True, kw_only=True)
 class MessagesQuery(UnitPageQuery):
     finished: QueryFlag | None = None
+    paused: QueryFlag | None = None
     about_id: UUID | None = None
 
 

@@ -34,11 +34,11 @@ from services.mail.messages.deliveries import (
     Counts,
     Delivery,
     count_deliveries,
-    settle_waiting,
 )
 from services.mail.messages.kinds import QUESTIONS, SENT_BY_OFFICERS
 from services.mail.messages.models import Message, is_automatic_id, new_message
 from services.mail.sending.composing import Composer, encode_files
+from services.mail.sending.orders import stop_message
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.smtp import ServerDown, open_transport
 from services.mail.texts.contents import Content
@@ -85,21 +85,15 @@ def create_message(session: Session, tree: Tree, message: Message) -> tuple[Mess
     )
 
 
-def stop_message(session: Session, message: Message) -> None:
-    """Stop sending a message, unless it is finished. The caller must hold its row lock."""
-    is_waiting = (Delivery.message_id == message.id) & (Delivery.state == "waiting")
-    if not message.is_prepared or session.scalar(select(Delivery.id).where(is_waiting).limit(1)):
-        message.stopped_at, message.is_prepared = clock.now(), True
-        settle_waiting(session, Delivery.message_id == message.id, "suppressed", "stopped")
-
-
 def hand_over(session: Session, merge: UnitMergeData) -> None:
     """Transfer a merged unit's scheduled mail to the unit that it was merged into.
 
     Mail to the old unit's board, or about its consultations, is stopped instead.
     """
     query = select(Message).where(
-        Message.unit == merge.code, Message.kind.in_(SENT_BY_OFFICERS), ~Message.is_prepared
+        Message.unit == merge.code,
+        Message.kind.in_(SENT_BY_OFFICERS),
+        ~Message.is_prepared | Message.paused_at.is_not(None),
     )
     for message in session.scalars(query.order_by(Message.id).with_for_update()).all():
         audience = message.audience or {}
@@ -147,6 +141,7 @@ def list_messages(
         Message.unit.in_(tree.subtree(query.unit)),
         ~Message.board_only | Message.unit.in_(boards_of_caller(caller)),
         agrees(Message.is_prepared & ~is_waiting, query.finished),
+        agrees(Message.paused_at.is_not(None), query.paused),
     )
     if query.about_id:
         statement = statement.filter_by(about_id=query.about_id)

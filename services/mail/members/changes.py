@@ -90,6 +90,8 @@ def erase_people(session: Session, member_ids: Collection[UUID]) -> None:
     ids = with_duplicates(session, MergedPerson, member_ids)
     _remove_from_audiences(session, {str(each) for each in ids})
     session.execute(update(Message).where(Message.creator.in_(ids)).values(creator=None))
+    ordered = update(Message).where(Message.ordered_by.in_([str(each) for each in ids]))
+    session.execute(ordered.values(ordered_by=None))
     session.execute(delete(Choice).where(Choice.person_id.in_(ids)))
     session.execute(delete(SharedCopy).where(SharedCopy.person_id.in_(ids)))
     session.execute(delete(MergedPerson).where(MergedPerson.member_id.in_(ids)))

@@ -42,7 +42,9 @@ SECTIONS = {
         select(Choice.changed_at, Choice.name.label("choice"), Choice.wanted), Choice.person_id
     ),
     "written": Section(
-        select(Message.created_at, Message.kind, Message.unit, _SUBJECT), Message.creator
+        select(Message.created_at, Message.kind, Message.unit, _SUBJECT),
+        Message.creator,
+        Message.ordered_by,
     ),
 }
 

@@ -26,6 +26,9 @@ class Message(Replayable):
     `send_at` is the time that the officer chose. `board_only` marks mail from a unit's board to
     itself. In a security notice, `subject` is the role or the day that the notice concerns.
 
+    `ordered_by` is the token subject that last sent, resent or confirmed it. A message with
+    `paused_at` was stopped because that author lost the right to send it, and waits for a chair.
+
     `files` has each attachment's name and size, and `encoded_files` has their MIME parts.
     """
 
@@ -46,6 +49,8 @@ class Message(Replayable):
     stopped_at: Mapped[datetime | None] = mapped_column(Instant)
     digest: Mapped[bytes | None] = mapped_column(LargeBinary)
     creator: Mapped[UUID | None]
+    ordered_by: Mapped[str | None] = mapped_column(Text)
+    paused_at: Mapped[datetime | None] = mapped_column(Instant)
     board_only: Mapped[bool] = mapped_column(default=False, server_default=false())
     send_at: Mapped[datetime | None] = mapped_column(Instant)
     files: Mapped[list[dict[str, Any]] | None] = mapped_column(JSON(none_as_null=True))

@@ -18,6 +18,7 @@ from services.mail.lookups import Lookups
 from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message, morning_of
+from services.mail.sending.orders import pause_if_unauthorised
 
 MAX_MESSAGES = 20
 
@@ -29,6 +30,8 @@ def prepare_messages(database: Database, lookups: Lookups) -> bool:
     has_progressed = False
     for message in take_unless_failed(messages, Message.id, lambda message: message.id):
         with suppress(Unavailable):
+            if pause_if_unauthorised(database, lookups, message):
+                continue
             if message.kind in QUESTIONS and _postpone(database, lookups, message):
                 continue
             _add_page(database, message.id, _next_page(lookups, message))

@@ -14,8 +14,10 @@ from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import (
     GET_ADDRESS_CODE,
     GET_APPLICANT_LETTER,
+    GET_NOTICE_LETTERS,
     AddressCodeRequest,
     ApplicantRequest,
+    NoticesRequest,
     Recipient,
     RecipientsRequest,
     RecipientsResponse,
@@ -96,6 +98,8 @@ def screen(
         return _screen_applicants(reader, addressee_ids)
     if message.kind in TO_SIGNERS:
         return _screen_signers(reader, message.kind, addressee_ids)
+    if message.kind == "membership_changed":
+        return _screen_notices(reader, addressee_ids)
     if message.kind == "proposal_outcome":
         return _screen_authors(reader, addressee_ids)
     return _screen_people(reader, message, addressee_ids, unsubscribed)
@@ -213,6 +217,25 @@ def _screen_signers(reader: ContentReader, kind: str, signature_ids: Sequence[UU
             values["unit"] = phrases.format_unit(reader.party, reader.tree.get(recipient.unit))
             screening.letters[recipient.person_id] = recipient, Content(values)
     for each in set(signature_ids) - screening.letters.keys():
+        screening.suppress(each, "outdated")
+    return screening
+
+
+def _screen_notices(reader: ContentReader, notice_ids: Sequence[UUID]) -> Screening:
+    """Address the mail about changed memberships. The kind of change is a template variable."""
+    screening, request = Screening(), NoticesRequest(notice_ids=[*notice_ids])
+    for letter in reader.lookups.ask(GET_NOTICE_LETTERS, request).letters:
+        recipient, phrases = letter.recipient, PHRASES[letter.recipient.language]
+        values = {
+            letter.change: "yes",
+            "first_name": recipient.first_name or "",
+            "unit": phrases.format_unit(reader.party, reader.tree.get(recipient.unit)),
+            "when": phrases.format_instant(letter.changed_at),
+            "day": phrases.format_day(letter.left_on) if letter.left_on else "",
+            "contacts": letter.contacts,
+        }
+        screening.letters[recipient.person_id] = recipient, Content(values)
+    for each in set(notice_ids) - screening.letters.keys():
         screening.suppress(each, "outdated")
     return screening
 

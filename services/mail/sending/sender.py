@@ -29,6 +29,7 @@ from services.mail.messages.kinds import CODE, KINDS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending import quota, relay
 from services.mail.sending.composing import Composer
+from services.mail.sending.orders import pause_if_unauthorised
 from services.mail.sending.refusals import Refusal
 from services.mail.sending.screening import EXPIRED, outcome_for_all, screen, screen_secret
 from services.mail.sending.smtp import (
@@ -201,6 +202,8 @@ class Sender:
             outcome = None
         if outcome is not None:
             self._drop([each.id for each in due], outcome)
+            return
+        if pause_if_unauthorised(self.database, self.reader.lookups, message):
             return
         self._drop([e.id for e in due if not e.person_id], Outcome("suppressed", "not_member"))
         # A message with a secret has only one delivery.

@@ -39,7 +39,7 @@ class TextEntrypoints(Service):
         templates.reset_template(session, kind, query.language)
         return templates.describe_template(session, kind, query.language)
 
-    @route("POST", "/templates/<kind>/preview", "mail:templates", writes=False)
+    @route("POST", "/templates/<kind>/preview", "mail:templates", writes=False, guard="none")
     def preview_mail_template(
         self,
         session: Session,

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock, context
 from infra.database import DATABASE_ERRORS, Database
+from infra.database.change_log import carrying_out
 from infra.database.job_records import take_first
 from infra.domain.organisation.units import VersionCache
 from infra.domain.tree import ROOT, Tree
@@ -62,7 +63,8 @@ class ImportRunner:
                 if chunk and has_units:
                     chunk.create_units()
                 elif chunk:
-                    chunk.apply()
+                    with carrying_out(chunk.session, "apply_import", chunk.upload):
+                        chunk.apply()
         return upload is not None
 
     def delete_step(self) -> bool:

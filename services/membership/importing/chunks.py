@@ -75,6 +75,7 @@ class Result(NamedTuple):
     findings: Sequence[Finding] = ()
     indexes: Indexes | None = None
     has_unsent_changes: bool = False
+    is_mailed: bool = False
 
     def exceeds_preview(self, row: ImportRow, previewed: RowContent) -> bool:
         is_previewed = self.status == row.status and set(self.fields) <= set(previewed["fields"])
@@ -151,6 +152,7 @@ class Chunk:
         insert_all(self.session, ImportRow, stored)
         upload.update_details(self.vault, findings=totals, new_units=new_units)
         upload.count(Counter(result.status for result in results))
+        upload.count({"mailed": sum(result.is_mailed for result in results)})
         upload.rows_done = upload.rows_listed = upload.rows_done + len(rows)
 
     def finish_preview(self) -> None:
@@ -367,6 +369,7 @@ def _result_of(register: RegisterImport, n: int, outcome: Outcome[Member]) -> Re
         [],
         findings=register.findings.get(n, ()),
         indexes=register.row_indexes[n] if register.row_indexes else None,
+        is_mailed=outcome.id in register.mailed,
     )
     if outcome.created:
         # The id can be derived from the personal number, so a preview must not show it.

@@ -71,7 +71,7 @@ class ImportingEntrypoints(EntrypointsBase):
         """Read how a unit has mapped the columns of address lists, borders and election results."""
         return column_mappings.read_mappings(session, vault, query.unit)
 
-    @route("PUT", "/column-mappings", "campaign:write")
+    @route("PUT", "/column-mappings", "campaign:write", guard="routine")
     def remember_column_mapping(
         self, session: Session, vault: Vault, body: column_mappings.ColumnMappingRequest
     ) -> column_mappings.ColumnMappings:
@@ -79,7 +79,7 @@ class ImportingEntrypoints(EntrypointsBase):
         column_mappings.store_mapping(session, vault, body)
         return column_mappings.read_mappings(session, vault, body.unit)
 
-    @route("POST", "/imports", FEES_SCOPE)
+    @route("POST", "/imports", FEES_SCOPE, guard="routine")
     def create_import(
         self, session: Session, tree: Tree, vault: Vault, body: schemas.ImportRequest
     ) -> Created[ImportResponse]:
@@ -97,7 +97,13 @@ class ImportingEntrypoints(EntrypointsBase):
         upload, new = use_cases.create_import(session, vault, self.caller, body)
         return Created(queries.describe_import(vault, self.caller, upload), new)
 
-    @route("POST", "/imports/<uuid:import_id>/parts", FEES_SCOPE, max_body=PART_BYTES * 2)
+    @route(
+        "POST",
+        "/imports/<uuid:import_id>/parts",
+        FEES_SCOPE,
+        max_body=PART_BYTES * 2,
+        guard="routine",
+    )
     def upload_import_part(
         self,
         session: Session,
@@ -112,7 +118,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.store_part(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE)
+    @route("POST", "/imports/<uuid:import_id>/read", FEES_SCOPE, guard="routine")
     def read_import(
         self,
         session: Session,
@@ -125,7 +131,7 @@ class ImportingEntrypoints(EntrypointsBase):
         use_cases.start_reading(vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE)
+    @route("POST", "/imports/<uuid:import_id>/preview", FEES_SCOPE, guard="routine")
     def preview_import(
         self,
         session: Session,
@@ -152,11 +158,10 @@ class ImportingEntrypoints(EntrypointsBase):
         permissions, and stops if the uploader loses their role.
         """
         member_import.continue_as(self.caller)
-        self.caller.require_confirmation()
         use_cases.start_applying(session, vault, member_import, body)
         return queries.describe_import(vault, self.caller, member_import)
 
-    @route("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE)
+    @route("POST", "/imports/<uuid:import_id>/cancel", FEES_SCOPE, guard="routine")
     def cancel_import(
         self, session: Session, vault: Vault, member_import: VisibleImport
     ) -> ImportResponse:

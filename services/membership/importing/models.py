@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from infra import clock
 from infra.database import Base, BigKey, Instant
+from infra.database.change_log import Acted
 from infra.database.idempotent_create import Replayable
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden
@@ -16,7 +17,7 @@ from services.membership.importing.files.findings import Finding
 from services.membership.importing.findings import Totals
 from services.membership.importing.rows.schemas import FEE_FIELDS, FIELD_TYPES
 from services.membership.importing.schemas import Status
-from services.membership.member_details.access_log import Acted, acting_as
+from services.membership.member_details.access_log import acting_as
 from services.membership.member_details.permissions import PERSONAL_SCOPE
 from services.membership.member_details.vault import Vault
 

@@ -51,6 +51,7 @@ def describe_import(vault: Vault, caller: Caller, upload: Import) -> schemas.Imp
         part_bytes=schemas.PART_BYTES,
         is_mine=upload.who == caller.subject,
         counts=schemas.ImportCounts(**counts),
+        mailed=upload.counts.get("mailed", 0),
         problem=schemas.ImportProblem(**problem) if problem else None,
     )
 

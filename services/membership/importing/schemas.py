@@ -144,6 +144,8 @@ class ImportResponse:
     rows: int
     rows_done: int
     counts: ImportCounts
+    mailed: int
+    """How many members the preview would tell by mail that their membership has changed."""
     members: int
     ends_many: bool
     missing: int

@@ -231,7 +231,8 @@ def cancel_import(session: Session, upload: Import) -> None:
             "import_applied",
             "The import is already applied. Correct the members, or import a new file.",
         )
-    stop_import(session, upload, "cancelled")
+    if upload.status != "cancelled":
+        stop_import(session, upload, "cancelled")
 
 
 def fail_import(

@@ -16,6 +16,7 @@ from infra.domain.correspondence.sign_in import IDENTIFY_JOINER, Joiner, JoinerR
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.retention import RETENTION
 from infra.domain.tree import ROOT, Tree
+from infra.events import outbox
 from infra.http import Created, route
 from infra.rpc.internal import internal
 from infra.service.job import job
@@ -66,6 +67,7 @@ from services.membership.member_details.views import contact_of
 from services.membership.register import admissions
 from services.membership.register.duplicates import log_comparison
 from services.membership.roles.held_roles import VoidRequest
+from services.membership.roles.oversight import ChairsAlerted, nearest_chairs
 
 REGISTERING = "Registering a prospect"
 
@@ -78,7 +80,12 @@ MAX_BODY = 2000
 
 class JoiningEntrypoints(EntrypointsBase):
     @route(
-        "POST", "/prospects", "membership:prospect", response=schemas.ProspectResponse, public=True
+        "POST",
+        "/prospects",
+        "membership:prospect",
+        response=schemas.ProspectResponse,
+        public=True,
+        guard="routine",
     )
     def register_prospect(
         self, session: Session, tree: Tree, vault: Vault, body: schemas.ProspectRequest
@@ -139,7 +146,7 @@ class JoiningEntrypoints(EntrypointsBase):
         """Read a prospect, without personal data."""
         return from_attributes(schemas.ProspectResponse, prospect)
 
-    @route("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome")
+    @route("PATCH", "/prospects/<uuid:prospect_id>", "membership:welcome", guard="routine")
     def change_prospect(
         self,
         session: Session,
@@ -170,6 +177,7 @@ class JoiningEntrypoints(EntrypointsBase):
         "/prospects/<uuid:prospect_id>/asks",
         "membership:welcome",
         response=schemas.AskResponse,
+        guard="routine",
     )
     def record_prospect_ask(
         self,
@@ -181,7 +189,11 @@ class JoiningEntrypoints(EntrypointsBase):
         return Created(*contact_prospect(session, prospect, body))
 
     @route(
-        "POST", "/asks/<uuid:ask_id>/void", "membership:welcome", response=schemas.ProspectResponse
+        "POST",
+        "/asks/<uuid:ask_id>/void",
+        "membership:welcome",
+        response=schemas.ProspectResponse,
+        guard="routine",
     )
     def void_prospect_ask(
         self, session: Session, ask: RecruitmentContact, body: VoidRequest
@@ -235,7 +247,7 @@ class JoiningEntrypoints(EntrypointsBase):
         interest_form.withdraw_interest(session, body.token)
         return interest_form.InterestResponse()
 
-    @route("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome")
+    @route("POST", "/prospects/<uuid:prospect_id>/discard", "membership:welcome", guard="routine")
     def discard_interest(
         self, session: Session, prospect: Prospect, body: interest_form.DiscardRequest
     ) -> interest_form.InterestResponse:
@@ -316,9 +328,13 @@ class JoiningEntrypoints(EntrypointsBase):
     ) -> settings.JoiningRule:
         """Set the fee, and whether new members need approval. Needs a party-wide token.
 
-        Applications that are already waiting still need a decision.
+        Applications that are already waiting still need a decision. The party's chairs are mailed
+        if the payment link changes, or the text about the fee, which may name an account.
         """
-        self.authorise_unit(session, ROOT)
+        tree, before = self.authorise_unit(session, ROOT), settings.get_rule(session)
+        if (before.payment_url, before.fee_text) != (body.payment_url, body.fee_text):
+            _, ids = nearest_chairs(session, tree, ROOT)
+            outbox.append(session, ChairsAlerted(unit=ROOT, about="payment_changed", chair_ids=ids))
         settings.set_rule(session, body)
         return body
 
@@ -345,7 +361,9 @@ class JoiningEntrypoints(EntrypointsBase):
             )
         return response
 
-    @route("POST", "/applications/<uuid:application_id>/approve", "membership:write")
+    @route(
+        "POST", "/applications/<uuid:application_id>/approve", "membership:write", guard="routine"
+    )
     def approve_application(
         self,
         session: Session,
@@ -358,7 +376,9 @@ class JoiningEntrypoints(EntrypointsBase):
         admissions.approve(session, tree, vault, application)
         return from_attributes(ApplicationStatus, application)
 
-    @route("POST", "/applications/<uuid:application_id>/decline", "membership:write")
+    @route(
+        "POST", "/applications/<uuid:application_id>/decline", "membership:write", guard="lasting"
+    )
     def decline_application(
         self,
         session: Session,

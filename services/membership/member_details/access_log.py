@@ -9,6 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.database import Base, BigKey, Instant, insert_all
+from infra.database.change_log import LOGS_READS, Acted
 from infra.database.paging import Page, page
 from infra.validation.query_strings import Paging
 
@@ -35,24 +36,6 @@ COUNTED_KINDS = ("read", "list", "search")
 MAX_PEOPLE_A_DAY = 500
 
 
-class Acted:
-    """Mixin for rows that record who performed an action.
-
-    `who` and `who_unit` are the subject and the unit of the access token. For a person, `who` is
-    the member id, and `who_roles` has the token's roles, separated by spaces. For a system it is
-    None.
-    """
-
-    who: Mapped[str] = mapped_column(Text)
-    who_roles: Mapped[str | None] = mapped_column(Text)
-    who_unit: Mapped[str | None] = mapped_column(String(64))
-
-    @property
-    def actor_id(self) -> UUID | None:
-        """The member who acted, or None if a system did."""
-        return None if self.who_roles is None else UUID(self.who)
-
-
 def acting_now() -> dict[str, str | None]:
     """Return the values of the `Acted` columns, which say who is making the current request."""
     return acting_as(context.current().caller or "")
@@ -73,6 +56,7 @@ class Access(Acted, Base):
     """
 
     __tablename__ = "access_log"
+    __table_args__ = ({"info": {LOGS_READS: True}},)
 
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
     member_id: Mapped[UUID]
@@ -83,6 +67,15 @@ class Access(Acted, Base):
     is_withheld: Mapped[bool] = mapped_column(server_default=false())
 
 
+class AccessLogGap(Base):
+    """The period between a backup and its restore, whose entries the access log has lost."""
+
+    __tablename__ = "access_log_gap"
+
+    ends_at: Mapped[datetime] = mapped_column(Instant, primary_key=True)
+    starts_at: Mapped[datetime] = mapped_column(Instant)
+
+
 class UncheckedReading(Base):
     """A queue entry that tells a job to check whether somebody read too many people's details.
 
@@ -90,6 +83,7 @@ class UncheckedReading(Base):
     """
 
     __tablename__ = "unchecked_reading"
+    __table_args__ = ({"info": {LOGS_READS: True}},)
 
     id: Mapped[int] = mapped_column(BigKey, primary_key=True, autoincrement=True)
     who: Mapped[str] = mapped_column(Text)

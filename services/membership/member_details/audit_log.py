@@ -1,22 +1,26 @@
 """The audit log, which records sensitive actions such as appointments, exports and erasures."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from datetime import datetime
-from typing import Annotated, Protocol
+from datetime import date, datetime
+from typing import Annotated, Any, Literal, Protocol
 from uuid import UUID
 
-from sqlalchemy import String, or_, select
+from sqlalchemy import String, inspect, or_, select, update
+from sqlalchemy.event import listens_for
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
+from infra.database.change_log import Acted, ChangeEntry, record_effects
+from infra.database.engine import WriteSession
 from infra.domain.organisation.roles import OFFICER_ROLES
 from infra.domain.tree import ROOT
 from infra.events.event import Event
 from infra.ids import new_id
 from infra.validation.fields import Text, UnitCode
-from services.membership.member_details.access_log import Acted, acting_as
+from services.membership.member_details.access_log import acting_as
+from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 
 AUDIT_KINDS = (
@@ -51,6 +55,17 @@ AUDIT_KINDS = (
     "connection_suspended",
     "connection_revoked",
 )
+
+Effect = Literal[
+    "membership_ended",
+    "membership_restored",
+    "moved_out",
+    "moved_in",
+    "departure_redated",
+    "departure_scheduled",
+    "departure_cancelled",
+    "fee_lowered",
+]
 
 APPOINTMENT_KINDS = ("role_started", "recipient_named")
 
@@ -177,3 +192,42 @@ def export_audit(session: Session, _: Vault, member_id: UUID) -> list[Mapping[st
         }
         for each in session.scalars(query.order_by(AuditEntry.at, AuditEntry.id))
     ]
+
+
+@listens_for(WriteSession, "after_flush")
+def _record_memberships(session: Session, _context: object) -> None:
+    """Record each changed membership, whichever route, file or job has changed it."""
+    effects = (
+        (str(row.id), effect, unit)
+        for row in session.dirty
+        if isinstance(row, Member) and row.status in ("member", "left")
+        for effect, unit in _find_effects(row)
+    )
+    record_effects(session, effects)
+
+
+def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
+    """Yield what the flush does to a membership, and the unit whose chairs may know it."""
+
+    def before(column: str) -> Any:
+        replaced = inspect(member).attrs[column].history.deleted
+        return replaced[0] if replaced else getattr(member, column)
+
+    if before("left_on") and not member.left_on:
+        yield "membership_restored", member.unit
+        return
+    if before("unit") != member.unit:
+        yield "moved_out", before("unit")
+        yield "moved_in", member.unit
+    if before("left_on") != member.left_on:
+        yield "departure_redated" if before("left_on") else "membership_ended", member.unit
+    elif before("leaves_on") != member.leaves_on:
+        yield "departure_scheduled" if member.leaves_on else "departure_cancelled", member.unit
+    if (member.paid_until or date.min) < (before("paid_until") or date.min):
+        yield "fee_lowered", member.unit
+
+
+def erase_from_changes(session: Session, person_ids: Iterable[UUID]) -> None:
+    """Remove from the change log whom these changes concerned. Who made them stays."""
+    is_theirs = ChangeEntry.record.in_([str(each) for each in person_ids])
+    session.execute(update(ChangeEntry).where(is_theirs).values(record=None))

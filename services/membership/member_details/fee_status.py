@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, case, func, null, select
+from sqlalchemy import ColumnElement, case, false, func, null, select
 from sqlalchemy.orm import Session, aliased
 
 from infra import clock
@@ -37,12 +37,13 @@ def has_joined_here() -> ColumnElement[bool]:
 
 # Cached, because building the expression takes longer than most queries that use it.
 @cache
-def last_paid_day() -> ColumnElement[date]:
+def last_paid_day(*, includes_former: bool = False) -> ColumnElement[date]:
     """SQL expression: the last day that a current member has paid for.
 
     For a member who never paid, it is the joining day. If that member was imported, it is the day
     on which a file first showed no payment, because nothing is known about earlier years. It is
-    NULL for former members, for unknown fees, and where nobody records payments in the unit.
+    NULL for unknown fees, where nobody records payments in the unit, and by default for former
+    members.
     """
     payer, unit = aliased(Member), aliased(Unit)
     # A payment that a member brings from another unit does not show that this unit records fees.
@@ -50,8 +51,9 @@ def last_paid_day() -> ColumnElement[date]:
     # The latest payment is one index lookup for each unit, whereas EXISTS may read every payer.
     latest = select(func.max(payer.fee_recorded_on)).where(payer.unit == unit.code, has_paid_here)
     units_with_fees = select(unit.code).where(latest.scalar_subquery().is_not(None))
+    is_excluded = false() if includes_former else ~Member.is_current()
     return case(
-        (~Member.is_current() | Member.has_code_name, null()),
+        (is_excluded | Member.has_code_name, null()),
         (Member.paid_until.is_not(None), _not_before(Member.paid_until, Member.joined_on)),
         (Member.unit.not_in(units_with_fees), null()),
         (has_joined_here(), Member.joined_on),

@@ -96,6 +96,7 @@ class Member(Joining, Base):
     `leaves_on` and `leaving_reason` describe a departure that is scheduled for a later day.
 
     `fee_recorded_on` is the day on which the member's latest payment was recorded.
+    `once_paid_until` is the latest `paid_until` that was afterwards lowered or removed.
 
     `confirmed_at` is None until the party has verified a member who joined through the public form.
     `notice_version` is the version of the privacy notice that this form showed.
@@ -121,6 +122,7 @@ class Member(Joining, Base):
     departure_recorded_on: Mapped[date | None]
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
+    once_paid_until: Mapped[date | None]
     fee_recorded_on: Mapped[date | None]
     merged_into: Mapped[UUID | None]
     revision: Mapped[int | None]
@@ -149,6 +151,20 @@ class Member(Joining, Base):
         if left_on != self.left_on:
             self.departure_recorded_on = clock.today() if left_on else None
         return left_on
+
+    @validates("paid_until")
+    def _note_lowered_fee(self, _: str, paid_until: date | None) -> date | None:
+        """Remember a lowered fee, so that lowering it hastens no erasure and prevents no mail."""
+        if self.paid_until and (paid_until or date.min) < self.paid_until:
+            self.once_paid_until = latest(self.once_paid_until, self.paid_until)
+        return paid_until
+
+    @classmethod
+    def never_paid_for(cls, day: date) -> ColumnElement[bool]:
+        """SQL condition: no fee, not even one that was lowered afterwards, lasted until `day`."""
+        return (func.coalesce(cls.paid_until, date.min) < day) & (
+            func.coalesce(cls.once_paid_until, date.min) < day
+        )
 
     @classmethod
     def is_current(cls) -> ColumnElement[bool]:
@@ -347,6 +363,8 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "recruited_by": Column(update=WRITE, merge=combine, erased=True),
     "invited_by": Column(merge=combine, exported=False, erased=True),
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
+    # This must follow `paid_until`, whose erasure sets it.
+    "once_paid_until": Column(erased=True),
     "filed_on": Column(merge=combine, erased=True),
     "missing_since": Column(erased=True),
     "leaves_on": Column(merge=combine, erased=True),

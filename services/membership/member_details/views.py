@@ -8,12 +8,13 @@ from uuid import UUID
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra.database.change_log import Acted
 from infra.domain.correspondence.languages import LANGUAGES
 from infra.domain.tree import Tree
 from infra.validation.fields import Moment, Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes
-from services.membership.member_details.access_log import Acted, log_access
+from services.membership.member_details.access_log import log_access
 from services.membership.member_details.contact_flags import WithMailOptOut, show_opt_outs
 from services.membership.member_details.formats import Gender
 from services.membership.member_details.member import SIDE_ORGANISATIONS, Member, personal_values

@@ -65,6 +65,16 @@ def find_contact_address(
     return ContactAddressResponse(email=email, unit=nearest.id, unit_name=name)
 
 
+def describe_contacts(session: Session, tree: Tree, vault: Vault, unit: str) -> str:
+    """Name the unit's branch and the unit above it, each on a line with any contact address."""
+    path = [tree.check_known(each) for each in tree.path(unit)]
+    lines = []
+    for each in [node for node in path if node.kind not in ("association", "club")][:2]:
+        contact = find_contact_address(session, tree, vault, each.code)
+        lines.append(f"{contact.unit_name}: {contact.email}" if contact.email else each.name)
+    return "\n".join(dict.fromkeys(lines))
+
+
 def add_reply_addresses(
     session: Session, tree: Tree, vault: Vault, response: RecipientsResponse, unit: str | None
 ) -> RecipientsResponse:

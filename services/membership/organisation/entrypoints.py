@@ -82,7 +82,14 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Read a unit. Every token may read every unit."""
         return units.get_unit(session, code)
 
-    @route("POST", "/units", "membership:appoint", response=units.UnitResponse, public=True)
+    @route(
+        "POST",
+        "/units",
+        "membership:appoint",
+        response=units.UnitResponse,
+        public=True,
+        guard="lasting",
+    )
     def register_unit(self, session: Session, body: units.UnitRequest) -> Created[Unit]:
         """Add a unit to the organisation."""
         tree = units.lock_tree(session)
@@ -96,6 +103,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         response=units.UnitResponse,
         public=True,
         checks_itself=("unit",),
+        guard="lasting",
     )
     def change_unit(self, session: Session, code: str, body: units.UnitPatch) -> Unit:
         """Rename, move or close a unit, effective from a given day."""
@@ -103,6 +111,8 @@ class OrganisationEntrypoints(EntrypointsBase):
         self.caller.must_reach(tree, units.get_unit(session, code).code)
         if body.parent is not None:
             self.caller.must_reach(tree, body.parent)
+            if body.parent != tree.check_known(code).parent:
+                self.caller.require_confirmation()
         unit, _ = units.change_unit(session, tree, code, body)
         return unit
 
@@ -166,12 +176,18 @@ class OrganisationEntrypoints(EntrypointsBase):
         """Read the URLs and the alternative text of an open unit's picture."""
         return describe_picture(session, picture_owner(tree, code))
 
-    @route("PUT", "/units/<code>/picture", "membership:appoint", max_body=MAX_PICTURE_BODY)
+    @route(
+        "PUT",
+        "/units/<code>/picture",
+        "membership:appoint",
+        max_body=MAX_PICTURE_BODY,
+        guard="lasting",
+    )
     def set_unit_picture(self, tree: Tree, code: str, body: PictureRequest) -> PictureResponse:
         """Upload or replace the picture of an open unit. Anybody can see it."""
         return upload_picture(self.database, picture_owner(tree, code), body)
 
-    @route("DELETE", "/units/<code>/picture", "membership:appoint")
+    @route("DELETE", "/units/<code>/picture", "membership:appoint", guard="lasting")
     def delete_unit_picture(self, session: Session, tree: Tree, code: str) -> PictureResponse:
         """Remove a unit's picture, if it has one."""
         return delete_picture(session, picture_owner(tree, code))
@@ -194,6 +210,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         "/units/<code>/commitments/<commitment>",
         "membership:organise",
         response=commitments.FulfilmentResponse,
+        guard="routine",
     )
     def fulfil_commitment(
         self,
@@ -207,7 +224,12 @@ class OrganisationEntrypoints(EntrypointsBase):
         unit = get_unit(session, code).code
         return commitments.fulfil_commitment(session, tree, unit, commitment, body.fulfilled_on)
 
-    @route("POST", "/units/<code>/commitments/<commitment>/void", "membership:organise")
+    @route(
+        "POST",
+        "/units/<code>/commitments/<commitment>/void",
+        "membership:organise",
+        guard="routine",
+    )
     def void_fulfilment(
         self, session: Session, code: str, commitment: str, body: commitments.FulfilmentRequest
     ) -> commitments.FulfilmentResponse:
@@ -237,7 +259,7 @@ class OrganisationEntrypoints(EntrypointsBase):
         """List the support agreements of a unit and its descendants, latest first."""
         return support.list_support_agreements(session, tree, query, vault)
 
-    @route("POST", "/support-agreements", "membership:appoint")
+    @route("POST", "/support-agreements", "membership:appoint", guard="routine")
     def start_support_agreement(
         self, session: Session, tree: Tree, vault: Vault, body: support.SupportAgreementRequest
     ) -> Created[support.SupportAgreementResponse]:
@@ -246,7 +268,9 @@ class OrganisationEntrypoints(EntrypointsBase):
         agreement, new = support.create_support_agreement(session, tree, body, vault, reaches)
         return Created(support.decrypt_support_agreement(vault, agreement), new)
 
-    @route("POST", "/support-agreements/<uuid:agreement_id>/end", "membership:appoint")
+    @route(
+        "POST", "/support-agreements/<uuid:agreement_id>/end", "membership:appoint", guard="routine"
+    )
     def end_support_agreement(
         self,
         session: Session,
@@ -258,7 +282,12 @@ class OrganisationEntrypoints(EntrypointsBase):
         agreement.end(body.ended_on)
         return support.decrypt_support_agreement(vault, agreement)
 
-    @route("POST", "/support-agreements/<uuid:agreement_id>/reopen", "membership:appoint")
+    @route(
+        "POST",
+        "/support-agreements/<uuid:agreement_id>/reopen",
+        "membership:appoint",
+        guard="routine",
+    )
     def reopen_support_agreement(
         self,
         session: Session,
@@ -270,7 +299,12 @@ class OrganisationEntrypoints(EntrypointsBase):
         agreement.reopen()
         return support.decrypt_support_agreement(vault, agreement)
 
-    @route("POST", "/support-agreements/<uuid:agreement_id>/void", "membership:appoint")
+    @route(
+        "POST",
+        "/support-agreements/<uuid:agreement_id>/void",
+        "membership:appoint",
+        guard="routine",
+    )
     def void_support_agreement(
         self,
         session: Session,

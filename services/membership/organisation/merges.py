@@ -7,7 +7,7 @@ from datetime import date
 from sqlalchemy import exists, func, select, update
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra import clock
 from infra.chunks import in_chunks
 from infra.domain.organisation.units import Unit, load_tree
 from infra.domain.tree import Tree, check_open_unit
@@ -66,8 +66,6 @@ def merge_on_request(session: Session, tree: Tree, code: str, into: str) -> Unit
     if into == code:
         raise invalid("into", "This is the unit itself. Use another one.")
     check_open_unit(tree, into, [unit.kind], "into")
-    if person := context.current().person:
-        person.require_confirmation()
     merge_unit(session, unit, into)
     successor = get_unit(session, into)
     if unit.population and successor.population:

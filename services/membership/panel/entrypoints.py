@@ -41,7 +41,7 @@ PartyWave = Annotated[Wave, check_party_wide]
 
 
 class PanelEntrypoints(EntrypointsBase):
-    @route("POST", "/panel/waves", "membership:organise")
+    @route("POST", "/panel/waves", "membership:organise", guard="lasting")
     def plan_wave(
         self, session: Session, body: schemas.WaveRequest
     ) -> Created[schemas.WaveResponse]:
@@ -62,7 +62,9 @@ class PanelEntrypoints(EntrypointsBase):
         """Read a survey wave."""
         return _with_counts(session, wave)
 
-    @route("POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:organise")
+    @route(
+        "POST", "/panel/waves/<uuid:wave_id>/invitations", "membership:organise", guard="lasting"
+    )
     def invite_to_wave(
         self, session: Session, tree: Tree, wave: PartyWave, body: schemas.InvitationsRequest
     ) -> Created[schemas.InvitationsResponse]:
@@ -74,7 +76,7 @@ class PanelEntrypoints(EntrypointsBase):
         draw, new = invite_sample(session, tree, wave, body)
         return Created(from_attributes(schemas.InvitationsResponse, draw), new)
 
-    @route("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise")
+    @route("POST", "/panel/waves/<uuid:wave_id>/close", "membership:organise", guard="lasting")
     def close_wave(
         self, session: Session, wave: PartyWave, body: schemas.CloseRequest
     ) -> schemas.WaveResponse:

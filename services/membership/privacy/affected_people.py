@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from uuid import UUID
 
 from sqlalchemy import func, select
@@ -12,10 +12,11 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import in_chunks
 from infra.domain.organisation.units import load_tree
+from infra.events.feed_table import FeedHead
 from services.membership.joining.applications.models import Application
 from services.membership.joining.petitions.models import Signature
 from services.membership.joining.prospects.models import Prospect
-from services.membership.member_details.access_log import Access
+from services.membership.member_details.access_log import Access, AccessLogGap
 from services.membership.member_details.formats import typed_words
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -101,8 +102,8 @@ def find_readings(
     groups = (Access.member_id, Access.what, Access.purpose)
     query = select(*groups, func.min(Access.at), func.max(Access.at)).where(
         Access.who.in_(reader.subjects),
-        Access.at >= clock.start_of(first_day),
-        Access.at < clock.start_of(last_day + timedelta(days=1)),
+        Access.at >= _local_midnight(first_day),
+        Access.at < _local_midnight(last_day + timedelta(days=1)),
     )
     found: dict[UUID, Readings] = defaultdict(Readings)
     for logged_id, what, purpose, *times in session.execute(query.group_by(*groups)):
@@ -113,6 +114,28 @@ def find_readings(
         found[person_id].what.add(DESCRIPTIONS[what])
         found[person_id].purposes.add(purpose)
     return found
+
+
+def _local_midnight(day: date) -> datetime:
+    """Return when `day` begins in the programme's time zone, in UTC, since SQLite ignores zones."""
+    return datetime.combine(day, time(), clock.TIME_ZONE).astimezone(UTC)
+
+
+def find_gaps(
+    session: Session, first_day: date, last_day: date
+) -> list[tuple[datetime | None, datetime]]:
+    """Return the start and end of each period that a restore has removed from these days' log.
+
+    The start is unknown after a point-in-time recovery, or a restore by an earlier version.
+    """
+    rows = session.scalars(select(AccessLogGap).order_by(AccessLogGap.ends_at)).all()
+    gaps: list[tuple[datetime | None, datetime]] = [
+        (row.starts_at, row.ends_at) for row in rows if clock.day_of(row.starts_at) <= last_day
+    ]
+    restored_at = session.scalar(select(FeedHead.restored_at))
+    if restored_at and all(row.ends_at < restored_at for row in rows):
+        gaps.append((None, restored_at))
+    return [(start, end) for start, end in gaps if clock.day_of(end) >= first_day]
 
 
 def describe_people(

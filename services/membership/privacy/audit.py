@@ -1,7 +1,9 @@
 """Shows the audit log to chairs, and alerts them if somebody reads too many people's details."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import partial
 from typing import Annotated
 from uuid import NAMESPACE_OID, UUID, uuid5
 
@@ -10,19 +12,21 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import insert_ignore
+from infra.database.change_log import ChangeEntry
+from infra.database.change_queries import CHANGE_ORDER, Changes, UnitChangeLogQuery
 from infra.database.job_records import take_batch
-from infra.database.paging import Page, page
+from infra.database.paging import Page, merge_pages, page
 from infra.database.queries import is_within
 from infra.domain.tree import Tree
 from infra.events import outbox
 from infra.security.caller import Caller
-from infra.validation.fields import UnitCode, Word
-from infra.validation.query_strings import UnitPageQuery
+from infra.validation.fields import HEX_ID, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
 from services.membership.member_details.access_log import Access, UncheckedReading, is_over_limit
 from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
-from services.membership.member_details.permissions import CONTACTS_SCOPE
+from services.membership.member_details.member import Member
+from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches, reaches_all
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names, OfficerResponse
 from services.membership.roles.oversight import find_overseers
@@ -48,11 +52,14 @@ class AuditResponse:
     `who` is the subject of the token. If a person acted, that is their member id, and `actor`
     describes them. `member_id` is the member concerned, and is null if there is no single member.
     `member_name` is null if that member was erased, or if the caller may not see the name.
+
+    An entry of the kind `change` comes from a service's change log. It has the `operation`, and any
+    `effect` on a membership. `record` identifies what a lasting change concerned, if not a member.
     """
 
     id: UUID
     at: datetime
-    kind: Annotated[str, Word(*AUDIT_KINDS)]
+    kind: Annotated[str, Word(*AUDIT_KINDS, "change")]
     unit: str
     unit_name: str | None
     role: str | None
@@ -61,6 +68,18 @@ class AuditResponse:
     member_name: str | None
     who: str
     actor: OfficerResponse | None
+    operation: str | None
+    effect: str | None
+    record: str | None
+
+
+@dataclass(frozen=True, kw_only=True)
+class AuditPage:
+    """A page of the audit log. It lacks the changes of the `missing` services, which are down."""
+
+    items: list[AuditResponse]
+    next: str | None
+    missing: list[str]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,13 +95,61 @@ class ReadingLimitPassed(MembershipFact, subject="unit/{unit}"):
 
 
 def list_audit(
-    session: Session, vault: Vault, tree: Tree, query: UnitPageQuery, caller: Caller
+    session: Session,
+    vault: Vault,
+    tree: Tree,
+    query: UnitChangeLogQuery,
+    caller: Caller,
+    changes: Iterable[Changes],
 ) -> Page[AuditResponse]:
+    """Return a page of the audit log, merged with the services' `changes` for the same query."""
     statement = select(AuditEntry).where(is_within(AuditEntry.unit, tree, query.unit))
     entries = page(session, statement, (AuditEntry.at, AuditEntry.id), query)
     ids = [one for each in entries.items for one in (each.actor_id, each.member_id)]
-    names = Names(session, vault, ids if CONTACTS_SCOPE in caller.scopes else ())
-    return Page([_describe(each, names, tree, caller) for each in entries.items], entries.next)
+    is_named, reaches = CONTACTS_SCOPE in caller.scopes, partial(caller.reaches, tree)
+    names = Names(session, vault, ids if is_named else ())
+    own = Page([_describe(each, names, tree, caller) for each in entries.items], entries.next)
+    pages = [describe_changes(session, vault, tree, each, reaches, is_named) for each in changes]
+    return merge_pages([own, *pages], CHANGE_ORDER, query)
+
+
+def describe_changes(
+    session: Session,
+    vault: Vault,
+    tree: Tree,
+    changes: Changes,
+    reaches: Reaches = reaches_all,
+    is_named: bool = True,
+) -> Page[AuditResponse]:
+    """Describe changes, but identify nobody with a code name, or outside the reader's units."""
+    entries = [ChangeEntry(**vars(each)) for each in changes.items]
+    ids = {each.id: UUID(each.record) for each in entries if HEX_ID.match(each.record or "")}
+    members = Names(session, vault, ids.values())
+    actors = Names(session, vault, (each.actor_id for each in entries if is_named))
+    protected = set(
+        session.scalars(select(Member.id).where(Member.id.in_(ids.values()), Member.has_code_name))
+    )
+    items = []
+    for entry in entries:
+        name, unit = members.of(ids.get(entry.id)), tree.get(entry.unit)
+        is_shown = (
+            name and ids[entry.id] not in protected and reaches(members.unit_of(ids[entry.id]))
+        )
+        response = from_attributes(
+            AuditResponse,
+            entry,
+            kind="change",
+            unit_name=unit.name if unit else None,
+            role=None,
+            connection=None,
+            member_id=ids[entry.id] if is_shown else None,
+            member_name=name if is_shown and is_named else None,
+            actor=actors.officer(tree, entry),
+            # The id of a meeting or a conversation could tie the officer to union work.
+            record=None if name or entry.is_routine else entry.record,
+        )
+        items.append(response)
+    return Page(items, changes.next)
 
 
 def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> AuditResponse:
@@ -96,6 +163,9 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
         unit_name=unit.name if unit else None,
         member_name=name,
         actor=names.officer(tree, entry),
+        operation=None,
+        effect=None,
+        record=None,
     )
 
 

@@ -7,6 +7,13 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.database.change_log import ChangeEntry
+from infra.database.change_queries import (
+    ChangeLogQuery,
+    ChangesRequest,
+    UnitChangeLogQuery,
+    list_changes,
+)
 from infra.database.paging import Page
 from infra.database.queries import get_row
 from infra.domain.privacy.schemas import (
@@ -21,9 +28,10 @@ from infra.errors import Conflict, Forbidden, Unavailable, invalid
 from infra.events.event import Event
 from infra.http import Created, route
 from infra.service import subscribe
+from infra.service.base import LIST_CHANGES
 from infra.service.job import job
 from infra.validation.partial_dates import first_day
-from infra.validation.query_strings import Paging, UnitPageQuery
+from infra.validation.query_strings import Paging
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import (
@@ -56,7 +64,13 @@ from services.membership.member_details.vault import Vault
 from services.membership.member_details.views import Names
 from services.membership.organisation.support import delete_expired_notes
 from services.membership.privacy import expiry, harassment, history
-from services.membership.privacy.audit import AuditResponse, check_readings, list_audit
+from services.membership.privacy.audit import (
+    AuditPage,
+    AuditResponse,
+    check_readings,
+    describe_changes,
+    list_audit,
+)
 from services.membership.privacy.erasure import (
     ErasedProspectResponse,
     EraseRequest,
@@ -90,6 +104,12 @@ OWN_EXPORT = "Eget registerutdrag"
 READING_PURPOSE = TEXTS["purposes"]["harassment_reports"]
 
 
+def _own_ids(session: Session) -> list[UUID]:
+    """Return the caller's ids. While a merge can be undone, a duplicate may be somebody else."""
+    own_id = get_own_member(session).id
+    return [own_id] if has_voidable_merge(session, own_id) else merged_ids_of(session, own_id)
+
+
 class PrivacyEntrypoints(EntrypointsBase):
     daily_harassment_reports = DailyHarassmentReports()
 
@@ -98,9 +118,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         self, session: Session, tree: Tree, vault: Vault, query: AccessQuery
     ) -> Page[AccessResponse]:
         """List who read the details of the member who has signed in, newest first."""
-        own_id = get_own_member(session).id
-        ids = [own_id] if has_voidable_merge(session, own_id) else merged_ids_of(session, own_id)
-        page = accesses_to_member(session, ids, query)
+        page = accesses_to_member(session, _own_ids(session), query)
         return Page(describe_accesses(session, vault, tree, page.items), page.next)
 
     @route(
@@ -177,6 +195,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         "/prospects/<uuid:prospect_id>/erase",
         "membership:erase",
         checks_itself=("prospect_id",),
+        guard="none",
     )
     def erase_prospect(
         self, session: Session, vault: Vault, prospect_id: UUID, body: EraseRequest
@@ -197,6 +216,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         "membership:erase",
         public=True,
         checks_itself=("member_id",),
+        guard="none",
     )
     def erase_member(
         self, session: Session, vault: Vault, member_id: UUID, body: EraseRequest
@@ -224,6 +244,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/pseudonymise",
         "membership:erase",
         checks_itself=("member_id",),
+        guard="none",
     )
     def pseudonymise_member(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: EraseRequest
@@ -315,20 +336,36 @@ class PrivacyEntrypoints(EntrypointsBase):
         return self._complete_history(tree, entries, ids)
 
     @route("GET", "/audit", "membership:appoint")
-    def list_audit(
-        self, session: Session, tree: Tree, vault: Vault, query: UnitPageQuery
-    ) -> Page[AuditResponse]:
-        """List the audit log of a unit and its descendants, newest first.
+    def list_audit(self, tree: Tree, vault: Vault, query: UnitChangeLogQuery) -> AuditPage:
+        """List the audit log and all services' changes in a unit and below it, newest first.
 
         People's names need the scope `membership:contacts`. Reading them here is not logged.
         """
-        return list_audit(session, vault, tree, query, self.caller)
+        request = ChangesRequest(**vars(query))
+        # Reading this service's changes first refuses a bad cursor before the others get it.
+        own = self.internal_list_changes(request)
+        calls = {name: call for name, call in LIST_CHANGES.items() if name != self.name}
+        replies = self.rpc.ask_each(calls, request)
+        with self.database.read_only() as session:
+            page = list_audit(session, vault, tree, query, self.caller, [own, *replies.values()])
+        return AuditPage(
+            items=[*page.items], next=page.next, missing=sorted(calls.keys() - replies)
+        )
+
+    @route("GET", "/me/changes", "me")
+    def list_my_changes(
+        self, session: Session, tree: Tree, vault: Vault, query: ChangeLogQuery
+    ) -> Page[AuditResponse]:
+        """List who changed the membership of the member who has signed in, newest first."""
+        is_own = ChangeEntry.record.in_([str(each) for each in _own_ids(session)])
+        return describe_changes(session, vault, tree, list_changes(session, is_own, query))
 
     @route(
         "PUT",
         "/units/<code>/harassment-contacts",
         "membership:appoint",
         response=harassment.ContactsResponse,
+        guard="none",
     )
     def set_harassment_contacts(
         self, session: Session, tree: Tree, code: str, body: harassment.ContactsRequest

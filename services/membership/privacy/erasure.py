@@ -14,12 +14,13 @@ from services.membership.importing.erasure import erase_files, erase_import_rows
 from services.membership.joining.applications.forms import erase_applications
 from services.membership.joining.petitions.signers import erase_signatures
 from services.membership.joining.prospects.models import DELETED, WITHDRAWN, Prospect
+from services.membership.joining.prospects.queries import prospect_ids_of, without_members
 from services.membership.joining.prospects.retention import (
     delete_prospect,
     delete_same_person,
     erase_prospects,
 )
-from services.membership.member_details.audit_log import record
+from services.membership.member_details.audit_log import erase_from_changes, record
 from services.membership.member_details.contact_flags import erase_flags
 from services.membership.member_details.events import MemberErased
 from services.membership.member_details.identities import (
@@ -35,7 +36,7 @@ from services.membership.member_details.vault import Vault
 from services.membership.organisation.contact_addresses import erase_contact_addresses
 from services.membership.panel.use_cases import erase_panel
 from services.membership.privacy.references import erase_references
-from services.membership.register.addresses import erase_address_changes
+from services.membership.register.addresses import detach_notices, erase_address_changes
 from services.membership.register.duplicates import EXPELLED, erase_pairs, merged_ids_of
 from services.membership.register.fee_system.changes import erase_changes
 from services.membership.register.lapses.endings import erase_ended_lapse
@@ -139,6 +140,7 @@ def erase_records(
     # be erased.
     not_erased = [each for each in members if each.personal or each.digest]
     keep_erased_indexes(session, member, not_erased)
+    is_pseudonymised = member.status == "member"
     for each in not_erased:
         # Call these first, because they search by the blind indexes that `_erase` removes.
         if not is_automatic:
@@ -149,6 +151,7 @@ def erase_records(
             erase_files(session, each)
         erase_contact_addresses(session, each, reaches)
         erase_import_rows(session, each)
+        detach_notices(session, vault, each, keeps=not is_pseudonymised)
         _erase(session, each)
     outbox.append(session, *(MemberErased(member_id=each.id) for each in not_erased))
     if not_erased:
@@ -164,10 +167,12 @@ def erase_prospect(session: Session, vault: Vault, prospect: Prospect) -> None:
         erase_applications(session, vault, prospect)
         erase_signatures(session, vault, prospect)
         delete_prospect(session, prospect.id)
+        erase_from_changes(session, without_members(session, [prospect.id]))
         record(session, "prospect_erased", prospect.unit, [None])
 
 
 def _erase(session: Session, member: Member) -> None:
+    erase_from_changes(session, [member.id, *prospect_ids_of(session, [member.id])])
     for erase in ERASE_FUNCTIONS:
         erase(session, member.id)
     if member.status != "merged":

@@ -83,8 +83,15 @@ def _expired_members(session: Session, tree: Tree) -> Select[Member]:
 
 
 def _is_due(day: date) -> ColumnElement[bool]:
-    return (Member.left_on < day - RETENTION.former_members) & (
-        Member.departure_recorded_on < day - RETENTION.recorded_departures
+    """SQL condition: the former member's retention period has passed on `day`.
+
+    It starts at the departure or a later last paid day, but at the latest on the day of recording.
+    """
+    start = day - RETENTION.former_members
+    return (
+        (Member.left_on < start)
+        & (Member.never_paid_for(start) | (Member.departure_recorded_on < start))
+        & (Member.departure_recorded_on < day - RETENTION.recorded_departures)
     )
 
 

@@ -89,6 +89,7 @@ ProspectExportResponse = make_dataclass(
     [
         ("prospect", Mapping[str, object]),
         *((name, Rows) for name in (*PROSPECT_SECTIONS, *FORMS, "contact_flags", "access_log")),
+        ("changes", Rows),
         *_OF_EVERY_EXPORT,
     ],
 )
@@ -177,7 +178,8 @@ def export_member(
     if not is_own:
         readings = [each for each in rows["access_log"] if is_by_officer(each)]
         rows = by_day({**rows, "access_log": readings, "address_requests": [], "nominations": []})
-    references = read_sections(session, SECTIONS, PersonRequest(ids=ids, is_own=is_own))
+    request = PersonRequest(ids=[*ids, *as_prospect], is_own=is_own)
+    references = read_sections(session, SECTIONS, request)
     return {"member": members[0], "merged": members[1:], **rows, "mentions": references}
 
 

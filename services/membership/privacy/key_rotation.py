@@ -21,7 +21,7 @@ from services.membership.member_details.officer_names import OfficerName
 from services.membership.member_details.vault import BlindKey, Vaults, WrongDataKey
 from services.membership.organisation.contact_addresses import ContactAddress
 from services.membership.organisation.support import SupportAgreement
-from services.membership.register.addresses import AddressChange, AddressRequest
+from services.membership.register.addresses import AddressChange, AddressRequest, MembershipNotice
 from services.membership.register.fee_system.changes import RetiredNumber
 from services.membership.register.merges import MergeDetails
 from services.membership.roles.nominees import Nomination
@@ -41,6 +41,7 @@ ENCRYPTED_COLUMNS: tuple[InstrumentedAttribute[Any], ...] = (
     OfficerName.name,
     AddressChange.former,
     AddressRequest.wanted,
+    MembershipNotice.address,
     Import.details,
     ImportMemory.content,
     ImportPiece.content,

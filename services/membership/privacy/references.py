@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from sqlalchemy import case, func, select, update
+from sqlalchemy import case, delete, func, select, update
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -15,7 +15,8 @@ from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.access_log import Access
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import ContactAddress
-from services.membership.register.addresses import AddressChange
+from services.membership.register.addresses import AddressChange, MembershipNotice
+from services.membership.register.scheduled_departures import DepartureOrder
 from services.membership.roles.report_recipients import HarassmentContacts, HarassmentReport
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall
 
@@ -43,6 +44,13 @@ SECTIONS = {
         select(Import.created_at, Import.unit, Import.rows.label("count")), Import.who
     ),
     "changed_addresses": Section(select(AddressChange.at, AddressChange.cause), AddressChange.who),
+    "membership_notices": Section(
+        select(MembershipNotice.at, MembershipNotice.unit, MembershipNotice.left_on),
+        MembershipNotice.member_id,
+    ),
+    "departure_orders": Section(
+        select(DepartureOrder.leaves_on), DepartureOrder.member_id, DepartureOrder.who
+    ),
     # Omit readings of harassment reports, which would reveal that such reports exist.
     "readings": Section(
         select(Access.what, Access.purpose, _COUNT)
@@ -76,6 +84,8 @@ def erase_references(session: Session, member_id: UUID) -> None:
     The id is kept where it records who registered a member or changed an e-mail address.
     """
     reference = str(member_id)
+    session.execute(delete(DepartureOrder).filter_by(member_id=member_id))
+    session.execute(update(DepartureOrder).filter_by(who=reference).values(who=None))
     for column in (Member.recruited_by, Member.invited_by, Prospect.invited_by):
         session.execute(update(column.class_).where(column == reference).values({column: None}))
     session.execute(update(RecruitmentContact).filter_by(by=reference).values(by=ERASED_CALLER))

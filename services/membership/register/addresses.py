@@ -6,15 +6,16 @@ undoing a merge, counts as a change of both members' e-mail addresses.
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import Annotated, Literal, TypedDict, get_args
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from sqlalchemy import ForeignKey, LargeBinary, String, Text, delete, select, update
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock, context
 from infra.database import Base, Instant, insert_ignore
+from infra.domain.correspondence.recipients import MembershipChange
 from infra.domain.mailed_codes import MailedCode
 from infra.domain.organisation.units import load_tree
 from infra.domain.retention import RETENTION
@@ -80,6 +81,25 @@ class AddressChange(Base):
     appoints_in: Mapped[str | None] = mapped_column(String(64))
     cause: Mapped[str] = mapped_column(String(20))
     former: Mapped[bytes | None] = mapped_column(LargeBinary)
+
+
+class MembershipNotice(Base):
+    """A mail about a changed membership, as `notices.py` describes.
+
+    `address` is an encrypted FormerAddressData, or None for the member's current e-mail address.
+    """
+
+    __tablename__ = "membership_notice"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True, default=uuid4)
+    member_id: Mapped[UUID | None] = mapped_column(index=True)
+    at: Mapped[datetime] = mapped_column(Instant)
+    change: Mapped[MembershipChange] = mapped_column(String(20))
+    from_unit: Mapped[str] = mapped_column(String(64))
+    unit: Mapped[str] = mapped_column(String(64))
+    left_on: Mapped[date | None]
+    address: Mapped[bytes | None] = mapped_column(LargeBinary)
+    is_published: Mapped[bool] = mapped_column(default=False, index=True)
 
 
 class AddressRequest(MailedCode):
@@ -181,9 +201,7 @@ def record_change(
             about.person.require_confirmation()
         record(session, AUDIT_KIND_OF_CAUSE.get(cause, "address_changed"), member.unit, [member.id])
         close_reports(session, member.id, "address")
-    if email := notified.get("email"):
-        former = FormerAddressData(email=email, language=notified.get("language"), unit=member.unit)
-        change.former = vault.encrypt(former)
+    change.former = _keep_address(session, vault, member, notified)
     session.add(change)
     # Cancel pending requests, which could give the account back to the former address's owner.
     session.execute(update(AddressRequest).filter_by(member_id=member.id).values(wanted=None))
@@ -193,11 +211,34 @@ def record_change(
         AddressChanged(
             change_id=change.id,
             member_id=member.id,
-            had_address=bool(email),
+            had_address=change.former is not None,
             is_imposed=not (is_own_edit or keeps_address),
             cause=cause,
         ),
     )
+
+
+def _keep_address(
+    session: Session, vault: Vault, member: Member, personal: PersonalData
+) -> bytes | None:
+    """Encrypt an e-mail address that the member may lose, and send their earlier notices there."""
+    if not (email := personal.get("email")):
+        return None
+    former = FormerAddressData(email=email, language=personal.get("language"), unit=member.unit)
+    address = vault.encrypt(former)
+    notices = update(MembershipNotice).filter_by(member_id=member.id, address=None)
+    session.execute(notices.values(address=address))
+    return address
+
+
+def detach_notices(session: Session, vault: Vault, member: Member, *, keeps: bool) -> None:
+    """Remove a member who is being erased from their notices. If `keeps`, they are still mailed."""
+    notices = update(MembershipNotice).filter_by(member_id=member.id)
+    if keeps:
+        _keep_address(session, vault, member, vault.decrypt(member.personal))
+        session.execute(notices.values(member_id=None))
+    else:
+        session.execute(delete(MembershipNotice).filter_by(member_id=member.id))
 
 
 def record_unsharing(session: Session, vault: Vault, member: Member, former: str) -> None:
@@ -270,9 +311,9 @@ def _appoints_in(cause: Cause | NumberCause | NoNoticeCause) -> str | None:
 
 
 def delete_old_addresses(session: Session) -> None:
-    is_expired = AddressChange.former.is_not(None) & (
-        AddressChange.at < clock.now() - RETENTION.former_addresses
-    )
+    oldest = clock.now() - RETENTION.former_addresses
+    session.execute(delete(MembershipNotice).where(MembershipNotice.at < oldest))
+    is_expired = AddressChange.former.is_not(None) & (AddressChange.at < oldest)
     session.execute(delete(AddressChange).where(is_expired).filter_by(member_id=None))
     session.execute(update(AddressChange).where(is_expired).values(former=None))
     is_old = AddressRequest.sent_at < clock.now() - RETENTION.forms

@@ -43,6 +43,7 @@ from services.membership.register.memberships import (
     end_membership,
     end_roles_and_mentorships,
 )
+from services.membership.register.notices import with_notice
 from services.membership.roles.held_roles import (
     Refusals,
     corrected_role,
@@ -339,7 +340,11 @@ def corrected(session: Session, member: Member) -> Iterator[None]:
     member.revision = (member.revision or 0) + 1
     published = _present_memberships(session, member)
     outbox.append(session, *published)
-    with publish_welcomes(session, member), note_membership(session, member):
+    with (
+        publish_welcomes(session, member),
+        note_membership(session, member),
+        with_notice(session, member),
+    ):
         yield
         session.flush()
         publish_memberships(session, member, _present_memberships(session, member))

@@ -94,7 +94,7 @@ class MembersBatch(Batch):
 
 
 class RegisterEntrypoints(EntrypointsBase):
-    @route("POST", "/members", "membership:join", public=True)
+    @route("POST", "/members", "membership:join", public=True, guard="routine")
     def join(
         self, session: Session, tree: Tree, vault: Vault, body: MemberRequest
     ) -> Created[MemberResponse]:
@@ -118,7 +118,7 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return Created(describe_member(member), new)
 
-    @route("POST", "/members/batch", "membership:write", public=True)
+    @route("POST", "/members/batch", "membership:write", public=True, guard="lasting")
     def join_batch(self, vault: Vault, body: MembersBatch) -> BatchResponse:
         """Register up to 1,000 people, with one result for each. This is disabled in the demo."""
         if self.settings.plays_demo and self.caller.subject != DEMO_CALLER:
@@ -138,7 +138,7 @@ class RegisterEntrypoints(EntrypointsBase):
 
         return store_items(MemberRequest, body.items, store, self.event_wait)
 
-    @route("POST", "/members/<uuid:member_id>/confirm", "membership:welcome")
+    @route("POST", "/members/<uuid:member_id>/confirm", "membership:welcome", guard="routine")
     def confirm_member(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> MemberResponse:
@@ -173,8 +173,25 @@ class RegisterEntrypoints(EntrypointsBase):
         scheduled_departures.cancel_departure(session, member)
         return describe_member(member)
 
+    @route("GET", "/paused-departures", "membership:appoint")
+    def list_paused_departures(
+        self, session: Session, tree: Tree, query: UnitPageQuery, headers: RequiredPurpose
+    ) -> Page[scheduled_departures.PausedDeparture]:
+        """List the scheduled departures whose author is unknown or has lost the authority."""
+        view = self.member_view(session, headers.purpose)
+        return scheduled_departures.list_paused(view, tree, query)
+
+    @route("POST", "/members/<uuid:member_id>/leave/confirm", "membership:appoint")
+    def confirm_departure(self, session: Session, member: Member, body: Revised) -> MemberResponse:
+        """Take over a paused departure. It keeps its day, even if that day has passed."""
+        check_revision(member, body.revision)
+        scheduled_departures.confirm_departure(session, member)
+        return describe_member(member)
+
     @job(60)
     def end_due_memberships(self) -> bool:
+        with self.database.transaction() as session:
+            scheduled_departures.pause_departures(session, self.unit_tree(session))
         with self.database.transaction() as session:
             ended = scheduled_departures.end_due_memberships(session)
         return ended == scheduled_departures.BATCH_SIZE
@@ -190,14 +207,23 @@ class RegisterEntrypoints(EntrypointsBase):
         ended = [EndedResponse(id=each, reason=why) for each, why in refusals.items()]
         return from_attributes(RestoredMemberResponse, describe_member(member), not_restored=ended)
 
-    @route("POST", "/members/<uuid:member_id>/correct", "membership:write", public=True)
+    @route(
+        "POST",
+        "/members/<uuid:member_id>/correct",
+        "membership:write",
+        public=True,
+        guard="lasting",
+    )
     def correct_membership(
         self, session: Session, tree: Tree, member: Member, body: CorrectionRequest
     ) -> MemberResponse:
         """Correct how a membership started or ended. Membership statistics are updated too."""
         check_revision(member, body.revision)
         self.caller.must_reach(tree, member.joined_unit)
+        before = (member.unit, member.left_on, member.departure_reason)
         corrections.correct_membership(session, tree, member, body)
+        if before != (member.unit, member.left_on, member.departure_reason):
+            self.caller.require_confirmation()
         return describe_member(member)
 
     @route("POST", "/members/<uuid:member_id>/transfer", "membership:write", public=True)
@@ -225,7 +251,9 @@ class RegisterEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose)
         return Page(movers.list_movers(view, tree, member, query.to), None)
 
-    @route("POST", "/members/<uuid:member_id>/rejoin", "membership:write", public=True)
+    @route(
+        "POST", "/members/<uuid:member_id>/rejoin", "membership:write", public=True, guard="lasting"
+    )
     def rejoin(
         self, session: Session, tree: Tree, member: Member, body: RejoinRequest
     ) -> MemberResponse:
@@ -240,6 +268,7 @@ class RegisterEntrypoints(EntrypointsBase):
         "membership:welcome",
         checks_itself=("member_id",),
         public=True,
+        guard="routine",
     )
     def change_member(
         self,
@@ -310,14 +339,14 @@ class RegisterEntrypoints(EntrypointsBase):
             )
         return PairsResponse(items=pairs, next=page.next, total=total)
 
-    @route("POST", "/duplicates/dismiss", "membership:write")
+    @route("POST", "/duplicates/dismiss", "membership:write", guard="routine")
     def dismiss_duplicate(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Record that two members are different people, so they are not listed as duplicates."""
         must_reach = partial(self.caller.must_reach, self.unit_tree(session))
         duplicates.dismiss_duplicate(session, body, must_reach)
         return body
 
-    @route("POST", "/duplicates/dismiss/void", "membership:write")
+    @route("POST", "/duplicates/dismiss/void", "membership:write", guard="routine")
     def void_dismissal(self, session: Session, body: DifferentRequest) -> DifferentRequest:
         """Undo the decision that two members are different, so they are listed as duplicates."""
         must_reach = partial(self.caller.must_reach, self.unit_tree(session))
@@ -325,7 +354,11 @@ class RegisterEntrypoints(EntrypointsBase):
         return body
 
     @route(
-        "POST", "/members/<uuid:member_id>/merge", "membership:write", checks_itself=("member_id",)
+        "POST",
+        "/members/<uuid:member_id>/merge",
+        "membership:write",
+        checks_itself=("member_id",),
+        guard="routine",
     )
     def merge_member(
         self, session: Session, vault: Vault, member_id: UUID, body: MergeRequest
@@ -354,6 +387,7 @@ class RegisterEntrypoints(EntrypointsBase):
         "/members/<uuid:member_id>/merge/void",
         "membership:write",
         checks_itself=("member_id",),
+        guard="routine",
     )
     def void_merge(
         self, session: Session, tree: Tree, vault: Vault, member_id: UUID, body: VoidRequest
@@ -380,7 +414,7 @@ class RegisterEntrypoints(EntrypointsBase):
         log_access(session, who=who, members=ids, purpose=headers.purpose, what="list")
         return page
 
-    @route("PUT", "/members/<uuid:member_id>/union-contact", "membership:union")
+    @route("PUT", "/members/<uuid:member_id>/union-contact", "membership:union", guard="none")
     def set_union_contact(self, session: Session, member: Member, body: UnionChoice) -> UnionChoice:
         """Record that a member agreed to be contacted about union work, or no longer does.
 

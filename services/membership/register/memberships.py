@@ -23,6 +23,7 @@ from services.membership.member_details.events import (
 from services.membership.member_details.member import Member, PastMembership, Transfer
 from services.membership.member_details.schemas import Revised
 from services.membership.register.fee_system.changes import note_membership
+from services.membership.register.notices import with_notice
 from services.membership.register.union_contacts import erase_union_consent
 from services.membership.roles.held_roles import end_roles, lock_open_roles
 from services.membership.roles.holders import check_may_change
@@ -80,7 +81,7 @@ def end_membership(
             return member, False
     if member.status == "member":
         check_may_change(session, member)
-    with note_membership(session, member):
+    with note_membership(session, member), with_notice(session, member):
         new = member.leave(left_on, reason)
     if new:
         outbox.append(
@@ -130,7 +131,7 @@ def transfer_member(
         return member, False
     check_may_change(session, member)
     from_unit = member.unit
-    with note_membership(session, member):
+    with note_membership(session, member), with_notice(session, member):
         member.move(tree, unit, on)
     session.add(Transfer(member_id=member.id, from_unit=from_unit, to_unit=unit, on=on))
     outbox.append(
@@ -161,7 +162,11 @@ def rejoin_member(
     check_may_change(session, member)
     member.check_no_code_name()
     past = _past_membership(session, member)
-    with publish_welcomes(session, member), note_membership(session, member):
+    with (
+        publish_welcomes(session, member),
+        note_membership(session, member),
+        with_notice(session, member),
+    ):
         member.rejoin(tree, request.unit, request.joined_on, request.source)
         session.add(past)
     # Consents and the harassment contact role ended when the member left. They were kept only in

@@ -37,6 +37,7 @@ from services.membership.member_details.member import (
     Member,
     combine,
     erase_columns,
+    latest,
     mergeable_values,
     merged_values,
     personal_values,
@@ -65,6 +66,7 @@ from services.membership.register.memberships import (
     end_roles_and_mentorships,
     rejoin_member,
 )
+from services.membership.register.notices import without_notice
 from services.membership.register.single_sign_on import (
     check_holder_keeps_number,
     record_number_change,
@@ -249,7 +251,8 @@ def merge_as_rejoin(
         names += POSTAL_ADDRESS
     joined_on = max(member.joined_on, left_on)
     rejoin = RejoinRequest(unit=member.unit, joined_on=joined_on, source=member.source)
-    rejoin_member(session, tree, target, rejoin)
+    with without_notice(target):
+        rejoin_member(session, tree, target, rejoin)
     merge_members(session, vault, member.id, target.id, must_reach, rejoined_after=left_on)
     update_member(session, target, MemberPatch(**{name: values[name] for name in names}), vault)
     return member
@@ -299,6 +302,7 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     target.personal = vault.encrypt(personal)
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
+    target.once_paid_until = latest(target.once_paid_until, member.once_paid_until)
     note_details(session, vault, target.id, filed, details_of(target, personal))
     is_retired = own.get("member_number") != personal.get("member_number")
     note_merge(
@@ -366,7 +370,8 @@ def void_merge(
     resume_mentorships(session, member_id, merge.merged_on)
     _correct_roles(session, tree, member, target)
     if target.status == "member" and str(target.previous_left_on) == details["rejoined_after"]:
-        void_rejoin(session, target)
+        with without_notice(target):
+            void_rejoin(session, target)
     mark_different(session, member_id, into_id)
     return member, True
 
@@ -434,6 +439,7 @@ def _restore_details(
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
     keeps_address = address_of(current) == address_of(personal)
     record_merge(session, vault, member, target, "merge_void", keeps_address=keeps_address)
+    member.once_paid_until = target.once_paid_until
     target_values, duplicate_values = _with_types(before), _with_types(own)
     for name, merged in merged_values(target_values, duplicate_values).items():
         if getattr(target, name) == merged:

@@ -51,7 +51,9 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
                 check_still_holder(session, caller.person, caller.unit)
         super().check_caller(database, caller)
 
-    @route("POST", "/roles", "membership:welcome", response=held_roles.RoleResponse)
+    @route(
+        "POST", "/roles", "membership:welcome", response=held_roles.RoleResponse, guard="routine"
+    )
     def start_role(
         self, session: Session, tree: Tree, body: held_roles.RoleRequest
     ) -> Created[HeldRole]:
@@ -69,6 +71,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/end",
         "membership:welcome",
         response=held_roles.RoleResponse,
+        guard="routine",
     )
     def end_role(
         self, session: Session, held_role: HeldRole, body: held_roles.EndRequest
@@ -83,6 +86,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/evaluation",
         "membership:welcome",
         response=held_roles.RoleResponse,
+        guard="routine",
     )
     def evaluate_role(
         self,
@@ -100,6 +104,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/roles/<uuid:role_id>/void",
         "membership:welcome",
         response=held_roles.RoleResponse,
+        guard="routine",
     )
     def void_role(
         self, session: Session, held_role: HeldRole, body: held_roles.VoidRequest
@@ -109,7 +114,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         held_roles.void_role(session, held_role)
         return held_role
 
-    @route("POST", "/boards", APPOINT_SCOPE)
+    @route("POST", "/boards", APPOINT_SCOPE, guard="audited")
     def record_board(
         self, session: Session, tree: Tree, body: boards.BoardRequest
     ) -> boards.BoardResponse:
@@ -118,7 +123,6 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         Either everything is saved or nothing is. An officer must have confirmed their identity
         recently. New officers are invited as for any appointment.
         """
-        self.caller.require_confirmation()
         board = boards.record_board(session, tree, body)
         items = [from_attributes(held_roles.RoleResponse, each) for each in board]
         return boards.BoardResponse(items=items)
@@ -170,19 +174,29 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         """Read a role, even if it has ended or was voided."""
         return from_attributes(held_roles.RoleResponse, held_role)
 
-    @route("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest)
+    @route("POST", "/tasks", "membership:welcome", response=tasks.TaskRequest, guard="routine")
     def add_task(self, session: Session, tree: Tree, body: tasks.TaskRequest) -> Created[LocalTask]:
         """Define a task for a unit."""
         return Created(*tasks.add_task(session, tree, body))
 
-    @route("PATCH", "/tasks/<uuid:task_id>", "membership:welcome", response=tasks.TaskRequest)
+    @route(
+        "PATCH",
+        "/tasks/<uuid:task_id>",
+        "membership:welcome",
+        response=tasks.TaskRequest,
+        guard="routine",
+    )
     def change_task(self, session: Session, task: LocalTask, body: tasks.TaskPatch) -> LocalTask:
         """Change an unassigned task."""
         tasks.change_task(session, task, body)
         return task
 
     @route(
-        "POST", "/tasks/<uuid:task_id>/withdraw", "membership:welcome", response=tasks.TaskRequest
+        "POST",
+        "/tasks/<uuid:task_id>/withdraw",
+        "membership:welcome",
+        response=tasks.TaskRequest,
+        guard="routine",
     )
     def withdraw_task(
         self, session: Session, task: LocalTask, body: tasks.WithdrawTaskRequest
@@ -229,6 +243,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/members/<uuid:member_id>/willingness",
         "membership:welcome",
         response=willingness.WillingnessResponse,
+        guard="none",
     )
     def set_willingness(
         self, session: Session, member: Member, body: willingness.WillingnessRequest
@@ -296,6 +311,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         "/nominees/<uuid:nomination_id>/match",
         NOMINATIONS_SCOPE,
         response=NominationResponse,
+        guard="none",
     )
     def match_nominee(
         self, session: Session, tree: Tree, nomination: Nomination, body: nominees.MatchRequest
@@ -307,7 +323,7 @@ class RoleEntrypoints(EntrypointsBase, TokenRevocations):
         nominees.match_nomination(session, tree, self.caller, nomination, body.member_id)
         return nomination
 
-    @route("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE)
+    @route("POST", "/nominees/<uuid:nomination_id>/discard", NOMINATIONS_SCOPE, guard="none")
     def discard_nominee(
         self, session: Session, nomination: Nomination, body: nominees.DiscardNominationRequest
     ) -> NominationResponse:

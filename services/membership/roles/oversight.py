@@ -1,8 +1,9 @@
-"""Chooses the chairs who are told that somebody read or exported many people's details."""
+"""Checks the authority behind waiting orders, and chooses the chairs who are told of a risk."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
+from typing import Literal
 from uuid import UUID
 
 from sqlalchemy import select
@@ -10,10 +11,11 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.organisation.roles import LEADERS
+from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT, Tree
 from infra.events import outbox
 from infra.security.caller import Caller
-from infra.validation.fields import UnitCode
+from infra.validation.fields import HEX_ID, UnitCode
 from services.membership.events import MembershipFact
 from services.membership.member_details.audit_log import record
 from services.membership.roles.holders import IS_HELD
@@ -27,6 +29,36 @@ class ListExported(MembershipFact, subject="unit/{unit}"):
     unit: UnitCode
     day: date
     chair_ids: list[UUID]
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChairsAlerted(MembershipFact, subject="unit/{unit}"):
+    """The chairs of `unit` are to be told that departures are paused, or that payment changed."""
+
+    unit: UnitCode
+    about: Literal["orders_paused", "payment_changed"]
+    chair_ids: list[UUID]
+
+
+def has_authority(
+    session: Session, tree: Tree, author: str | None, unit: str, *responsibilities: str
+) -> bool:
+    """Return whether an order's author now has one of the responsibilities, in `unit` or above.
+
+    `author` is a token's subject, or None if unknown. A subject that is not a member's id is the
+    operator's, because no route that leaves an order waiting is open to connections.
+    """
+    if author is None or not HEX_ID.match(author):
+        return author is not None
+    held = select(HeldRole.role).filter_by(member_id=UUID(author))
+    roles = session.scalars(held.where(IS_HELD, HeldRole.unit.in_(tree.path(unit)))).all()
+    return any(PROGRAMME.responsibilities_of(role).intersection(responsibilities) for role in roles)
+
+
+def nearest_chairs(session: Session, tree: Tree, unit: str) -> tuple[str, list[UUID]]:
+    """Return the nearest unit that has chairs, from `unit` upwards, and those chairs."""
+    chairs = _chairs(session, tree.path(unit))
+    return next(((code, sorted(ids)) for code, ids in chairs.items() if ids), (ROOT, []))
 
 
 def report_export(session: Session, tree: Tree, caller: Caller, unit: str) -> None:

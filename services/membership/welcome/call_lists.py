@@ -26,6 +26,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import Session, aliased
 
 from infra import clock
+from infra.database.change_log import Acted
 from infra.database.paging import Page, page_of_rows
 from infra.database.queries import is_within
 from infra.domain.programme.current import PROGRAMME
@@ -40,7 +41,6 @@ from services.membership.joining.prospects.asks import latest_asks
 from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.schemas import Wish
-from services.membership.member_details.access_log import Acted
 from services.membership.member_details.contact_flags import has_bounced, refuses_calls
 from services.membership.member_details.fee_status import overdue_before
 from services.membership.member_details.member import Member

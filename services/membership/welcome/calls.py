@@ -26,6 +26,7 @@ from sqlalchemy.orm import Mapped, Session, aliased, mapped_column
 
 from infra import clock
 from infra.database import Instant
+from infra.database.change_log import Acted
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.queries import get_row
 from infra.domain.date_checks import check_not_before, check_not_future
@@ -37,7 +38,7 @@ from infra.ids import new_id
 from infra.validation.fields import NewId, UnitCode, Word
 from infra.validation.schema import from_attributes
 from services.membership.events import MembershipFact
-from services.membership.member_details.access_log import Acted, acting_now
+from services.membership.member_details.access_log import acting_now
 from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.member_details.permissions import CheckReach

@@ -83,7 +83,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         """Count the people on each list of people to phone. This reads no personal data."""
         return call_lists.count_people(session, tree, query.unit)
 
-    @route("POST", "/call-list/search", CONTACTS_SCOPE, writes=False)
+    @route("POST", "/call-list/search", CONTACTS_SCOPE, writes=False, guard="none")
     def search_people_to_call(
         self,
         session: Session,
@@ -124,7 +124,11 @@ class WelcomeEntrypoints(EntrypointsBase):
         return call_lists.MentorsResponse(mentors=mentors)
 
     @route(
-        "POST", "/members/<uuid:member_id>/calls", "membership:welcome", response=MemberCallResponse
+        "POST",
+        "/members/<uuid:member_id>/calls",
+        "membership:welcome",
+        response=MemberCallResponse,
+        guard="routine",
     )
     def record_member_call(
         self, session: Session, member: Member, body: MemberCallRequest
@@ -141,6 +145,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         "membership:welcome",
         response=MemberCallResponse,
         checks_itself=("call_id",),
+        guard="routine",
     )
     def void_member_call(self, session: Session, call_id: UUID, body: VoidRequest) -> MemberCall:
         """Void a call that was recorded by mistake. The previous call becomes the latest again."""
@@ -167,7 +172,13 @@ class WelcomeEntrypoints(EntrypointsBase):
         """
         return describe_retention(session, tree, query.unit, query.by)
 
-    @route("POST", "/mentorships", "membership:welcome", response=mentorships.MentorshipResponse)
+    @route(
+        "POST",
+        "/mentorships",
+        "membership:welcome",
+        response=mentorships.MentorshipResponse,
+        guard="routine",
+    )
     def start_mentorship(
         self, session: Session, tree: Tree, body: mentorships.MentorshipRequest
     ) -> Created[Mentorship]:
@@ -179,6 +190,7 @@ class WelcomeEntrypoints(EntrypointsBase):
         "/mentorships/<uuid:mentorship_id>/end",
         "membership:welcome",
         response=mentorships.MentorshipResponse,
+        guard="routine",
     )
     def end_mentorship(
         self, session: Session, mentorship: Mentorship, body: EndRequest

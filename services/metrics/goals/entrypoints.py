@@ -180,7 +180,7 @@ class GoalEntrypoints(WithLag):
         """Whether a unit has been given a target for any goal and year."""
         return TargetsStatus(has_targets=queries.has_targets(session, query.unit))
 
-    @route("PATCH", "/targets/<int:year>/<unit>", "metrics:targets")
+    @route("PATCH", "/targets/<int:year>/<unit>", "metrics:targets", guard="lasting")
     def change_targets(
         self, session: Session, tree: Tree, year: int, unit: str, body: TargetsChange
     ) -> ChangedGoals:
@@ -194,7 +194,7 @@ class GoalEntrypoints(WithLag):
         breakdown.change_targets(reader, unit, body, by=self._author())
         return ChangedGoals(keys=[each.key for each in body.goals])
 
-    @route("PUT", TARGET_URL, "metrics:targets", public=True)
+    @route("PUT", TARGET_URL, "metrics:targets", public=True, guard="lasting")
     def set_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: TargetRequest
     ) -> TargetResponse:
@@ -209,7 +209,7 @@ class GoalEntrypoints(WithLag):
             self._check_above(tree, unit)
         return breakdown.give_target(reader, goal, unit, body, by=by)
 
-    @route("DELETE", TARGET_URL, "metrics:targets", public=True)
+    @route("DELETE", TARGET_URL, "metrics:targets", public=True, guard="lasting")
     def withdraw_target(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, query: WithdrawalQuery
     ) -> TargetResponse:
@@ -232,7 +232,7 @@ class GoalEntrypoints(WithLag):
         goal = get_goal(key)
         return breakdown.get_breakdown(_year_reader(session, tree, year), goal, unit)
 
-    @route("POST", f"{TARGET_URL}/break-down", "metrics:targets")
+    @route("POST", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
     def break_target_down(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: BreakDownRequest
     ) -> BreakDownResponse:
@@ -241,7 +241,7 @@ class GoalEntrypoints(WithLag):
         reader = _year_reader(session, tree, year)
         return breakdown.break_target_down(reader, goal, unit, body, by=by)
 
-    @route("PUT", f"{TARGET_URL}/break-down", "metrics:targets")
+    @route("PUT", f"{TARGET_URL}/break-down", "metrics:targets", guard="lasting")
     def set_target_parts(
         self, session: Session, tree: Tree, key: str, year: int, unit: str, body: PartsRequest
     ) -> BreakDownResponse:

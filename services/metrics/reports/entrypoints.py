@@ -48,7 +48,13 @@ class ReportEntrypoints(WithLag):
         """Get the first year for which the party has any statistics."""
         return schemas.YearsResponse(first=first_year(session))
 
-    @route("POST", "/frozen-reports", "metrics:targets", max_body=MAX_FROZEN_REPORT_BYTES)
+    @route(
+        "POST",
+        "/frozen-reports",
+        "metrics:targets",
+        max_body=MAX_FROZEN_REPORT_BYTES,
+        guard="lasting",
+    )
     def freeze_report(
         self, body: schemas.FrozenReportRequest
     ) -> Created[schemas.FrozenReportResponse]:

@@ -48,7 +48,7 @@ class CourseEntrypoints(Service):
         for event in events:
             hand_over_courses(session, resolve_merge(session, event.data))
 
-    @route("POST", "/courses", "training:write")
+    @route("POST", "/courses", "training:write", guard="routine")
     def create_course(
         self, session: Session, tree: Tree, body: catalogue.CourseRequest
     ) -> Created[catalogue.CourseResponse]:
@@ -57,7 +57,7 @@ class CourseEntrypoints(Service):
         (response,) = _course_responses(session, [course])
         return Created(response, new)
 
-    @route("PATCH", "/courses/<uuid:course_id>", "training:write")
+    @route("PATCH", "/courses/<uuid:course_id>", "training:write", guard="routine")
     def change_course(
         self, session: Session, course: Course, body: catalogue.CourseChange
     ) -> catalogue.CourseResponse:
@@ -65,7 +65,7 @@ class CourseEntrypoints(Service):
         catalogue.change_course(session, course, body)
         return _course_responses(session, [course])[0]
 
-    @route("PUT", "/courses/<uuid:course_id>/required", "training:write")
+    @route("PUT", "/courses/<uuid:course_id>/required", "training:write", guard="routine")
     def set_required_courses(
         self, session: Session, course: Course, body: catalogue.RequiredRequest
     ) -> catalogue.CourseResponse:
@@ -92,7 +92,7 @@ class CourseEntrypoints(Service):
         """Read a course. Any unit can do so, because any unit can hold a session of it."""
         return _course_responses(session, [get_row(session, Course, course_id)])[0]
 
-    @route("POST", "/sessions", "training:write", public=True)
+    @route("POST", "/sessions", "training:write", public=True, guard="routine")
     def plan_session(
         self, session: Session, tree: Tree, body: sessions.SessionRequest
     ) -> Created[sessions.SessionResponse]:
@@ -100,7 +100,7 @@ class CourseEntrypoints(Service):
         course_session, new = sessions.plan_session(session, tree, body)
         return Created(_session_responses(session, [course_session])[0], new)
 
-    @route("PATCH", "/sessions/<uuid:session_id>", "training:write")
+    @route("PATCH", "/sessions/<uuid:session_id>", "training:write", guard="routine")
     def change_session(
         self,
         session: Session,
@@ -141,7 +141,7 @@ class CourseEntrypoints(Service):
         text = render(str(course_session.id), course.title, clock.today(), (occasion,))
         return Raw.tagged(text, CONTENT_TYPE)
 
-    @route("POST", "/sessions/<uuid:session_id>/cancel", "training:write")
+    @route("POST", "/sessions/<uuid:session_id>/cancel", "training:write", guard="routine")
     def cancel_session(
         self, session: Session, course_session: CourseSession, body: sessions.SessionCancelRequest
     ) -> sessions.SessionResponse:
@@ -154,6 +154,7 @@ class CourseEntrypoints(Service):
         "/study-plans/<int:year>/<unit>/courses/<uuid:course_id>",
         "training:write",
         checks_itself=("course_id",),
+        guard="routine",
     )
     def set_study_plan_course(
         self,

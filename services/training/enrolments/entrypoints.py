@@ -83,6 +83,7 @@ class EnrolmentEntrypoints(Service):
         "training:write",
         checks_itself=("session_id",),
         public=True,
+        guard="routine",
     )
     def enrol(
         self, session: Session, tree: Tree, session_id: UUID, body: schemas.EnrolRequest
@@ -134,6 +135,7 @@ class EnrolmentEntrypoints(Service):
         response=schemas.EnrolmentResponse,
         checks_itself=("session_id", "member_id"),
         public=True,
+        guard="routine",
     )
     def withdraw_enrolment(
         self,
@@ -164,6 +166,7 @@ class EnrolmentEntrypoints(Service):
         response=completions.CompletionResponse,
         checks_itself=("session_id",),
         public=True,
+        guard="routine",
     )
     def complete_course(
         self, session: Session, tree: Tree, session_id: UUID, body: completions.CompletionRequest
@@ -201,7 +204,7 @@ class EnrolmentEntrypoints(Service):
             session, partial(self.caller.reaches, tree), completion_id
         )
 
-    @route("POST", "/completions/batch", "training:write", public=True)
+    @route("POST", "/completions/batch", "training:write", public=True, guard="routine")
     def complete_courses(self, body: CompletionsBatch) -> BatchResponse:
         """Record up to 1,000 completions, and return a result for each."""
         return batch.store_items(
@@ -215,6 +218,7 @@ class EnrolmentEntrypoints(Service):
         response=completions.CompletionResponse,
         checks_itself=("completion_id",),
         public=True,
+        guard="routine",
     )
     def void_completion(
         self,

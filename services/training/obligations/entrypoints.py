@@ -67,7 +67,7 @@ class ObligationEntrypoints(Service):
         """Count training obligations by status, for a unit and each of its direct children."""
         return Page(queries.summarise_parts(session, tree, query), None)
 
-    @route("POST", "/obligations/open", "training:write")
+    @route("POST", "/obligations/open", "training:write", guard="routine")
     def open_introductions(
         self, tree: Tree, body: schemas.OpeningRequest
     ) -> schemas.OpeningResponse:
@@ -85,7 +85,7 @@ class ObligationEntrypoints(Service):
             if batch.selected < size or opened == limit:
                 return schemas.OpeningResponse(opened=opened)
 
-    @route("POST", "/offers", "training:offer", response=offers.OfferResponse)
+    @route("POST", "/offers", "training:offer", response=offers.OfferResponse, guard="routine")
     def record_offer(
         self, session: Session, tree: Tree, body: offers.OfferRequest
     ) -> Created[Offer]:
@@ -96,7 +96,7 @@ class ObligationEntrypoints(Service):
         reaches = partial(self.caller.reaches, tree)
         return Created(*offers.record_offer(session, reaches, body))
 
-    @route("POST", "/offers/batch", "training:write")
+    @route("POST", "/offers/batch", "training:write", guard="routine")
     def record_offers(self, body: OffersBatch) -> BatchResponse:
         """Record up to 1,000 training offers, and return a result for each."""
         return batch.store_items(
@@ -109,6 +109,7 @@ class ObligationEntrypoints(Service):
         "training:offer",
         response=offers.OfferResponse,
         checks_itself=("offer_id",),
+        guard="routine",
     )
     def withdraw_offer(
         self, session: Session, tree: Tree, offer_id: UUID, body: offers.WithdrawalRequest
@@ -127,6 +128,7 @@ class ObligationEntrypoints(Service):
         "training:offer",
         response=offers.KindWithdrawalResponse,
         checks_itself=("member_id",),
+        guard="routine",
     )
     def withdraw_member_offers(
         self, session: Session, tree: Tree, member_id: UUID, body: offers.KindWithdrawalRequest

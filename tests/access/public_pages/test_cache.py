@@ -55,3 +55,13 @@ def test_made_up_urls_push_out_only_pages_that_nobody_reads(
         pages.get("popular", str(number).format)
     assert pages.get("popular", lambda: "again") == "0"
     assert pages.get(0, lambda: "again") == "again"
+
+
+def test_invented_ids_push_out_no_page(monkeypatch: pytest.MonkeyPatch) -> None:
+    set_time(monkeypatch, 0)
+    pages = PageCache[str]()
+    pages.get("real", lambda: "first")
+    for number in range(MAX_PAGES + 1):
+        with pytest.raises(LookupError):
+            pages.get(number, list[str]().pop)
+    assert pages.get("real", lambda: "second") == "first"

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 from html import unescape
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4, uuid5
 
 import pytest
 import requests
@@ -15,7 +15,7 @@ from infra.domain.public_pages import PublicActivities, PublicDetails
 from infra.domain.texts import CATALOGUES
 from infra.domain.tree import Node, Tree
 from services.access.pages.branding import OrganisationResponse
-from services.access.public_pages.rendering import Renderer, next_milestone
+from services.access.public_pages.rendering import Html, Renderer, choose_page, next_milestone
 from services.access.public_pages.wording import Wording, choose_language
 from tests.access.client import ok
 from tests.conftest import System
@@ -114,6 +114,11 @@ def test_petition_shows_progress_links_and_updates(embedded: System) -> None:
     assert f'<time datetime="{today()}">' in page
 
 
+def render(renderer: Renderer, address: str, code: str) -> Html:
+    method, arguments = choose_page(renderer.tree, address, code, "")
+    return method(renderer, *arguments)
+
+
 def make_renderer(branch: str = BRANCH) -> Renderer:
     units = (("SE", "party", None), (branch, "branch", "SE"))
     tree = Tree(Node(code, "Knivsta", kind, up, None, True, today()) for code, kind, up in units)
@@ -130,7 +135,7 @@ def make_renderer(branch: str = BRANCH) -> Renderer:
 
 @pytest.mark.parametrize("code", ["Norr-1", "norr-1", "NORR-1"])
 def test_branch_with_capitals_in_its_code_has_a_page(code: str) -> None:
-    assert "knivsta@example.org" in make_renderer("Norr-1").render_meet(code, "").text
+    assert "knivsta@example.org" in render(make_renderer("Norr-1"), "meet", code).text
 
 
 def test_branch_loads_few_photographs_at_first(embedded: System) -> None:
@@ -154,14 +159,14 @@ def test_page_appears_without_the_service_that_is_down() -> None:
     no_campaign = replace(working, ask_campaign=lambda _: None)
     no_membership = replace(working, ask_membership=lambda _: None)
 
-    branch = no_campaign.render_meet(BRANCH, "").text
+    branch = render(no_campaign, "meet", BRANCH).text
     assert "The activities cannot be shown" in branch
     assert "knivsta@example.org" in branch
-    assert "No activities are planned" in no_membership.render_meet(BRANCH, "").text
-    assert "The fee cannot be shown" in no_membership.render_join(BRANCH, "").text
+    assert "No activities are planned" in render(no_membership, "meet", BRANCH).text
+    assert "The fee cannot be shown" in render(no_membership, "join", BRANCH).text
     # A 404 would tell a crawler that the page is gone.
-    assert no_campaign.render_meet(BRANCH, str(uuid4())).status == 503
-    assert no_membership.render_petition(str(uuid4()), "").status == 503
+    assert no_campaign.render_activity(None, uuid4()).status == 503
+    assert no_membership.render_petition(uuid4()).status == 503
 
 
 @pytest.mark.parametrize(
@@ -195,3 +200,48 @@ def test_languages_have_the_same_texts_and_placeholders() -> None:
 def test_demo_translates_the_title_of_a_leader() -> None:
     byline = Wording("en", is_demo=True).byline("Bo Ek, Ledamot i fullmäktige")
     assert byline == "Bo Ek, Member of the council"
+
+
+def test_spellings_of_a_url_share_one_cache_key() -> None:
+    tree, key = make_renderer().tree, uuid4()
+    for address, *spellings in (
+        ("join", (BRANCH, ""), ("330", "anything")),
+        ("join", ("", ""), ("anything", "else")),
+        ("meet", ("unknown", ""), (BRANCH, "cut")),
+        ("meet", ("one", str(key)), ("other", key.hex.upper())),
+        ("petition", (str(key), ""), (f"-{key}", "anything")),
+    ):
+        assert len({choose_page(tree, address, *each) for each in spellings}) == 1
+
+
+def test_path_cannot_hide_a_page_from_the_gateway(embedded: System) -> None:
+    assert "Knivsta" not in fetch(embedded, f"/bli-medlem/{BRANCH}%2F..%2F..%2Fx").text
+
+
+def test_pages_that_were_taken_down_cannot_be_put_back(embedded: System) -> None:
+    unit, text = unused_branch(), "Förtal"
+    petition = start_petition(embedded, text, text)
+    texts = {"place": text, "description": text, "other_partners": [text]}
+    first = plan(embedded, text, "/activities/series", unit=unit, every="week", count=2, **texts)
+    second = uuid5(UUID(first), "1")
+    for service, path, body, page, undo in (
+        (
+            "membership",
+            f"/petitions/{petition}",
+            {"part": "all"},
+            f"/upprop/{petition}",
+            ("updates", {"text": text}),
+        ),
+        ("campaign", f"/activities/{second}", None, f"/mot-oss/{unit}/{first}", ("restore", {})),
+    ):
+        ok(embedded.call("PUT", service, f"{path}/picture", upload_body()))
+        ok(embedded.call("POST", service, f"{path}/take-down", body))
+        attempts = [
+            embedded.call("PATCH", service, path, {"title": text}),
+            embedded.call("PUT", service, f"{path}/picture", upload_body()),
+            embedded.call("POST", service, f"{path}/{undo[0]}", undo[1]),
+        ]
+        assert {each.status_code for each in attempts} == {409}
+        assert embedded.call("GET", service, f"{path}/picture/small.jpg").status_code == 404
+        shown = fetch(embedded, f"{page}?lang=en")
+        assert (preview_of(shown)["title"], text in shown.text) == ("Removed", False)

@@ -9,8 +9,8 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.organisation import units
-from infra.errors import Invalid
 from infra.formats.csv import lines
+from services.campaign.consultations.ballots import BallotBox
 from services.campaign.consultations.models import Consultation
 from services.campaign.consultations.results import list_consultations, results_table, show_results
 from services.campaign.consultations.schedule import open_or_close_one
@@ -47,13 +47,10 @@ def answered_consultation(session: Session) -> Consultation:
     return result
 
 
-def result_counts(session: Session, asked: Consultation, unit: str) -> dict[str, tuple[Any, ...]]:
-    """Return the consultation results for the unit and its children, by unit code.
-
-    Each value is a tuple: the total number of answers, followed by one count per option.
-    """
-    result = show_results(session, units.load_tree(session), asked, unit)
-    return {row.unit: (row.answers, *row.counts) for row in (result, *result.children)}
+def result_counts(session: Session, asked: Consultation) -> tuple[Any, ...]:
+    """Return the total number of answers, followed by one count per option."""
+    result = show_results(session, units.load_tree(session), asked)
+    return result.answers, *result.counts
 
 
 def list_ids(session: Session, unit: str, status: str | None = None) -> list[Any]:
@@ -72,66 +69,32 @@ def close(session: Session, asked: Consultation, monkeypatch: pytest.MonkeyPatch
 def test_open_consultation_shows_only_answer_totals(
     session: Session, answered_consultation: Consultation
 ) -> None:
-    assert result_counts(session, answered_consultation, "SE") == {
-        "SE": (31, None, None),
-        "norr": (23, None, None),
-        "syd": (8, None, None),
-    }
+    assert result_counts(session, answered_consultation) == (31, None, None)
 
 
-def test_suppressing_small_unit_also_suppresses_next_smallest_unit(
+def test_one_result_is_stored_and_includes_the_boxes_of_an_earlier_version(
     session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    make_answers(session, answered_consultation.id, "0002", (3, 1))
+    box = BallotBox(consultation_id=answered_consultation.id, unit="0002")
+    box.write(CIPHER, [4, 1])
+    session.add(box)
+    assert result_counts(session, answered_consultation) == (36, None, None)
     close(session, answered_consultation, monkeypatch)
-
-    assert result_counts(session, answered_consultation, "SE") == {
-        "SE": (35, 23, 12),
-        "norr": (27, 17, 10),
-        "syd": (8, 6, 2),
-    }
-    assert result_counts(session, answered_consultation, "0002") == {"0002": (4, None, None)}
-    assert result_counts(session, answered_consultation, "0001") == {
-        "0001": (23, None, None),
-        "0001-by": (5, 5, 0),
-    }
-
-
-def test_published_results_do_not_change_when_units_move(
-    session: Session, answered_consultation: Consultation, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    make_answers(session, answered_consultation.id, "0002", (7, 8))
-    close(session, answered_consultation, monkeypatch)
-    before = result_counts(session, answered_consultation, "SE")
-
-    units.copy(session, [unit_registered("0002", "branch", "syd", version=2)])
-
-    assert result_counts(session, answered_consultation, "SE") == before
-
-
-def test_results_omit_units_that_were_not_consulted(session: Session) -> None:
-    result = make_consultation(session, units=["0001"])
-    assert list(result_counts(session, result, "SE")) == ["SE", "norr"]
-    assert list(result_counts(session, result, "norr")) == ["norr", "0001"]
-    assert list(result_counts(session, result, "0001")) == ["0001", "0001-by"]
-    with pytest.raises(Invalid):
-        result_counts(session, result, "nowhere")
+    assert answered_consultation.results == {"SE": [36, 24, 12]}
 
 
 def test_csv_export_is_protected_against_formula_injection(
     session: Session, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     units.copy(session, [unit_registered("syd", "district", "SE", name="@syd", version=2)])
-    result = make_consultation(session, options=["=1+1", "-2", "Nej, tack"])
+    result = make_consultation(session, unit="syd", options=["=1+1", "-2", "Nej, tack"])
     make_answers(session, result.id, "0003", (6, 5, 7))
     close(session, result, monkeypatch)
     tree = units.load_tree(session)
-    table = lines(results_table(show_results(session, tree, result, "SE"))).decode()
+    table = lines(results_table(show_results(session, tree, result))).decode()
 
     assert list(csv.reader(io.StringIO(table))) == [
         ["unit", "name", "answers", "'=1+1", "'-2", "Nej, tack"],
-        ["SE", "Se", "18", "6", "5", "7"],
-        ["norr", "Norr", "0", "", "", ""],
         ["syd", "'@syd", "18", "6", "5", "7"],
     ]
 
@@ -139,11 +102,8 @@ def test_csv_export_is_protected_against_formula_injection(
 def test_suppressed_counts_are_empty_csv_cells(
     session: Session, answered_consultation: Consultation
 ) -> None:
-    result = show_results(session, units.load_tree(session), answered_consultation, "syd")
-    assert lines(results_table(result)).decode().splitlines()[1:] == [
-        "syd,Syd,8,,",
-        "0003,0003,8,,",
-    ]
+    result = show_results(session, units.load_tree(session), answered_consultation)
+    assert lines(results_table(result)).decode().splitlines()[1:] == ["SE,Se,31,,"]
 
 
 def test_list_includes_consultations_of_ancestor_and_descendant_units(session: Session) -> None:
@@ -180,7 +140,7 @@ def test_answer_of_erased_member_still_counts(
     make_answer(session, asked.id, member_id=erased, option=1)
     erase_members(session, {erased})
     close(session, asked, monkeypatch)
-    assert result_counts(session, asked, "0001")["0001"] == (5, 4, 1)
+    assert result_counts(session, asked) == (5, 4, 1)
 
 
 def test_branch_sees_every_result_with_five_answers(
@@ -196,5 +156,5 @@ def test_branch_sees_every_result_with_five_answers(
     for question in questions:
         close(session, question, monkeypatch)
 
-    counts = [result_counts(session, question, "0002")["0002"][1:] for question in questions]
+    counts = [result_counts(session, question)[1:] for question in questions]
     assert counts == [*splits[:-1], (None, None)]

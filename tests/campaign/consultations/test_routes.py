@@ -54,21 +54,15 @@ def test_consultation_can_be_created_answered_and_counted(campaign: Client) -> N
     statuses = [answer(campaign, path, member_id, option=option)[0] for option in (0, 0, 1)]
     for option in (0, 0, 0, 0, 1, 1, 1, 1, 1):
         answer(campaign, path, option=option)
-    _, result = campaign.get(f"{path}/results?unit=norr")
-    table = campaign.send("GET", f"{path}/results.xlsx?unit=norr")
+    _, result = campaign.get(f"{path}/results")
+    table = campaign.send("GET", f"{path}/results.xlsx")
     _, listed = campaign.get("/consultations?unit=0001-by&status=open")
 
     assert statuses == [201, 409, 409]
     assert (result["answers"], result["counts"], result["status"]) == (10, [None, None], "open")
-    assert [(row["unit"], row["counts"]) for row in result["children"]] == [
-        ("0001", [None, None]),
-        ("0002", [None, None]),
-    ]
     assert cells(table.content) == [
         ["unit", "name", "answers", "=A", "B"],
-        ["norr", "Norr", 10, "", ""],
-        ["0001", "0001", 10, "", ""],
-        ["0002", "0002", 0, "", ""],
+        [result["unit"], result["name"], 10, "", ""],
     ]
     assert path.endswith(listed["items"][0]["id"])
 
@@ -105,7 +99,7 @@ def test_answer_is_refused_after_consultation_is_closed_automatically(campaign: 
 
     status, refused = answer(campaign, path)
     assert (status, "is closed" in refused["detail"]) == (409, True)
-    results = campaign.get(f"{path}/results?unit=0001")[1]
+    results = campaign.get(f"{path}/results")[1]
     assert (results["answers"], results["counts"]) == (1, [None, None])
 
 
@@ -182,3 +176,23 @@ def test_proposal_waits_again_when_its_draft_is_withdrawn(campaign: Client) -> N
 
     assert withdrawn["statements"] == []
     assert campaign.read("/proposals/waiting?unit=0001") == {"count": 1}
+
+
+def test_takedown_keeps_the_result_and_is_final(campaign: Client) -> None:
+    path = ask(campaign)
+    for option in (0, 0, 0, 1, 1):
+        answer(campaign, path, option=option)
+    steps = [
+        ("take-down", {"part": "board_answer"}),
+        ("take-down", {"part": "all"}),
+        ("board-answer", {"text": "Förtal"}),
+        ("take-down", {"part": "board_answer"}),
+        ("board-answer", {"text": "Förtal"}),
+    ]
+    statuses = [
+        campaign.post(f"{path}/{step}", body, scopes="campaign:write membership:appoint")[0]
+        for step, body in steps
+    ]
+    _, result = campaign.get(f"{path}/results")
+    assert (statuses, result["counts"]) == ([422, 200, 200, 200, 409], [3, 2])
+    assert {result["question"], *result["options"], result["board_answer"]["text"]} == {"Borttaget"}

@@ -67,7 +67,7 @@ def test_closing_consultation_publishes_party_and_district_results(
     monkeypatch.setattr(clock, "now", lambda: consultation.closes_at)
 
     assert (advance_all(session), advance_all(session)) == (1, 0)
-    counts = {"SE": (18, 19, 19), "norr": (12, 14, 13), "syd": (6, 5, 6)}
+    counts = {"SE": (18, 19, 19)}
     results = [
         {"unit": unit, "option": option, "count": count}
         for unit, row in counts.items()
@@ -80,21 +80,6 @@ def test_closing_consultation_publishes_party_and_district_results(
         "results": results,
     }
     assert published_data(session, "consultation_closed") == [closed]
-
-
-def test_small_districts_are_omitted_from_published_results(
-    session: Session, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    consultation = make_consultation(session, options=["Ja", "Nej"])
-    make_answers(session, consultation.id, "0001", (9, 9))
-    make_answers(session, consultation.id, "0002", (8, 9))
-    make_answers(session, consultation.id, "0003", (2, 2))
-    monkeypatch.setattr(clock, "now", lambda: consultation.closes_at)
-    advance_all(session)
-
-    (closed,) = published_data(session, "consultation_closed")
-    assert {cell["unit"] for cell in closed["results"]} == {"SE"}
-    assert [cell["count"] for cell in closed["results"]] == [19, 20]
 
 
 def test_overdue_consultation_is_opened_and_then_closed(

@@ -173,16 +173,15 @@ def test_result_appears_at_the_closing_time_and_the_sums_are_deleted(
     consultation = make_statements(session, 3)
     for unit in ("0001",) * 5 + ("0003",):
         make_ballot(session, consultation, ballot_of(consultation, "adp"), next_member(unit))
-    before = show_results(session, tree, consultation, "0001")
+    before = show_results(session, tree, consultation)
     monkeypatch.setattr(clock, "now", lambda: NOW + HOUR)
     with pytest.raises(Conflict, match="is closed"):
         make_ballot(session, consultation, ballot_of(consultation, "aaa"))
     assert open_or_close_one(session, tree, CIPHER)
 
-    after = show_results(session, tree, consultation, "0001")
+    after = show_results(session, tree, consultation)
     assert (before.answers, before.statement_result, results_table(before)[1:]) == (6, None, [])
-    assert (after.unit, after.answers, after.children) == ("SE", 6, [])
-    assert after == show_results(session, tree, consultation, "SE")
+    assert (after.unit, after.answers) == ("SE", 6)
     assert results_table(after)[1] == (consultation.statements[0].text, 100, 0, 0, None, None)
     assert own_questions(session, tree)[0].statement_result == after.statement_result
     for table in ("consultation_ballot_box", "consultation_respondent"):

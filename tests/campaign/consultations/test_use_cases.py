@@ -1,6 +1,6 @@
 """Tests for planning, answering and withdrawing consultations."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -11,19 +11,22 @@ from sqlalchemy.orm import Session
 
 from infra.domain.organisation import units
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
+from infra.events.event import Event
 from infra.security.encryption import Cipher
 from services.campaign.consultations.ballots import BallotBox, Respondent, rotate_sums
-from services.campaign.consultations.results import show_results
+from services.campaign.consultations.results import list_own_questions, show_results
 from services.campaign.consultations.schedule import close_early, open_or_close_one
 from services.campaign.consultations.use_cases import (
     withdraw_consultation,
 )
 from services.campaign.known_members import (
+    CurrentMember,
     store_confirmations,
     store_imposed_addresses,
+    store_units,
     void_merge,
 )
-from services.campaign.members.changes import erase_members, merge_members
+from services.campaign.members.changes import TransferredData, erase_members, merge_members
 from tests.campaign.factories.areas import freeze_clock
 from tests.campaign.factories.consultations import (
     CIPHER,
@@ -90,7 +93,7 @@ def test_invalid_units_or_times_are_refused_with_field_error(
 def test_stored_sums_show_no_time_or_size(session: Session) -> None:
     consultation = make_consultation(session, options=list("ABCDEFGHIJ"))
     make_answers(session, consultation.id, "0001", [10] * 10)
-    make_answer(session, consultation.id, "0002")
+    make_answer(session, make_consultation(session, options=list("ABCDEFGHIJ")).id)
 
     large, small = session.scalars(select(BallotBox.sums))
     assert len(large) == len(small)
@@ -122,7 +125,7 @@ def test_second_answer_from_same_member_conflicts(
 
     with pytest.raises(Conflict, match="already answered"):
         make_answer(session, consultation.id, member_id=member_id, **changes)
-    assert sums(session) == {"0001": [1, 0, 0]}
+    assert sums(session) == {"SE": [1, 0, 0]}
     assert len(published_events(session)) == 1
 
 
@@ -198,7 +201,7 @@ def test_merged_answer_counts_for_survivor_until_merge_is_undone(session: Sessio
     with pytest.raises(Conflict):
         make_answer(session, consultation.id, member_id=member_id, option=1)
     make_answer(session, consultation.id, member_id=into_id, option=1)
-    assert sums(session) == {"0001": [1, 1, 0]}
+    assert sums(session) == {"SE": [1, 1, 0]}
 
 
 def test_erasing_survivor_deletes_duplicate_respondent_but_keeps_sums(session: Session) -> None:
@@ -209,7 +212,7 @@ def test_erasing_survivor_deletes_duplicate_respondent_but_keeps_sums(session: S
     merge_members(session, between, into_id)
     erase_members(session, {into_id})
 
-    assert (respondents(session), sums(session)) == (set(), {"0001": [1, 0, 0]})
+    assert (respondents(session), sums(session)) == (set(), {"SE": [1, 0, 0]})
     with pytest.raises(Forbidden, match="no longer a member"):
         make_answer(session, consultation.id, member_id=member_id)
 
@@ -228,7 +231,7 @@ def test_withdrawn_consultation_has_no_answers_or_results(
         make_answer(session, consultation.id)
     with pytest.raises(Conflict, match="another reason"):
         withdraw_consultation(session, consultation, "Ett annat skäl.")
-    results = show_results(session, tree, consultation, "SE")
+    results = show_results(session, tree, consultation)
     assert (results.status, results.withdrawal_reason) == ("withdrawn", "Felstavad.")
     assert (results.answers, set(results.counts)) == (0, {None})
     freeze_clock(monkeypatch, consultation.closes_at)
@@ -250,3 +253,21 @@ def test_closed_consultation_cannot_be_withdrawn(
         withdraw_consultation(session, closed, "Felstavad.")
     assert not open_or_close_one(session, units.load_tree(session), CIPHER)
     assert (planned.status, closed.status) == ("withdrawn", "closed")
+
+
+def test_unit_recorded_at_the_opening_decides_who_may_answer(session: Session) -> None:
+    asked = make_consultation(session, unit="0001")
+    moved_out, moved_in, earlier = next_member("0001"), next_member("0002"), next_member("0002")
+    moves = [(moved_out, "0002", HOUR), (moved_in, "0001", HOUR), (earlier, "0001", -HOUR)]
+    for member_id, unit, delay in moves:
+        data = TransferredData(member_id=member_id, to_unit=unit, on=date(2021, 1, 1), revision=2)
+        event = Event(uuid4(), "membership", "", (NOW + delay).isoformat(), data, 1, "one")
+        store_units(session, [event], lambda data: (data.on, data.to_unit))
+
+    members = [CurrentMember(member_id, unit, NOW) for member_id, unit, _ in moves]
+    tree = units.load_tree(session)
+    assert [len(list_own_questions(session, tree, each)) for each in members] == [1, 0, 1]
+    for member_id in (moved_out, earlier):
+        make_answer(session, asked.id, member_id=member_id)
+    with pytest.raises(Forbidden, match="when it opened"):
+        make_answer(session, asked.id, member_id=moved_in)

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.retention import RETENTION
+from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
 from infra.errors import Conflict, Forbidden, Invalid, NotFound, Unavailable
 from infra.ids import new_id
@@ -28,10 +29,12 @@ from services.campaign.proposals.authors import (
     rotate_authors,
 )
 from services.campaign.proposals.models import Proposal
+from services.campaign.proposals.outcomes import take_down_statements
 from services.campaign.proposals.queries import list_proposals
 from services.campaign.proposals.schemas import ProposalRequest, ProposalsQuery
 from services.campaign.service import CampaignService
 from tests.campaign.factories.activities import make_activity
+from tests.campaign.factories.consultations import make_statements
 from tests.campaign.factories.organisation import ANNA, BO, CONFIRMED_AT
 from tests.campaign.factories.outbox import published_data
 from tests.campaign.factories.proposals import CIPHER, hear, listed, own, propose
@@ -200,3 +203,25 @@ def test_proposals_expire(session: Session) -> None:
     submissions.delete_expired(session)
 
     assert [each.id for each in listed(session)] == [kept]
+
+
+def test_statement_expires_with_its_proposal(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    copy, written = make_statements(session, 2, opens_at=None, closes_at=None).statements
+    copy.origin = "member"
+    submissions.delete_expired(session)
+    assert copy.text != REMOVED
+    later = clock.now() + RETENTION.proposals + timedelta(days=1)
+    monkeypatch.setattr(clock, "now", lambda: later)
+    submissions.delete_expired(session)
+    assert (copy.text, written.text) == (REMOVED, "Påstående 1")
+
+
+def test_statement_is_taken_down_with_its_proposals(session: Session) -> None:
+    statements = make_statements(session, 1, opens_at=None, closes_at=None).statements
+    session.get_one(Proposal, propose(session)).statement_id = statements[0].id
+    propose(session, statements[0].text)
+    propose(session, "Kvar.")
+    take_down_statements(session, "1280", statements)
+    assert sorted(each.text for each in own(session)) == [REMOVED, REMOVED, "Kvar."]

@@ -467,6 +467,10 @@ EXAMPLES = {
         replay="harmless",
     ),
     "campaign POST /activities/{activity_id}/restore": Example(empty, replay="harmless"),
+    "campaign POST /activities/{activity_id}/take-down": Example(replay="harmless"),
+    "campaign POST /consultations/{consultation_id}/take-down": Example(
+        lambda _: {"part": "all"}, replay="harmless"
+    ),
     "campaign PATCH /activities/{activity_id}/series": Example(_activity_change, replay="harmless"),
     "campaign POST /activities/{activity_id}/series/cancel": Example(
         lambda _: {"reason": "weather"}, conflict={"reason": "other"}

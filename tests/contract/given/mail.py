@@ -95,6 +95,7 @@ EXAMPLES = {
         ),
         replay="harmless",
     ),
+    "mail POST /messages/{message_id}/confirm": Example(empty, replay="harmless"),
     "mail POST /messages/{message_id}/resend": Example(empty, replay="harmless"),
     "mail POST /messages/{message_id}/stop": Example(empty, replay="harmless"),
     "mail DELETE /templates/{kind}": Example(replay="harmless"),

@@ -91,6 +91,12 @@ class MembershipFactory(Factory):
         self.api.system.settle()
         return member_id
 
+    def leaving_member(self) -> str:
+        member_id = self.member()
+        body = {"left_on": str(TODAY + timedelta(days=30)), "reason": "own_request"}
+        self.write("POST", f"/members/{member_id}/leave/schedule", body)
+        return member_id
+
     def former_member(self) -> str:
         """Create a member who has left the party, and return the member's id."""
         member_id = self.member()
@@ -789,6 +795,11 @@ EXAMPLES = {
         conflict={"reason": "death"},
     ),
     "membership POST /members/{member_id}/leave/cancel": Example(empty, replay="harmless"),
+    "membership POST /members/{member_id}/leave/confirm": Example(
+        empty,
+        path={"member_id": lambda given: given.membership.leaving_member()},
+        replay="harmless",
+    ),
     "membership POST /members/{member_id}/leave/schedule": Example(
         lambda _: {"left_on": str(TODAY + timedelta(days=30)), "reason": "own_request"},
         replay="harmless",

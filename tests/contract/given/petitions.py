@@ -102,6 +102,9 @@ EXAMPLES = {
         path={"petition_id": lambda given: sign(given)["petition_id"]},
         extra_scope="membership:names",
     ),
+    "membership POST /petitions/{petition_id}/take-down": Example(
+        lambda _: {"part": "all"}, replay="harmless"
+    ),
     "membership POST /signatures": Example(_form, replay="harmless"),
     "membership POST /signatures/confirm": Example(
         lambda given: _confirmation(given, _form(given)), replay="harmless"

@@ -16,6 +16,7 @@ from infra.domain.privacy.schemas import GET_HISTORY, History, PersonRequest
 from infra.errors import Forbidden, Invalid, NotFound, Problem, Unauthorized, Unavailable
 from infra.rpc.call import Call, CallFailed
 from infra.rpc.client import Rpc
+from infra.service.base import LIST_CHANGES
 from infra.validation.schema import schema_of
 from scripts.published.calls import internal_routes
 
@@ -27,6 +28,7 @@ def replying(*replies: object) -> Rpc:
 
 
 def declared_calls() -> Iterator[Call[Any, Any]]:
+    yield from LIST_CHANGES.values()
     for module in walk_packages(domain.__path__, "infra.domain."):
         for value in vars(import_module(module.name)).values():
             values = value.values() if isinstance(value, dict) else [value]

@@ -138,3 +138,14 @@ def test_anonymous_method_leaves_no_log_line(callee: Callee, membership: Any) ->
         assert rpc.membership.report_harassment(body={"unit": "skane", "text": "Det hände i går."})
         assert refusal(rpc.membership.report_harassment, body={}).exc_type == "Invalid"
     assert callee.logged("call_answered") == before
+
+
+def test_change_needs_a_passkey_and_is_recorded(callee: Callee, membership: Any) -> None:
+    member_id = membership.join(body=joining())["id"]
+    person = Person(UUID(member_id), uuid4())
+    token = callee.membership.token("me membership:write", "SE", subject=member_id, person=person)
+    departure = {"left_on": joining()["joined_on"], "reason": "own_request"}
+    with stock_proxy(callee.uri("ombud"), token, EXCHANGE) as rpc:
+        assert "passkey" in refusal(rpc.membership.leave, member_id=member_id, body=departure).value
+        changes = rpc.membership.list_my_changes(query={"routine": True})["items"]
+    assert [each["operation"] for each in changes] == ["join"]

@@ -338,3 +338,35 @@ def test_restore_withdraws_only_signatures_known_to_be_removed(
     drive.sign(name="newer")
     assert signers.withdraw_all_but(drive.session, {drive.rows()[0].id}, known_until) == 1
     assert (drive.names(), drive.petition.online) == (["kept", "newer"], 2)
+
+
+def test_takedown_stops_the_outcome_mail_but_not_withdrawals(drive: Drive) -> None:
+    drive.sign()
+    use_cases.close_petition(drive.petition)
+    use_cases.write_outcome(drive.session, drive.tree, drive.petition, "Betala här.")
+    use_cases.take_down_petition(drive.session, drive.petition, "all")
+    [letter] = signing.letters_to(drive.session, drive.vault, [drive.rows()[0].id])
+    assert (letter.title, letter.outcome, drive.petition.online) == ("Borttaget", None, 1)
+    signature = signers.find_by_link(drive.session, drive.links()[0])
+    assert signature
+    signers.withdraw_signature(drive.session, signature)
+    assert drive.rows() == []
+
+
+def test_update_that_was_taken_down_is_final(drive: Drive) -> None:
+    use_cases.write_update(drive.petition, key := uuid4(), "Betala här.")
+    use_cases.take_down_petition(drive.session, drive.petition, str(key))
+    with pytest.raises(Conflict):
+        use_cases.write_update(drive.petition, key, "Betala här.")
+    with pytest.raises(Conflict):
+        use_cases.delete_update(drive.petition, key)
+    assert (drive.petition.title, drive.petition.updates[0]["text"]) == ("Bussen", "Borttaget")
+
+
+def test_closed_petitions_do_not_crowd_out_open_ones(
+    drive: Drive, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(use_cases, "MAX_OPEN_LISTED", 1)
+    use_cases.close_petition(Drive(drive.session, drive.vault).petition)
+    [listed] = use_cases.list_open_above(drive.session, drive.tree, "1280")
+    assert listed.id == drive.petition.id

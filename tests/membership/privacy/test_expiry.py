@@ -283,3 +283,19 @@ def test_undecryptable_member_does_not_stop_other_erasures(
     monkeypatch.setattr(expiry, "keep_officer_name", fail_for_first)
     assert run_job(erase) == [WrongDataKey]
     assert [stored_member(do.database, each).status for each in ids] == ["left", "erased", "erased"]
+
+
+@pytest.mark.parametrize("is_lowered", [False, True])
+@pytest.mark.parametrize(("paid_days", "start_days"), [(-50, 0), (50, 50), (900, 100)])
+def test_period_starts_at_the_last_paid_day_but_not_after_the_recording(
+    do: Changes, set_day: SetDay, paid_days: int, start_days: int, is_lowered: bool
+) -> None:
+    set_day(LEFT + 100 * DAY)
+    member_id = do.join(paid_until=LEFT + paid_days * DAY)
+    if is_lowered:
+        do.edit(member_id, paid_until=None)
+    do.leave(member_id)
+
+    for days, is_erased in ((start_days, False), (start_days + 1, True)):
+        set_day(LEFT + RETENTION.former_members + days * DAY)
+        assert is_erased_by_job(do, member_id) == is_erased

@@ -5,9 +5,11 @@ from datetime import timedelta
 from uuid import UUID
 
 import pytest
+from sqlalchemy import select, update
 
 from infra import clock
 from infra.database import Database
+from infra.database.change_log import ChangeEntry
 from infra.domain.correspondence.weeks import Group, WeekRequest
 from infra.domain.organisation.units import load_tree
 from infra.errors import Forbidden, Invalid
@@ -17,9 +19,12 @@ from services.membership.privacy.harassment import name_contacts
 from services.membership.register.correspondence.weeks import count_people
 from services.membership.register.scheduled_departures import (
     cancel_departure,
+    confirm_departure,
     end_due_memberships,
+    pause_departures,
     schedule_departure,
 )
+from services.membership.roles.models import HeldRole
 from tests.membership.client import Client
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import Changes
@@ -153,7 +158,12 @@ def test_only_who_could_appoint_schedules_for_an_officer(database: Database, vau
 
 @pytest.mark.parametrize(
     ("days", "reason", "field"),
-    [(-10, "unpaid", "left_on"), (800, "unpaid", "left_on"), (0, "death", "reason")],
+    [
+        (-10, "unpaid", "left_on"),
+        (800, "unpaid", "left_on"),
+        (0, "death", "reason"),
+        (0, "exclusion", "reason"),
+    ],
 )
 def test_impossible_schedule_is_refused(
     database: Database, vault: Vault, days: int, reason: str, field: str
@@ -175,3 +185,44 @@ def test_profile_shows_the_schedule_until_it_is_cancelled(membership: Client) ->
     assert shown() == ("member", str(DAY), "own_request")
     membership.post(f"{path}/leave/cancel", {})
     assert shown() == ("member", None, None)
+
+
+def alerted_chairs(database: Database) -> list[list[str]]:
+    with database.transaction() as session:
+        pause_departures(session, load_tree(session))
+    return [
+        data["chair_ids"] for name, data in published_events(database) if name == "chairs_alerted"
+    ]
+
+
+@pytest.mark.parametrize("loss", ["left", "erased", "moved", "member_moved", "role", "old_release"])
+def test_departure_waits_for_the_nearest_chair_when_its_author_loses_the_right(
+    database: Database, vault: Vault, travel: Travel, loss: str
+) -> None:
+    author = officer(database, vault, "registrar", "1280")
+    chair, member_id = officer(database, vault, "chair", "skane"), seed_member(database, vault)
+    with acting(author, "1280", "registrar"):
+        schedule(database, member_id)
+    assert alerted_chairs(database) == []
+    if loss in ("left", "erased"):
+        leave(database, author, clock.today(), "exclusion")
+    if loss == "erased":
+        Changes(database, vault).erase(author)
+    if loss in ("moved", "member_moved"):
+        transfer(database, author if loss == "moved" else member_id, "1281", clock.today())
+    with database.transaction() as session:
+        if loss == "role":
+            session.execute(update(HeldRole).filter_by(member_id=author).values(role="treasurer"))
+        if loss == "old_release":
+            session.get_one(Member, member_id).leaving_reason = "exclusion"
+
+    travel(5)
+    assert run_job(database) == 0
+    assert alerted_chairs(database) == alerted_chairs(database) == [[str(chair)]]
+    with acting(chair, "skane", "chair"), database.transaction() as session:
+        confirm_departure(session, locked(session, Member, member_id))
+    assert run_job(database) == 1
+    assert stored_member(database, member_id).left_on == DAY
+    with database.read_only() as session:
+        entry = session.scalars(select(ChangeEntry).filter_by(record=str(member_id))).one()
+        assert (entry.effect, entry.actor_id) == ("membership_ended", chair)

@@ -1,6 +1,5 @@
 """An installation that a test can load, back up, destroy and restore."""
 
-import json
 import shutil
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -41,12 +40,6 @@ class Installation:
             yield System(dict.fromkeys(names, services), "own")
         finally:
             services.close()
-
-    def use_test_token_key_in_folder(self) -> None:
-        """Store the tests' token key as if embedded mode had generated it."""
-        self.home.mkdir()
-        keys = {"token_key": process.TOKEN_KEY, "data_keys": []}
-        (self.home / "secrets.json").write_text(json.dumps(keys), encoding="utf-8")
 
     def destroy_folder(self) -> None:
         shutil.rmtree(self.home)

@@ -11,8 +11,8 @@ import pytest
 from infra import clock, config
 from infra.config import SERVICES, Config
 from samtal.backup import last_backup
-from samtal.backup.nightly import back_up_if_due
-from samtal.backup.take import FILE_NAME
+from samtal.backup.nightly import LOGS_FILE_NAME, back_up_if_due
+from samtal.backup.take import FILE_NAME, REPLACED_FILE_NAME
 from tests.support.databases import new_database
 
 
@@ -25,8 +25,8 @@ def settings(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Monke
     return settings
 
 
-def old_backup(folder: Path, days: int) -> Path:
-    path = folder / (clock.now() - timedelta(days=days)).strftime(FILE_NAME)
+def old_backup(folder: Path, days: int, name: str = FILE_NAME) -> Path:
+    path = folder / (clock.now() - timedelta(days=days)).strftime(name)
     path.write_bytes(b"old")
     return path
 
@@ -83,3 +83,13 @@ def test_missing_folder_is_named_with_remedy(settings: Config, tmp_path: Path) -
         click.ClickException, match=r"gone cannot be used \(No such file.*create it"
     ):
         back_up_if_due(settings, tmp_path / "gone")
+
+
+@pytest.mark.parametrize("name", [REPLACED_FILE_NAME, LOGS_FILE_NAME])
+def test_evidence_expires_and_is_no_nightly_backup(
+    settings: Config, tmp_path: Path, name: str
+) -> None:
+    files = [old_backup(tmp_path, days, name) for days in (31, 29, 0)]
+    back_up_if_due(settings, tmp_path)
+    assert [each.exists() for each in files] == [False, True, True]
+    assert len(list(tmp_path.glob("samtal-*.backup"))) == 1

@@ -17,14 +17,18 @@ from infra.config import SERVICES
 from infra.database import Database
 from infra.domain.pictures import Owner, Picture, delete_picture, store_picture
 from infra.events.outbox import OutboxRow
+from infra.secrets import TOKEN_FILE
 from samtal.backup import restore
 from services.access.connections.models import Connection
 from services.access.links.canvasses import CanvassLink
+from services.access.members.owners import sync_suspensions
 from services.access.sign_in.passkeys import Passkey, remove_passkeys
+from services.access.webhooks.models import Webhook
 from services.mail.choices.preferences import Choice, MergedPerson, save_choices
 from services.membership.joining.applications.forms import submit_form
 from services.membership.joining.applications.models import Application
 from services.membership.joining.applications.schemas import JoiningRequest
+from services.membership.member_details.access_log import log_access
 from services.membership.member_details.contact_flags import find_opted_out, record_opt_outs
 from services.membership.member_details.identities import Erased
 from services.membership.member_details.member import Member
@@ -145,23 +149,67 @@ def test_restore_without_newer_data_names_the_day(samtal: Installation, tmp_path
         assert set(session.scalars(select(Passkey.member_id))) == {STAYS, later}
 
 
-def test_revoked_connection_and_replaced_secret_stay_ended(
+def test_revoked_systems_stay_revoked_and_changed_ones_are_suspended(
     samtal: Installation, tmp_path: Path
 ) -> None:
     with transaction(samtal, "access") as session:
         values = {"scopes": "", "unit": BRANCH, "secret_digest": b"old", "created_at": clock.now()}
-        values["events"] = "a.b.v1 a.c.v1"
-        session.add_all(Connection(name=name, **values) for name in ("fees", "website"))
+        for name in ("taken", "narrowed", "revoked", "used"):
+            session.add(Connection(name=name, events="a.b.v1 a.c.v1", **values))
+            session.flush()
+            session.add(Webhook(name=name, url="https://a.example", secret=b"old", events=[]))
     samtal.samtal("backup", tmp_path / "later")
     with transaction(samtal, "access") as session:
-        fees = session.get_one(Connection, "fees")
-        fees.secret_digest, fees.events = b"new", "a.b.v1"
-        session.delete(session.get_one(Connection, "website"))
-    samtal.samtal("restore", "--replace", tmp_path / "later")
+        taken = session.get_one(Connection, "taken")
+        taken.secret_digest, taken.owner_id = b"new", uuid4()
+        session.get_one(Connection, "narrowed").events = "a.b.v1"
+        session.get_one(Connection, "used").last_used_at = clock.now()
+        session.get_one(Webhook, "taken").url = "https://b.example"
+        session.delete(session.get_one(Webhook, "narrowed"))
+        session.delete(session.get_one(Connection, "revoked"))
+    assert "connection taken differs" in samtal.samtal("restore", "--replace", tmp_path / "later")
     with transaction(samtal, "access") as session:
-        assert session.execute(select(Connection.secret_digest, Connection.events)).all() == [
-            (b"new", "a.b.v1")
-        ]
+        sync_suspensions(session)
+        connections = {e.name: bool(e.suspended_at) for e in session.scalars(select(Connection))}
+        assert connections == {"taken": True, "narrowed": True, "used": False}
+        webhooks = {e.name: bool(e.suspended_at) for e in session.scalars(select(Webhook))}
+        assert webhooks == {"taken": True, "used": False}
+        assert session.get_one(Connection, "taken").secret_digest == b"old"
+
+
+@pytest.mark.slow
+def test_removed_readings_are_named_and_saved(samtal: Installation, tmp_path: Path) -> None:
+    with transaction(samtal, "membership") as session:
+        log_access(session, who="fees", members=[STAYS], purpose="Fees", what="read")
+    samtal.samtal("restore", "--replace", tmp_path / "night")
+    command = ("affected-people", "fees", tmp_path / "people.csv")
+    assert samtal.samtal(*command, ok=False).count("A restore has removed the readings from") == 1
+    assert "A restore" not in samtal.samtal(*command, "--until", "2020-01-01", ok=False)
+    [replaced] = tmp_path.glob("replaced-*.backup")
+    samtal.samtal("restore", "--replace", replaced)
+    samtal.samtal("begin-epoch", "membership")
+    output = samtal.samtal(*command)
+    assert "people.csv: 1." in output
+    assert "from the time of its backup" in output
+
+
+def test_operator_can_go_on_if_present_data_cannot_be_saved(
+    samtal: Installation, tmp_path: Path
+) -> None:
+    (samtal.home / "metrics.db").unlink()
+    command = ("restore", "--replace", tmp_path / "night")
+    assert "add --without-backup" in samtal.samtal(*command, ok=False)
+    assert "People erased again: 2." in samtal.samtal(*command, "--without-backup")
+
+
+@pytest.mark.slow
+def test_rotated_signing_key_does_not_come_back(samtal: Installation, tmp_path: Path) -> None:
+    samtal.env["SAMTAL_TOKEN_KEY"] = ""
+    samtal.samtal("backup", tmp_path / "later")
+    stolen = (samtal.home / TOKEN_FILE).read_text()
+    samtal.samtal("rotate-keys")
+    samtal.samtal("restore", "--replace", tmp_path / "later")
+    assert (samtal.home / TOKEN_FILE).read_text() != stolen
 
 
 def test_unreadable_register_is_not_replaced(samtal: Installation, tmp_path: Path) -> None:

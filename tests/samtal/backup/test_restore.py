@@ -100,10 +100,8 @@ def test_embedded_backup_under_load_restores_everything(
     site: Site,  # noqa: F811
     smtp: SmtpServer,
 ) -> None:
-    # Without a configured token key, the data folder has the only copy.
-    samtal = Installation(tmp_path / "var", {"SAMTAL_TOKEN_KEY": "", **smtp.env})
+    samtal = Installation(tmp_path / "var", smtp.env)
     path = tmp_path / "night.backup"
-    samtal.use_test_token_key_in_folder()
     with samtal.running() as system:
         mailing_id = mail.queue_mail(system)
     with samtal.running([name for name in SERVICES if name != "mail"]) as system:
@@ -244,7 +242,9 @@ def check_failed_restore_leaves_nothing(
 ) -> None:
     # The type has the name of a table, so the fourth database fails.
     server.execute("DROP TABLE outbox", "CREATE TYPE outbox AS ENUM ()", database="backup_metrics")
-    assert "metrics: pg_restore: error" in samtal.samtal("restore", "--replace", path, ok=False)
+    assert "cannot be backed up" in samtal.samtal("restore", "--replace", path, ok=False)
+    output = samtal.samtal("restore", "--replace", "--without-backup", path, ok=False)
+    assert "metrics: pg_restore: error" in output
     tables = "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"
     assert server.execute(tables, database="backup_membership") == "0"
     server.execute("DROP TYPE outbox", database="backup_metrics")

@@ -3,7 +3,7 @@
 import csv
 from collections.abc import Iterator
 from contextlib import closing
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path
 from typing import Any
 from uuid import UUID, uuid4
@@ -90,7 +90,10 @@ def test_everybody_whom_the_officer_read_is_listed_once(database: Database, tmp_
 def test_period_includes_its_first_and_last_day(database: Database, tmp_path: Path) -> None:
     vault, first = Vaults(CIPHER).open(database), clock.today() - timedelta(days=9)
     last, second = first + timedelta(days=1), timedelta(seconds=1)
-    start, end = clock.start_of(first), clock.start_of(last + timedelta(days=1))
+    start, end = (
+        datetime.combine(day, time(), clock.TIME_ZONE).astimezone(UTC)
+        for day in (first, last + timedelta(days=1))
+    )
     for name, at in {"A": start - second, "B": start, "C": end - second, "D": end}.items():
         member_id = create_member(database, vault, name=f"{name} Ek").id
         with database.transaction() as session:

@@ -30,6 +30,7 @@ import { endRole, inviteAgain } from "./changes.js";
 import { commitmentsCard } from "./commitments.js";
 import { contactCard } from "./contact.js";
 import { endMenu } from "./held_roles.js";
+import { pausedOrdersCard } from "./paused_orders.js";
 import { publicPageCards } from "./public_page.js";
 
 /** @typedef {Resource<Map<string, Access["Holder"]>>} States */
@@ -54,6 +55,7 @@ export default function officers({ session, unit, query }) {
   const states = load(() => readStates(unit.code));
   const transport = load(() => get("/mail/transport", {}));
   const contact = contactCard(unit.code);
+  const pausedOrders = pausedOrdersCard(unit.code);
   const publicPage = publicPageCards(unit);
   const commitments = commitmentsCard(unit.code);
   const [isContactFirst, areChairsFirst] = ["contact", "chairs"].map((each) => query.get("first") === each);
@@ -79,6 +81,7 @@ export default function officers({ session, unit, query }) {
     page(
       { title: t("place.board"), actions, more },
       html`${isContactFirst ? contact() : nothing}
+        ${pausedOrders()}
         ${transport.value?.is_local_mailbox ? mailboxNotice() : nothing}
         ${states.error ? part(states, () => nothing) : nothing}
         ${areChairsFirst ? below() : nothing}

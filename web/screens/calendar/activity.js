@@ -18,6 +18,7 @@ import { hoursOf } from "../../subjects/activities/times.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
 import { meetingCard } from "../../subjects/proposals/form.js";
+import { takedownButton } from "../../subjects/takedown.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, dayOf, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { addresses } from "../../texts/programme.js";
@@ -123,10 +124,16 @@ function actionsOf(activity, { canInvite, invitations }) {
   const destructive = { isDestructive: true };
   const stage = stageOf(activity);
   const copy = button(t("activities.copy"), () => copyActivity(activity), { icon: "copy" });
+  const takedown = takedownButton(t("takedown.activity"), [], () =>
+    post("/campaign/activities/{activity_id}/take-down", { path: { activity_id: activity.id } }),
+  );
   if (stage === "cancelled")
-    return { actions: button(t("activities.restore"), () => restoreActivity(activity), primary), more: [copy] };
+    return {
+      actions: button(t("activities.restore"), () => restoreActivity(activity), primary),
+      more: [copy, takedown],
+    };
   if (stage === "held")
-    return { more: [copy, button(t("activities.remove_report"), () => removeReport(activity), destructive)] };
+    return { more: [copy, button(t("activities.remove_report"), () => removeReport(activity), destructive), takedown] };
   const invite = canInvite
     ? button(t(activity.board_only ? "activities.call_board" : "activities.invite"), () => inviteMembers(activity), {
         ...(!hasInvited && primary),
@@ -139,7 +146,12 @@ function actionsOf(activity, { canInvite, invitations }) {
   const cancel = t(stage === "upcoming" ? "activities.cancel" : "activities.missed");
   return {
     actions,
-    more: [copy, rollButton(activity), button(cancel, () => cancelActivity(activity, hasInvited), destructive)],
+    more: [
+      copy,
+      rollButton(activity),
+      button(cancel, () => cancelActivity(activity, hasInvited), destructive),
+      takedown,
+    ],
   };
 }
 

@@ -12,47 +12,36 @@ import { button, card, page, rows } from "../../parts/layout.js";
 import { load, part, reloadAll } from "../../parts/loading.js";
 import { moreMenu } from "../../parts/menus.js";
 import { act, askAndAct } from "../../parts/notice.js";
-import { Table } from "../../parts/table.js";
 import { invite } from "../../subjects/consultations/asking.js";
 import { boardAnswer, fullResult } from "../../subjects/consultations/result.js";
 import { originLine } from "../../subjects/consultations/statements.js";
 import { formatMoment, nameOfUnit, people, resultBars } from "../../subjects/consultations/views.js";
+import { takedownButton } from "../../subjects/takedown.js";
 import { t } from "../../texts/app/index.js";
-import { compareTexts, formatDay, formatNumber, formatShare, today } from "../../texts/formats.js";
+import { formatDay, formatNumber, formatShare, today } from "../../texts/formats.js";
 import { draftPage } from "./draft.js";
 import { dueTag } from "./status.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
-/** @typedef {Consultation["children"][number]} Child */
 
 const REFRESH_MS = 20_000;
 
 /**
- * Returns the consultation, with the results of the lower of two units: the one that asks, and the chosen one.
- * Statements have only one result, that of the unit that asks.
+ * Returns the consultation, with its result.
  * @param {string} id
- * @param {Unit} chosen
  * @param {Unit} top The highest unit that the session reaches.
  */
-async function readConsultation(id, chosen, top) {
+async function readConsultation(id, top) {
   const path = { consultation_id: id };
   const consultation = await get("/campaign/consultations/{consultation_id}", { path });
   const asker = await getUnit(consultation.unit);
-  const unit = asker.ancestors.includes(chosen.code) ? asker.code : chosen.code;
-  const counted = consultation.kind === "statements" ? asker.code : unit;
-  const [results, counts, below] = await Promise.all([
-    get("/campaign/consultations/{consultation_id}/results", { path, query: { unit } }),
-    get("/membership/member-list/counts", { query: { unit: counted } }).catch(() => null),
-    get("/metrics/member-counts", { query: { unit } }).catch(() => null),
+  const [results, counts] = await Promise.all([
+    get("/campaign/consultations/{consultation_id}/results", { path }),
+    get("/membership/member-list/counts", { query: { unit: asker.code } }).catch(() => null),
   ]);
   const isOwn = [asker.code, ...asker.ancestors].includes(top.code);
-  const members = new Map(below?.children.map((child) => [child.unit, child.members]));
-  const children = results.children.map((child) => {
-    const count = members.get(child.unit);
-    return { ...child, turnout: count ? Math.min((child.answers ?? 0) / count, 1) : null };
-  });
   const askerName = nameOfUnit(asker.code, asker.name);
-  return { ...consultation, askerName, results, children, members: counts?.all, isOwn };
+  return { ...consultation, askerName, results, members: counts?.all, isOwn };
 }
 
 /** The invitation has the consultation's id. @param {string} id */
@@ -112,9 +101,21 @@ const answer = ({ id, question }) =>
   });
 
 /** @param {Consultation} consultation */
+function takedown({ id, isOwn, statements, board_answer }) {
+  if (!isOwn) return false;
+  /** @type {[string, string][]} */
+  const parts = [["question", t("takedown.question")]];
+  for (const statement of statements) parts.push([statement.id, statement.text]);
+  if (board_answer) parts.push(["board_answer", t("result.board_answer")]);
+  return takedownButton(t("takedown.consultation"), parts, (body) =>
+    post("/campaign/consultations/{consultation_id}/take-down", { path: { consultation_id: id }, body }),
+  );
+}
+
+/** @param {Consultation} consultation */
 function resultActions(consultation) {
-  const { id, isOwn, results, answer_due_on, board_answer } = consultation;
-  const options = { path: { consultation_id: id }, query: { unit: results.unit } };
+  const { id, isOwn, answer_due_on, board_answer } = consultation;
+  const options = { path: { consultation_id: id } };
   const save = () =>
     download("/campaign/consultations/{consultation_id}/results.xlsx", options, t("consultations.file"));
   const isInTime = answer_due_on && answer_due_on >= today();
@@ -124,7 +125,7 @@ function resultActions(consultation) {
   return [
     button(t("presentation.title"), addressOf(`/consultations/${id}/presentation`), { icon: "presentation" }),
     isOwn && !board_answer ? button(label, () => answer(consultation), { variant: "primary", icon: "reply" }) : nothing,
-    moreMenu([button(t("consultations.download"), () => act(save), { icon: "download" })]),
+    moreMenu([button(t("consultations.download"), () => act(save), { icon: "download" }), takedown(consultation)]),
   ];
 }
 
@@ -140,6 +141,7 @@ function actionsOf(consultation, isMailed) {
     moreMenu([
       status === "open" && button(t("consultations.close"), () => closeEarly(consultation)),
       button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true }),
+      takedown(consultation),
     ]),
   ];
 }
@@ -186,63 +188,15 @@ function reply(consultation) {
   return answer_due_on && answer_due_on < today() ? html`<p>${dueTag(consultation)}</p>` : nothing;
 }
 
-/** @param {number | null} share */
-const shareOrDash = (share) => (share === null ? "–" : formatShare(share));
-
-/** @param {Consultation} consultation */
-function unitTable({ options, results }) {
-  /** @type {import("../../parts/table.js").Column<Child>[]} */
-  const counts = options.map((label, index) => {
-    const shareOf = (/** @type {Child} */ { counts: all, answers }) =>
-      typeof all[index] === "number" && answers ? all[index] / answers : null;
-    return { label, cell: (unit) => shareOrDash(shareOf(unit)), sortBy: shareOf, isNumber: true };
-  });
-  return new Table({
-    label: t("consultations.by_unit"),
-    key: (unit) => unit.unit,
-    empty: nothing,
-    columns: [
-      { label: t("roles.unit"), cell: (unit) => unit.name, sortBy: (unit) => unit.name },
-      {
-        label: t("consultations.answers"),
-        cell: (unit) => formatNumber(unit.answers ?? 0),
-        sortBy: (unit) => unit.answers,
-        isNumber: true,
-      },
-      {
-        label: t("consultations.turnout_share"),
-        cell: (unit) => shareOrDash(unit.turnout),
-        sortBy: (unit) => unit.turnout,
-        isNumber: true,
-      },
-      ...(results.is_final ? counts : []),
-    ],
-  });
-}
-
 /** @type {Screen} */
-export default function consultationScreen({ path: { id = "" }, query, unit, session }) {
-  const consultation = load(() => readConsultation(id, unit, session.unit));
+export default function consultationScreen({ path: { id = "" }, query, session }) {
+  const consultation = load(() => readConsultation(id, session.unit));
   const isMailed = load(() => wasMailed(id));
   const isCounting = () => consultation.value?.status !== "draft" && !consultation.value?.results.is_final;
   setInterval(() => !document.hidden && isCounting() && reloadAll(), REFRESH_MS);
-  /** @type {Map<boolean, ReturnType<typeof unitTable>>} */
-  const tables = new Map();
   /** @type {ReturnType<typeof draftPage> | undefined} */
   let draft;
   const back = { label: t("consultations.title"), address: addressOf("/consultations") };
-
-  /** @param {Consultation} value */
-  function byUnit(value) {
-    const [{ children }, { is_final }] = [value, value.results];
-    if (!children.length) return nothing;
-    const isHidden = is_final && children.some((child) => child.counts.includes(null));
-    const note = isHidden ? html`<p class="soft">${t("consultations.dash")}</p>` : nothing;
-    const table = tables.get(is_final) ?? unitTable(value);
-    tables.set(is_final, table);
-    const sorted = [...children].sort((a, b) => compareTexts(a.name, b.name));
-    return card({ title: t("consultations.by_unit") }, [note, table.view(sorted)]);
-  }
 
   /** @param {Consultation} value */
   function view(value) {
@@ -254,8 +208,11 @@ export default function consultationScreen({ path: { id = "" }, query, unit, ses
     const above = html`<a href=${back.address}>${back.label}</a> · ${standing(value)}`;
     const heading = { title: question, tabTitle: t("consultations.title"), above, seed: question };
     const summary = html`<div class="heading">${turnout(value)}<div class="buttons">${actionsOf(value, isMailed.value)}</div></div>`;
-    const withdrawn = card({}, html`<p>${t("answer.withdrawn", { reason: withdrawal_reason ?? "" })}</p>`);
-    const content = status === "withdrawn" ? withdrawn : [summary, reply(value), result(value), byUnit(value)];
+    const withdrawn = card(
+      { title: t("consultations.status.withdrawn"), actions: takedown(value) },
+      html`<p>${t("answer.withdrawn", { reason: withdrawal_reason ?? "" })}</p>`,
+    );
+    const content = status === "withdrawn" ? withdrawn : [summary, reply(value), result(value)];
     return coverPage({ ...heading, icon: "megaphone" }, content);
   }
   return () =>

@@ -2,7 +2,6 @@
 
 /** @import { Content, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { getUnit } from "../../api/session.js";
 import { addressOf, addressWith } from "../../parts/address.js";
 import { cover } from "../../parts/cover.js";
 import { redraw } from "../../parts/drawing.js";
@@ -27,13 +26,11 @@ const STATEMENTS_SHOWN = 3;
 /** A presenter's remote control sends the page keys. @type {Record<string, number>} */
 const STEPS = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 };
 
-/** @type {(id: string, chosen: string) => Promise<Results>} */
-async function readResults(id, chosen) {
+/** @type {(id: string) => Promise<Results>} */
+async function readResults(id) {
   const path = { consultation_id: id };
-  const asker = await getUnit((await get("/campaign/consultations/{consultation_id}", { path })).unit);
-  const query = { unit: asker.ancestors.includes(chosen) ? asker.code : chosen };
-  const results = await get("/campaign/consultations/{consultation_id}/results", { path, query });
-  return { ...results, askerName: nameOfUnit(asker.code, asker.name) };
+  const results = await get("/campaign/consultations/{consultation_id}/results", { path });
+  return { ...results, askerName: nameOfUnit(results.unit, results.name) };
 }
 
 /** @type {(results: Results) => Slide[]} */
@@ -60,8 +57,8 @@ function slidesOf(results) {
 }
 
 /** @type {Screen} */
-export default function presentation({ path: { id = "" }, query, unit }) {
-  const results = load(() => readResults(id, unit.code));
+export default function presentation({ path: { id = "" }, query }) {
+  const results = load(() => readResults(id));
   const close = button(t("action.close"), addressOf(`/consultations/${id}`), { icon: "x", variant: "tertiary" });
   let wanted = Math.trunc(Number(query.get("slide"))) || 1;
   /** @param {Slide[]} slides */

@@ -12,7 +12,7 @@ import { contactsCard, visibilityCard } from "./contacts.js";
 import { detailsCard } from "./details.js";
 import { harassmentCard } from "./harassment.js";
 import { membershipCard } from "./membership.js";
-import { readersCard } from "./readers.js";
+import { changesCard, readersCard } from "./readers.js";
 import { passkeysCard, sessionsCard } from "./sign_ins.js";
 import { trialCard } from "./trial.js";
 import { unionCard } from "./union.js";
@@ -44,6 +44,8 @@ export default function ownDetails({ session }) {
     harassmentCard(),
     membershipCard(session),
   ];
+  const changes = changesCard();
   const readers = readersCard();
-  return () => page({ title: t("me.details") }, html`${lockedRoles(session)}${columns(first, second)}${readers()}`);
+  return () =>
+    page({ title: t("me.details") }, html`${lockedRoles(session)}${columns(first, second)}${changes()}${readers()}`);
 }

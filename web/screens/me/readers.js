@@ -1,10 +1,11 @@
-/** Who has read the member's details, the latest first. */
+/** Who has read or changed the member's details, the latest first. */
 
 import { get } from "../../api/client.js";
 import { html } from "../../parts/html.js";
 import { card, empty } from "../../parts/layout.js";
 import { loadPages, part } from "../../parts/loading.js";
 import { Table } from "../../parts/table.js";
+import { changeCell, changeLog } from "../../subjects/members/changes.js";
 import { roleName } from "../../subjects/roles/own_roles.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant } from "../../texts/formats.js";
@@ -47,4 +48,12 @@ export function readersCard() {
         ),
       ),
     );
+}
+
+export function changesCard() {
+  const log = changeLog(
+    { label: t("me.changes"), none: t("me.no_changes"), describe: (row) => changeCell({ ...row, member_name: null }) },
+    (query) => get("/membership/me/changes", { query }),
+  );
+  return () => card({ title: t("me.changes") }, log());
 }

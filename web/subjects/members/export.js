@@ -1,6 +1,6 @@
 /** Turns an export into one HTML file that a person can read and print. It needs no network and no script. */
 
-import { labelFor, titleFor, wordFor } from "../../texts/export/index.js";
+import { changeFor, labelFor, titleFor, wordFor } from "../../texts/export/index.js";
 import { formatDate, languageName, today } from "../../texts/formats.js";
 import { language as pageLanguage } from "../../texts/language.js";
 import { addresses, programme } from "../../texts/programme.js";
@@ -63,6 +63,7 @@ function describe(reader, field, value) {
   if (DAY.test(text)) return formatDate(text, { dateStyle: "medium" }, region);
   if (INSTANT.test(text)) return formatDate(text, { dateStyle: "medium", timeStyle: "short" }, region);
   if (field.endsWith("unit") || field === "identified_by") return units[text] ?? text;
+  if (field === "operation" || field === "effect") return changeFor(text, language);
   const named = NAMED_BY_PROGRAMME[field]?.[text]?.[language];
   return (WITH_WORDS.test(field) && wordFor(text, language)) || named || text;
 }

@@ -333,12 +333,12 @@ export default {
   "consultations.answer_hint": "Berätta vad ni tänker göra, vad ni inte tänker göra och varför.",
   "consultations.answer_now": "Svara medlemmarna",
   "consultations.answer_sent": "Svaret är publicerat och mejlas nu till medlemmarna.",
+  "consultations.turnout_share": "Deltagande",
   "consultations.answers": "Svar",
   "consultations.ask": "Ställ frågan",
   "consultations.asked": "Frågan är ställd.",
   "consultations.asked_by": "Frågan ställs av",
   "consultations.begin_draft": "Skapa utkast",
-  "consultations.by_unit": "Per enhet",
   "consultations.file": "radslag.xlsx",
   "consultations.download": "Hämta som Excel",
   "consultations.drafted": "Utkastet är sparat. Lägg nu till påståenden.",
@@ -365,7 +365,7 @@ export default {
   "consultations.question": "Fråga",
   "consultations.reason": "Skäl, som medlemmarna kan läsa",
   "consultations.secret":
-    "Omröstningen är hemlig. Resultatet visas efter sista svarsdagen, för de enheter där minst fem har svarat.",
+    "Omröstningen är hemlig. Resultatet visas efter sista svarsdagen, om minst fem har svarat.",
   "consultations.see_mail": "Se utskicket",
   "consultations.send_answer": "Skicka svaret",
   "consultations.share": "{share} av dagens {count} medlemmar i {unit}",
@@ -385,11 +385,9 @@ export default {
     "Medlemmarna har fått veta att de kan svara till {day}. Efter det här kan ingen svara, och resultatet visas om minst fem har svarat. Det går inte att ångra.",
   "consultations.closed": "Frågan är avslutad.",
   "consultations.closed_on": "Avslutat {day}",
-  "consultations.dash": "Ett streck betyder att svaren är så få att någons röst skulle gå att räkna ut.",
   "consultations.mail_hint": "Mejl kan inte tas tillbaka.",
   "consultations.none_local": "Ingen enhet under er har ställt någon fråga än. De gör det själva, under Rådslag.",
   "consultations.open_until": "Pågår till {day}",
-  "consultations.turnout_share": "Deltagande",
   "consultations.unanswered": "Väntar på styrelsens svar",
   "consultations.unanswered_about": {
     one: "Medlemmarna har sagt sitt i 1 rådslag.",
@@ -1555,7 +1553,7 @@ export default {
   "join.rule.question": "När blir någon medlem?",
   "join.rule.title": "Gå med på webben",
 
-  "log.about": "Uppdrag, nycklar, adresser, sammanslagningar och exporter i {unit}",
+  "log.about": "Vem som har ändrat eller exporterat vad i {unit}",
   "log.kind.address_changed": "E-postadressen för {name} i {unit} ändrades.",
   "log.kind.connection_changed": "Behörigheten för systemet {connection} ändrades.",
   "log.kind.connection_created": "Systemet {connection} anslöts.",
@@ -1589,6 +1587,9 @@ export default {
   "log.look_into": "Fråga varför",
   "log.member": "en medlem",
   "log.none": "Här har inget hänt än. Loggen börjar när någon utses.",
+  "log.missing": "En del av Samtal svarar inte, så vissa ändringar saknas. Försök igen om några minuter.",
+  "log.routine": "Visa även vardagliga ändringar",
+  "log.routine_about": "Till exempel noterade samtal och avgifter. De sparas i 90 dagar.",
   "log.somebody": "någon",
   "log.system": "Driften eller ett annat system",
   "log.what": "Vad hände",
@@ -1984,6 +1985,8 @@ export default {
   "me.new_address": "Ny e-postadress",
   "me.next_step": "Nästa steg",
   "me.no_passkeys": "Du har ingen nyckel. Med en nyckel loggar du in med fingeravtryck, ansikte eller skärmlås.",
+  "me.changes": "Vem har ändrat mitt medlemskap?",
+  "me.no_changes": "Det finns inga ändringar att visa.",
   "me.no_readers": "Ingen har läst dina uppgifter.",
   "me.no_tasks": "Inga sysslor är lediga just nu. Låt oss fråga dig, så hör vi av oss när det finns en.",
   "me.one_passkey":
@@ -2830,6 +2833,25 @@ export default {
   "person.end_of": "Avsluta medlemskapet för {name}",
   "person.reason": "Orsak",
   "person.left_on": "Utträdesdag",
+  "notices.mailed": {
+    one: "En medlem får ett mejl om att medlemskapet har ändrats.",
+    other: "{count} medlemmar får ett mejl om att medlemskapet har ändrats.",
+  },
+  "orders.title": "Pausade utskick och utträden",
+  "orders.about": "Den som lade in dem har inte längre behörighet, eller är okänd. De väntar på ditt beslut.",
+  "orders.departure": "Utträde {day} · {reason}",
+  "orders.mailing": "Utskick {when}",
+  "orders.confirm": "Bekräfta",
+  "orders.confirm_all": "Bekräfta alla {count}",
+  "orders.confirm_about":
+    "Det du bekräftar genomförs på ditt ansvar vid utsatt tid, eller genast om tiden har passerat. Ett utträde behåller sitt datum.",
+  "orders.confirm_done": "Bekräftat.",
+  "orders.cancel": "Stoppa",
+  "orders.cancel_about": "Utskicket eller utträdet genomförs inte.",
+  "orders.cancel_done": "Stoppat.",
+  "orders.paused": "Väntar på {role.leadership}",
+  "orders.departure_paused": "Utträdet {day} är pausat tills {role.leadership} bekräftar det.",
+  "orders.no_expulsion": "En uteslutning kan inte planeras. Välj i dag eller en tidigare dag.",
   "person.schedule_hint":
     "Välj en dag framåt i tiden för att planera utträdet. Medlemskapet upphör då när den dagen börjar. Om medlemmen har ett uppdrag måste {role.leadership} bekräfta först.",
   "person.schedule_invalid": "Välj en dag efter inträdet och den senaste flytten, och högst två år fram.",
@@ -2842,7 +2864,7 @@ export default {
   "person.cancel_consequence": "{name} förblir medlem och behåller sina uppdrag.",
   "person.schedule_cancelled": "Utträdet är borttaget.",
   "person.end_consequence":
-    "Personen får inga fler utskick, kan inte logga in och förlorar sina uppdrag. Du kan ångra avslutet.",
+    "Personen får inga fler utskick, kan inte logga in och förlorar sina uppdrag. Hen får besked med mejl, utom vid dödsfall eller en sedan länge obetald avgift. Du kan ångra avslutet.",
   "person.ended": "Medlemskapet är avslutat.",
   "person.left.own_request": "Lämnade {party.the} på egen begäran {day}.",
   "person.left.unpaid": "Medlemskapet upphörde {day}, eftersom avgiften inte betalades.",
@@ -3564,9 +3586,10 @@ export default {
     "Den gamla hemligheten slutar fungera inom en minut. Systemet kan inte använda Samtal förrän det har fått den nya.",
   "connections.owner": "Ägare",
   "connections.owner_operator": "Ingen. Den som driftar Samtal har hemligheten.",
-  "connections.owner_unknown": "Någon som inte längre finns i registret",
+  "connections.owner_unknown": "Den som driftar Samtal, eller någon som inte längre finns i registret",
   "connections.you_own": "Du blir ägare. Om du lämnar ditt uppdrag måste någon annan ta över.",
-  "connections.suspended_since": "Spärrad sedan {time}, då ägarens uppdrag upphörde.",
+  "connections.suspended_since":
+    "Spärrad sedan {time}, då ägarens uppdrag upphörde eller en säkerhetskopia återställdes.",
   "connections.suspended": "Systemet kan inte använda Samtal förrän någon tar över anslutningen med en ny hemlighet.",
   "connections.take_over": "Ta över",
   "connections.take_over_about":
@@ -4232,4 +4255,17 @@ export default {
   "workplaces.no_activities": "Inga möten än. Här visas de möten som har arbetsplatsens namn som plats.",
   "workplaces.delete_about": "Arbetsplatsen försvinner ur listan. Planerade möten finns kvar.",
   "workplaces.deleted": "Arbetsplatsen är borttagen.",
+
+  "takedown.title": "Ta ner",
+  "takedown.about":
+    "Texten ersätts med ”Borttaget”, och loggen visar att du gjorde det. Det går inte att ångra. Mejl som har skickats går inte att ta tillbaka.",
+  "takedown.part": "Vad ska tas ner?",
+  "takedown.all": "Allt",
+  "takedown.question": "Frågan",
+  "takedown.done": "Texten är nertagen.",
+  "takedown.petition": "Tar du ner hela uppropet stängs det, och bilden raderas. Underskrifterna räknas fortfarande.",
+  "takedown.consultation":
+    "Ett påstående tas ner tillsammans med förslagen bakom det. Tar du ner allt avslutas också rådslaget. Medlemmarnas svar räknas fortfarande.",
+  "takedown.activity":
+    "Beskrivningen, platsen, länken och bilden raderas, för alla gånger i en serie. Kommande gånger ställs in, och de anmälda får besked. Närvaron räknas fortfarande.",
 };

@@ -34,7 +34,7 @@ export default {
   "answer.panel.yes": "Yes",
   "answer.planned": "The question opens {start}. Open the link again then.",
   "answer.privacy.numbers_only":
-    "The result shows how many chose each option, in each unit where at least five answered. If everyone there answers alike, it shows what they answered.",
+    "The result shows how many chose each option, if at least five answered. If everyone answers alike, it shows what they answered.",
   "answer.privacy.stored":
     "Samtal stores that you answered, and the sums, but not what you chose. The list of who answered is deleted when the question closes.",
   "answer.results": "Results",
@@ -388,6 +388,7 @@ export default {
   "refusal.petition_open": "The petition is still open. Close it first.",
   "refusal.petition_outcome_sent": "Those who signed have already been told the outcome.",
   "refusal.petition_reworded": "The petition has been reworded. Read it again before you sign.",
+  "refusal.taken_down": "A chair has taken this down, so it cannot be changed.",
   "refusal.petition_signed":
     "Somebody has signed, so the demand, the text and the recipient cannot change. Start a new petition to demand something else.",
   "refusal.prerequisite_missing": "This course builds on another course, which must be completed first.",

@@ -34,7 +34,7 @@ export default {
   "answer.panel.yes": "Ja",
   "answer.planned": "Frågan öppnar {start}. Öppna länken igen då.",
   "answer.privacy.numbers_only":
-    "Resultatet visar hur många som valde varje alternativ, i varje enhet där minst fem har svarat. Om alla där svarar lika, syns det vad de svarade.",
+    "Resultatet visar hur många som valde varje alternativ, om minst fem har svarat. Om alla svarar lika, syns det vad de svarade.",
   "answer.privacy.stored":
     "Samtal sparar att du har svarat, och summorna, men inte vad just du svarade. När frågan stänger raderas listan över vilka som svarade.",
   "answer.results": "Resultat",
@@ -392,6 +392,7 @@ export default {
   "refusal.petition_open": "Uppropet pågår fortfarande. Avsluta det först.",
   "refusal.petition_outcome_sent": "De som skrev under har redan fått veta hur det gick.",
   "refusal.petition_reworded": "Uppropet har formulerats om. Läs det igen innan du skriver under.",
+  "refusal.taken_down": "En ordförande har tagit ner det här, så det går inte att ändra.",
   "refusal.petition_signed":
     "Någon har skrivit under, så kravet, texten och mottagaren kan inte ändras. Starta ett nytt upprop om ni vill kräva något annat.",
   "refusal.prerequisite_missing": "Kursen bygger på en annan kurs, som måste vara avklarad först.",

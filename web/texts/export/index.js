@@ -30,3 +30,9 @@ function roleOf(role, language) {
 
 /** @type {(value: string, language: Language) => string | undefined} */
 export const wordFor = (value, language) => CATALOGUES[language]?.[`word.${value}`] ?? roleOf(value, language);
+
+/**
+ * Describes an operation, or its effect on a membership. `tests/contract/test_guards.py` finds missing texts.
+ * @type {(name: string, language: Language) => string}
+ */
+export const changeFor = (name, language) => CATALOGUES[language]?.[`change.${name}`] ?? name;

@@ -1,5 +1,6 @@
 from uuid import UUID
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
@@ -7,6 +8,7 @@ from infra.http import Raw, route
 from infra.service import Service
 from infra.service.job import job
 from infra.service.pictures import MAX_PICTURE_BODY, serve_picture, upload_picture
+from services.campaign.activities.models import Activity
 from services.campaign.activities.permissions import OrganisedActivity
 from services.campaign.activities.pictures import retention
 from services.campaign.activities.queries import get_public_activity
@@ -15,15 +17,23 @@ PICTURE_URL = "/activities/<uuid:activity_id>/picture"
 
 
 class PictureEntrypoints(Service):
-    @route("PUT", PICTURE_URL, "campaign:activities", max_body=MAX_PICTURE_BODY, writes=False)
+    @route(
+        "PUT",
+        PICTURE_URL,
+        "campaign:activities",
+        max_body=MAX_PICTURE_BODY,
+        writes=False,
+        guard="routine",
+    )
     def set_activity_picture(
         self, activity: OrganisedActivity, body: PictureRequest
     ) -> PictureResponse:
         """Upload or replace the picture of a planned activity and the other dates of its series."""
         activity.check_planned()
-        return upload_picture(self.database, activity.picture_owner, body)
+        title = select(Activity.title).filter_by(id=activity.id)
+        return upload_picture(self.database, activity.picture_owner, body, title)
 
-    @route("DELETE", PICTURE_URL, "campaign:activities")
+    @route("DELETE", PICTURE_URL, "campaign:activities", guard="routine")
     def delete_activity_picture(
         self, session: Session, activity: OrganisedActivity
     ) -> PictureResponse:

@@ -48,6 +48,7 @@ from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import PLAIN_FIELDS, delete_changes
 from services.membership.register.new_memberships import find_earlier_ids
+from services.membership.register.notices import with_notice
 from services.membership.register.scheduled_departures import check_schedule, schedule_departure
 from services.membership.register.updates import GUARDED_FIELDS
 
@@ -79,6 +80,8 @@ class RegisterImport:
     """The fields that the rows have changed, by member id."""
     ended: set[UUID] = field(default_factory=set)
     """The members whose membership the rows have ended, or scheduled to end."""
+    mailed: set[UUID] = field(default_factory=set)
+    """The members who are told by mail that the rows have changed their membership."""
 
     row_indexes: list[Indexes] = field(default_factory=list)
     """The blind indexes of each row that was passed to `store`, in order."""
@@ -287,7 +290,10 @@ class RegisterImport:
         try:
             check_schedule(row.left_on, row.reason)
             if member:
-                schedule_departure(self.session, member, row.left_on, row.reason)
+                with with_notice(self.session, member, self.mailed):
+                    schedule_departure(self.session, member, row.left_on, row.reason)
+            elif row.email:
+                self.mailed.add(outcome.id)
         except Problem as problem:
             cause = "guarded" if isinstance(problem, Forbidden) else "impossible"
             self.findings[n] = [*earlier, Finding(cause, "left_on")]
@@ -347,7 +353,8 @@ class RegisterImport:
             if not (fields := self._checked_differences(member, row)):
                 return False
             was_member = member.status == "member"
-            apply_row(self.session, self.tree, self.vault, self.reaches, member, row)
+            with with_notice(self.session, member, self.mailed):
+                apply_row(self.session, self.tree, self.vault, self.reaches, member, row)
             if not set(fields).isdisjoint(MEMBERSHIP_FIELDS):
                 # These changes came from the fee system, so they need not be sent to it.
                 delete_changes(self.session, member.id, fields if was_member else PLAIN_FIELDS)

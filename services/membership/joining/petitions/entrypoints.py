@@ -9,6 +9,7 @@ from infra.database.queries import get_row, is_within
 from infra.domain.correspondence.recipients import GET_SIGNER_LETTERS, SignerLetters, SignersRequest
 from infra.domain.mailed_codes import wrong_code
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture
+from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.domain.tree import ROOT, Tree
 from infra.http import Created, Raw, route
 from infra.rpc.internal import internal
@@ -34,7 +35,7 @@ UPDATES_URL = "/petitions/<uuid:petition_id>/updates"
 
 
 class PetitionEntrypoints(EntrypointsBase):
-    @route("POST", "/petitions", ORGANISE)
+    @route("POST", "/petitions", ORGANISE, guard="lasting")
     def create_petition(
         self, session: Session, tree: Tree, body: schemas.PetitionRequest
     ) -> Created[PetitionResponse]:
@@ -62,7 +63,7 @@ class PetitionEntrypoints(EntrypointsBase):
         unit = get_own_member(session).unit
         return schemas.OpenPetitions(items=use_cases.list_open_above(session, tree, unit))
 
-    @route("PATCH", "/petitions/<uuid:petition_id>", ORGANISE)
+    @route("PATCH", "/petitions/<uuid:petition_id>", ORGANISE, guard="lasting")
     def change_petition(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionPatch
     ) -> PetitionResponse:
@@ -74,7 +75,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.change_petition(session, tree, petition, body)
         return describe_petition(session, tree, petition)
 
-    @route("POST", "/petitions/<uuid:petition_id>/close", ORGANISE)
+    @route("POST", "/petitions/<uuid:petition_id>/close", ORGANISE, guard="lasting")
     def close_petition(
         self, session: Session, tree: Tree, petition: Petition, body: NoContent
     ) -> PetitionResponse:
@@ -82,7 +83,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.close_petition(petition)
         return describe_petition(session, tree, petition)
 
-    @route("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE)
+    @route("POST", "/petitions/<uuid:petition_id>/outcome", ORGANISE, guard="lasting")
     def write_petition_outcome(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.OutcomeRequest
     ) -> PetitionResponse:
@@ -90,7 +91,7 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.write_outcome(session, tree, petition, body.outcome)
         return describe_petition(session, tree, petition)
 
-    @route("POST", UPDATES_URL, ORGANISE)
+    @route("POST", UPDATES_URL, ORGANISE, guard="lasting")
     def write_petition_update(
         self, session: Session, tree: Tree, petition: Petition, body: schemas.PetitionUpdateRequest
     ) -> PetitionResponse:
@@ -98,12 +99,29 @@ class PetitionEntrypoints(EntrypointsBase):
         use_cases.write_update(petition, body.id, body.text)
         return describe_petition(session, tree, petition)
 
-    @route("DELETE", f"{UPDATES_URL}/<uuid:update_id>", ORGANISE, checks_itself=("update_id",))
+    @route(
+        "DELETE",
+        f"{UPDATES_URL}/<uuid:update_id>",
+        ORGANISE,
+        checks_itself=("update_id",),
+        guard="lasting",
+    )
     def delete_petition_update(
         self, session: Session, tree: Tree, petition: Petition, update_id: UUID
     ) -> PetitionResponse:
         """Remove an update from a petition's page."""
         use_cases.delete_update(petition, update_id)
+        return describe_petition(session, tree, petition)
+
+    @route("POST", "/petitions/<uuid:petition_id>/take-down", CHAIR_SCOPE)
+    def take_down_petition(
+        self, session: Session, tree: Tree, petition: Petition, body: TakedownRequest
+    ) -> PetitionResponse:
+        """Replace a petition's texts with "Removed", for good. The signatures are kept.
+
+        `part` is `outcome`, an update's id, or `all`, which also closes it and deletes its picture.
+        """
+        use_cases.take_down_petition(session, petition, body.part)
         return describe_petition(session, tree, petition)
 
     @route(
@@ -112,15 +130,17 @@ class PetitionEntrypoints(EntrypointsBase):
         ORGANISE,
         max_body=MAX_PICTURE_BODY,
         writes=False,
+        guard="lasting",
     )
     def set_petition_picture(
         self, tree: Tree, petition: Petition, body: PictureRequest
     ) -> PictureResponse:
         """Upload or replace the picture of an open petition."""
         petition.check_open(tree)
-        return upload_picture(self.database, petition.picture_owner, body)
+        title = select(Petition.title).filter_by(id=petition.id)
+        return upload_picture(self.database, petition.picture_owner, body, title)
 
-    @route("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE)
+    @route("DELETE", "/petitions/<uuid:petition_id>/picture", ORGANISE, guard="lasting")
     def delete_petition_picture(self, session: Session, petition: Petition) -> PictureResponse:
         """Remove a petition's picture, if it has one."""
         return delete_picture(session, petition.picture_owner)
@@ -146,7 +166,11 @@ class PetitionEntrypoints(EntrypointsBase):
         return signatures
 
     @route(
-        "POST", "/signatures/<uuid:signature_id>/remove", ORGANISE, checks_itself=("signature_id",)
+        "POST",
+        "/signatures/<uuid:signature_id>/remove",
+        ORGANISE,
+        checks_itself=("signature_id",),
+        guard="none",
     )
     def remove_signature(self, session: Session, signature_id: UUID, body: NoContent) -> NoContent:
         """Delete a signature that is fake, or at the signer's request. This is audit-logged."""

@@ -14,6 +14,7 @@ from infra.database.queries import get_row
 from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import Recipient, SignerLetter
 from infra.domain.mailed_codes import MAX_ATTEMPTS, try_code, try_link, wrong_code
+from infra.domain.takedowns import is_removed
 from infra.domain.texts import ADDRESSES
 from infra.domain.tree import Tree
 from infra.errors import Conflict, TooManyRequests
@@ -284,7 +285,7 @@ def letters_to(session: Session, vault: Vault, ids: list[UUID]) -> list[SignerLe
             title=petition.title,
             path=f"{ADDRESSES['petition']}/{petition.id}#s={details['link_token']}",
             code=None if signature.signed_on else signature.code(vault.index),
-            outcome=petition.outcome,
+            outcome=None if is_removed(petition.outcome) else petition.outcome,
         )
         letters.append(letter)
     return letters

@@ -11,7 +11,8 @@ from infra import clock
 from infra.chunks import in_chunks
 from infra.database.idempotent_create import create_one, matches_request
 from infra.domain.correspondence.recipients import MAX_IDS
-from infra.domain.pictures import find_pictures
+from infra.domain.pictures import delete_picture, find_pictures
+from infra.domain.takedowns import REMOVED, check_not_removed
 from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
@@ -92,6 +93,30 @@ def close_petition(petition: Petition) -> None:
         petition.last_day, petition.is_closed_early = clock.today(), True
 
 
+def take_down_petition(session: Session, petition: Petition, part: str) -> None:
+    if part == "all":
+        close_petition(petition)
+        petition.title = petition.text = petition.recipient = petition.outcome = REMOVED
+        petition.updates = []
+        delete_picture(session, petition.picture_owner)
+    elif part == "outcome" and petition.outcome:
+        petition.outcome = REMOVED
+    elif _find_update(petition, part):
+        _replace_update(petition, part, REMOVED)
+    else:
+        raise invalid("part", "The petition has no such text. Choose one that it has.")
+
+
+def _find_update(petition: Petition, key: str) -> StoredUpdate | None:
+    return next((each for each in petition.updates if each["id"] == key), None)
+
+
+def _replace_update(petition: Petition, key: str, text: str) -> None:
+    petition.updates = [
+        {**each, "text": text} if each["id"] == key else each for each in petition.updates
+    ]
+
+
 def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str) -> None:
     """Publish a closed petition's outcome and have it mailed to the signers, once per petition."""
     if petition.outcome == outcome:
@@ -110,11 +135,11 @@ def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str
 
 def write_update(petition: Petition, update_id: UUID, text: str) -> None:
     """Add an update with today's date. If the id exists, only that update's text is replaced."""
+    check_not_removed(petition.title)
     key = str(update_id)
-    if any(each["id"] == key for each in petition.updates):
-        petition.updates = [
-            {**each, "text": text} if each["id"] == key else each for each in petition.updates
-        ]
+    if stored := _find_update(petition, key):
+        check_not_removed(stored["text"])
+        _replace_update(petition, key, text)
         return
     if len(petition.updates) >= MAX_UPDATES:
         raise invalid("text", f"A petition has at most {MAX_UPDATES} updates. Remove an old one.")
@@ -124,10 +149,11 @@ def write_update(petition: Petition, update_id: UUID, text: str) -> None:
 
 def delete_update(petition: Petition, update_id: UUID) -> None:
     """Remove one of the petition's updates, or raise NotFound."""
-    kept = [each for each in petition.updates if each["id"] != str(update_id)]
-    if len(kept) == len(petition.updates):
+    stored = _find_update(petition, str(update_id))
+    if stored is None:
         raise NotFound("The petition has no such update.")
-    petition.updates = kept
+    check_not_removed(stored["text"])
+    petition.updates = [each for each in petition.updates if each != stored]
 
 
 def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionResponse]:
@@ -138,9 +164,10 @@ def list_open_above(session: Session, tree: Tree, unit: str) -> list[PetitionRes
 def list_open(session: Session, tree: Tree, where: ColumnElement[bool]) -> list[PetitionResponse]:
     """Return the newest open petitions that meet a condition."""
     query = select(Petition).where(where, Petition.last_day >= clock.today())
+    closed_units = [unit.code for unit in tree if not unit.open]
+    query = query.where(~Petition.is_closed_early, Petition.unit.not_in(closed_units))
     newest = query.order_by(Petition.opened_on.desc(), Petition.id.desc()).limit(MAX_OPEN_LISTED)
-    petitions = [each for each in session.scalars(newest) if each.is_open(tree)]
-    return describe_petitions(session, tree, petitions)
+    return describe_petitions(session, tree, session.scalars(newest).all())
 
 
 def describe_petition(session: Session, tree: Tree, petition: Petition) -> PetitionResponse:

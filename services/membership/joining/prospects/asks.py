@@ -9,6 +9,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Instant
+from infra.database.change_log import Acted
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.errors import Conflict
 from infra.events import outbox
@@ -16,7 +17,7 @@ from infra.validation.schema import from_attributes
 from services.membership.joining.prospects.events import ProspectAsked, ProspectAskVoided
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.schemas import AskRequest
-from services.membership.member_details.access_log import Acted, acting_now
+from services.membership.member_details.access_log import acting_now
 
 
 class RecruitmentContact(Acted, Replayable):

@@ -1,19 +1,26 @@
 from dataclasses import replace
+from functools import cache, partial
 from typing import Annotated
 
 from sqlalchemy.orm import Session
 
 from infra.domain.correspondence.recipients import (
     COUNT_AUDIENCE,
+    GET_AUTHORITY,
     GET_FORMER_ADDRESS,
+    GET_NOTICE_LETTERS,
     GET_RECIPIENTS,
     LIST_AUDIENCE,
     LIST_SENDERS,
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
+    Authority,
+    AuthorityRequest,
     FormerAddress,
     FormerAddressRequest,
+    NoticeLetters,
+    NoticesRequest,
     RecipientsRequest,
     RecipientsResponse,
     Senders,
@@ -43,6 +50,7 @@ from infra.events.event import Event
 from infra.http import route
 from infra.rpc.internal import internal
 from infra.service import subscribe
+from infra.service.job import job
 from services.membership.dependencies import EntrypointsBase
 from services.membership.joining.prospects.models import Prospect
 from services.membership.joining.prospects.queries import check_prospect
@@ -50,6 +58,7 @@ from services.membership.member_details.contact_flags import OptOutRequest, opt_
 from services.membership.member_details.member import Member
 from services.membership.organisation.contact_addresses import (
     add_reply_addresses,
+    describe_contacts,
     find_contact_address,
 )
 from services.membership.register.correspondence.audience import (
@@ -72,14 +81,17 @@ from services.membership.register.correspondence.recipients import (
     get_former_address,
     get_identities,
     get_recipients,
+    read_notice,
 )
 from services.membership.register.correspondence.weeks import count_people, list_officers
+from services.membership.register.notices import publish_notices
 from services.membership.register.own_pages.details import EmptyRequest
 from services.membership.register.single_sign_on import (
     SingleSignOnMatching,
     describe_matching,
     find_single_sign_on_member,
 )
+from services.membership.roles.oversight import has_authority, nearest_chairs
 
 
 class CorrespondenceEntrypoints(EntrypointsBase):
@@ -121,6 +133,30 @@ class CorrespondenceEntrypoints(EntrypointsBase):
             former = get_former_address(session, vault, body.change_id, self.caller.subject)
             contact = find_contact_address(session, tree, vault, former.recipient.unit)
             return replace(former, recipient=replace(former.recipient, reply_to=contact.email))
+
+    @job(5)
+    def publish_notices(self) -> bool:
+        with self.database.transaction() as session:
+            return publish_notices(session)
+
+    @internal(GET_NOTICE_LETTERS, "membership:mail")
+    def internal_get_notice_letters(self, body: NoticesRequest) -> NoticeLetters:
+        """Read the mails that tell members of changes to their memberships."""
+        vault, who = self.open_vault(), self.caller.subject
+        with self.database.transaction() as session:
+            tree = self.authorise_unit(session, ROOT)
+            contacts = cache(partial(describe_contacts, session, tree, vault))
+            letters = [read_notice(session, vault, each, contacts, who) for each in body.notice_ids]
+            return NoticeLetters(letters=[each for each in letters if each])
+
+    @internal(GET_AUTHORITY, "membership:mail")
+    def internal_get_authority(self, body: AuthorityRequest) -> Authority:
+        """Say whether the author of a waiting message may still send it."""
+        with self.database.read_only() as session:
+            tree = self.authorise_unit(session, ROOT)
+            is_held = has_authority(session, tree, body.author, body.unit, *body.responsibilities)
+            unit, chair_ids = nearest_chairs(session, tree, body.unit)
+            return Authority(is_held=is_held, chair_unit=unit, chair_ids=chair_ids)
 
     @internal(GET_MEMBERSHIP_WEEK, "membership:mail")
     def internal_get_week(self, body: WeekRequest) -> PeopleOfUnits:
@@ -168,7 +204,7 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         self.authorise_unit(session, ROOT)
         return describe_matching(session, self.settings.single_sign_on_field)
 
-    @route("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome")
+    @route("POST", "/members/<uuid:member_id>/bounce/remove", "membership:welcome", guard="routine")
     def remove_member_bounce(
         self, session: Session, member: Member, body: EmptyRequest
     ) -> EmptyRequest:
@@ -176,7 +212,13 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         remove_bounces(session, person_id=member.id)
         return body
 
-    @route("POST", "/members/<uuid:member_id>/opt-out", "membership:welcome", public=True)
+    @route(
+        "POST",
+        "/members/<uuid:member_id>/opt-out",
+        "membership:welcome",
+        public=True,
+        guard="lasting",
+    )
     def record_member_opt_out(
         self, session: Session, member: Member, body: OptOutRequest
     ) -> OptOutRequest:
@@ -184,7 +226,9 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         opt_out(session, member, body)
         return body
 
-    @route("POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome")
+    @route(
+        "POST", "/prospects/<uuid:prospect_id>/bounce/remove", "membership:welcome", guard="routine"
+    )
     def remove_prospect_bounce(
         self, session: Session, prospect: Annotated[Prospect, check_prospect], body: EmptyRequest
     ) -> EmptyRequest:

@@ -4,7 +4,7 @@ A bounce or opt-out is ignored if the person is erased or unknown.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -19,6 +19,7 @@ from infra.domain.correspondence.languages import known_language
 from infra.domain.correspondence.recipients import (
     MAX_IDS,
     FormerAddress,
+    NoticeLetter,
     Obstacle,
     Recipient,
     RecipientsRequest,
@@ -52,11 +53,16 @@ from services.membership.member_details.contact_flags import (
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
-from services.membership.register.addresses import AddressChange, FormerAddressData
+from services.membership.register.addresses import (
+    AddressChange,
+    FormerAddressData,
+    MembershipNotice,
+)
 from services.membership.roles.holders import find_sharing
 from services.membership.welcome.trials.random_assignments import arms_of
 
 REPORTING = "Reporting a change of address"
+NOTIFYING = "Sending mail: membership_changed"
 
 MAX_OWNERS = 8
 """The most members who can share an e-mail address and still sign in with it.
@@ -256,6 +262,37 @@ def get_former_address(session: Session, vault: Vault, change_id: UUID, who: str
         language=known_language(former["language"]),
     )
     return FormerAddress(recipient=recipient, changed_at=change.at)
+
+
+def read_notice(
+    session: Session, vault: Vault, notice_id: UUID, contacts_of: Callable[[str], str], who: str
+) -> NoticeLetter | None:
+    """Return the mail about a changed membership, or None if it has expired or has no recipient."""
+    query = select(MembershipNotice, Member.personal).where(MembershipNotice.id == notice_id)
+    row = session.execute(query.outerjoin(Member, Member.id == MembershipNotice.member_id)).first()
+    if row is None:
+        return None
+    notice, current = row
+    personal = vault.decrypt(notice.address or current or b"")
+    if not (email := personal.get("email")):
+        return None
+    members = [notice.member_id] if notice.member_id else []
+    log_access(session, who=who, members=members, purpose=NOTIFYING, what="mail")
+    recipient = Recipient(
+        person_id=notice.id,
+        unit=notice.unit,
+        first_name=first_name(personal.get("name", "")),
+        email=email,
+        address_id=notice.id,
+        language=known_language(personal.get("language")),
+    )
+    return NoticeLetter(
+        recipient=recipient,
+        change=notice.change,
+        changed_at=notice.at,
+        left_on=notice.left_on,
+        contacts=contacts_of(notice.from_unit),
+    )
 
 
 def find_owners(session: Session, vault: Vault, email: str) -> AddressOwners:

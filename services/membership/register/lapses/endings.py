@@ -16,6 +16,7 @@ from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra import clock
 from infra.database import Base, Instant
+from infra.database.change_log import ChangeEntry, carrying_out
 from infra.database.idempotent_create import Replayable, create_one, matches_request
 from infra.database.job_records import (
     is_not_skipped,
@@ -44,6 +45,7 @@ from services.membership.register.corrections import void_departure
 from services.membership.register.lapses.counts import count_by_month
 from services.membership.register.lists.fees import count_fees
 from services.membership.register.memberships import DepartureRequest, end_membership
+from services.membership.register.notices import HAS_ADDRESS, is_old_lapse
 from services.membership.register.scheduled_departures import NEEDS_CHAIR_TO_END
 
 BATCH_MEMBERS = 25
@@ -125,12 +127,14 @@ class LapsesPreview:
     It would end `to_end` memberships, of which `never_paid` have no payment at all. `years` counts
     them by the year of the departure. It skips `officers` who have lapsed, and members whose fees
     are `unknown`. `are_fees_stale` is true if no payment has been recorded for 60 days.
+    `mailed` of the members would be told by mail.
 
     `endings` are the unit's requests of the last 30 days, newest first. They can still be undone.
     """
 
     lapse_months: int
     to_end: int
+    mailed: int
     never_paid: int
     years: list[YearOfLapses]
     officers: int
@@ -157,9 +161,11 @@ def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     never_paid = _count_to_end(session, _may_end(tree, unit) & Member.paid_until.is_(None))
     fees, recorded_on = count_fees(session, tree, unit, ()), fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
+    is_mailed = HAS_ADDRESS & ~is_old_lapse(departure_day(last_paid_day(), Member.moved_on))
     return LapsesPreview(
         lapse_months=PROGRAMME.fees.lapse_months,
         to_end=years.total(),
+        mailed=_count_to_end(session, _may_end(tree, unit) & is_mailed).total(),
         never_paid=never_paid.total(),
         years=[YearOfLapses(year=year, count=count) for year, count in sorted(years.items())],
         officers=fees.lapsed_officers,
@@ -242,7 +248,10 @@ def advance_endings(session: Session, tree: Tree) -> bool:
     by_member = {row.member_id: row for row in rows}
     members = select(Member).where(Member.id.in_(by_member))
     locked = session.scalars(members.order_by(Member.id).with_for_update()).all()
-    (_end if is_ending else _restore)(session, tree, ending, locked, by_member)
+    operation = "end_lapses" if is_ending else "undo_ended_lapses"
+    order = select(ChangeEntry).filter_by(operation=operation, record=str(ending.id))
+    with carrying_out(session, operation, session.scalar(order)):
+        (_end if is_ending else _restore)(session, tree, ending, locked, by_member)
     return True
 
 

@@ -27,7 +27,7 @@ class LapseEntrypoints(EntrypointsBase):
         """Preview ending the memberships whose fee is unpaid after the programme's lapse period."""
         return endings.preview_lapses(session, tree, query.unit)
 
-    @route("POST", "/lapses/endings", "membership:write", response=EndingResponse)
+    @route("POST", "/lapses/endings", "membership:write", response=EndingResponse, guard="audited")
     def end_lapses(
         self, session: Session, tree: Tree, body: endings.EndingRequest
     ) -> Created[LapseEnding]:
@@ -35,7 +35,6 @@ class LapseEntrypoints(EntrypointsBase):
 
         An officer must have just used their passkey. `GET /lapses` shows the progress.
         """
-        self.caller.require_confirmation()
         return Created(*endings.start_ending(session, tree, body))
 
     @route(
@@ -43,6 +42,7 @@ class LapseEntrypoints(EntrypointsBase):
         "/lapses/endings/<uuid:ending_id>/undo",
         "membership:write",
         checks_itself=("ending_id",),
+        guard="audited",
     )
     def undo_ended_lapses(
         self, session: Session, ending_id: UUID, body: EmptyRequest

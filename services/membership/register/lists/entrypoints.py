@@ -73,7 +73,7 @@ class ListEntrypoints(EntrypointsBase):
         """Count the members on each predefined list, such as `unpaid`, without personal data."""
         return named_lists.count_lists(session, tree, query)
 
-    @route("POST", "/member-list/search", NAMES_SCOPE)
+    @route("POST", "/member-list/search", NAMES_SCOPE, guard="none")
     def search_member_lists(
         self, tree: Tree, vault: Vault, body: SearchRequest, headers: RequiredPurpose
     ) -> named_lists.FoundListedMembers:
@@ -159,7 +159,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed(people, headers.purpose, "export")
         return letters.address_letters(people.values(), copy.details, is_formal=copy.is_formal)
 
-    @route("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True)
+    @route("POST", "/members/search", CONTACTS_SCOPE, writes=False, public=True, guard="none")
     def search_members(
         self,
         session: Session,
@@ -190,7 +190,7 @@ class ListEntrypoints(EntrypointsBase):
         view = self.member_view(session, headers.purpose, NAMES_SCOPE)
         return profiles.describe_member_profile(view, vault, tree, self.caller, member)
 
-    @route("POST", "/names/search", NAMES_SCOPE)
+    @route("POST", "/names/search", NAMES_SCOPE, guard="none")
     def search_names(
         self, tree: Tree, vault: Vault, body: profiles.NamesRequest, headers: RequiredPurpose
     ) -> profiles.NamesResponse:
@@ -224,7 +224,7 @@ class ListEntrypoints(EntrypointsBase):
         self._log_listed((each.id for each in page.items), headers.purpose, "list")
         return page
 
-    @route("POST", "/fees/search", FEES_SCOPE, writes=False, public=True)
+    @route("POST", "/fees/search", FEES_SCOPE, writes=False, public=True, guard="none")
     def search_fees(
         self,
         session: Session,
@@ -296,7 +296,7 @@ class ListEntrypoints(EntrypointsBase):
                 report_export(session, tree, caller, query.unit)
         return page
 
-    @route("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True)
+    @route("PUT", "/members/<uuid:member_id>/fee", FEES_SCOPE, public=True, guard="routine")
     def set_fee(
         self,
         session: Session,

@@ -19,6 +19,7 @@ from services.membership.member_details.member import Member, PastMembership, Tr
 from services.membership.member_details.permissions import Reaches
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists.named_lists import MAX_EXPORTED_MEMBERS, NAMES_PER_CHUNK
+from services.membership.register.scheduled_departures import IS_PAUSED
 
 MAX_MONTHS_AWAY = 12
 
@@ -100,7 +101,7 @@ def _latest_memberships(day: date) -> Select[UUID, str, Any]:
     # A departure whose day has passed, but which waits for a chair, has not taken effect.
     """Select (member id, unit on `day`, paid until) for latest memberships that cover `day`."""
     ends_on = func.coalesce(
-        Member.left_on, case((Member.leaves_on > clock.today(), Member.leaves_on))
+        Member.left_on, case(((Member.leaves_on > clock.today()) & ~IS_PAUSED, Member.leaves_on))
     )
     moved_from = case(
         (Member.moved_on > day, _unit_left_after(day, Transfer.member_id == Member.id))

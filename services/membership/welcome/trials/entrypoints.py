@@ -23,7 +23,7 @@ from services.membership.welcome.trials.use_cases import describe_trial
 
 
 class TrialEntrypoints(EntrypointsBase):
-    @route("POST", "/trials", "membership:appoint")
+    @route("POST", "/trials", "membership:appoint", guard="lasting")
     def start_trial(self, session: Session, body: TrialRequest) -> Created[TrialResponse]:
         """Start a randomised trial that compares two ways of welcoming the next new members.
 
@@ -40,7 +40,11 @@ class TrialEntrypoints(EntrypointsBase):
         return Page([describe_trial(session, trial) for trial in trials.items], trials.next)
 
     @route(
-        "POST", "/trials/<uuid:trial_id>/stop", "membership:appoint", checks_itself=("trial_id",)
+        "POST",
+        "/trials/<uuid:trial_id>/stop",
+        "membership:appoint",
+        checks_itself=("trial_id",),
+        guard="lasting",
     )
     def stop_trial(self, session: Session, trial_id: UUID, body: EmptyRequest) -> TrialResponse:
         """Stop a randomised trial permanently. It is still listed, but never gets a result."""

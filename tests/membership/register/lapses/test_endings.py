@@ -11,6 +11,7 @@ from sqlalchemy import select, text, update
 
 from infra import clock
 from infra.database import Database
+from infra.database.change_log import Action, ChangeEntry, recording
 from infra.domain.correspondence.weeks import WeekRequest
 from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict
@@ -290,3 +291,22 @@ def test_bad_member_keeps_ending_open_but_stops_nobody_else(
     monkeypatch.setattr(endings, "end_membership", end_membership)
     assert run_job(do.advance) == []
     assert do.progress() == ("ended", 4, 0)
+
+
+def test_each_member_is_recorded_under_whoever_gave_the_order(do: Register) -> None:
+    member_id, request = do.add(LAST_PAID), EndingRequest(unit="SE", count=1)
+    record = str(request.id)
+    with recording(Action("end_lapses", "ender", "SE", is_person=False, record=record)):
+        do.start(request)
+    do.finish()
+    undoing = Action("undo_ended_lapses", "undoer", "SE", is_person=False, record=record)
+    with recording(undoing), do.database.transaction() as session:
+        endings.undo_ending(session, session.get_one(LapseEnding, request.id))
+    do.finish()
+
+    with do.database.read_only() as session:
+        entries = session.scalars(select(ChangeEntry).filter_by(record=str(member_id)))
+        assert {(each.who, each.effect) for each in entries} == {
+            ("ender", "membership_ended"),
+            ("undoer", "membership_restored"),
+        }

@@ -42,13 +42,13 @@ function skipped(unit, list, count) {
 }
 
 /** @param {Preview} preview */
-function describe({ to_end, never_paid, years, are_fees_stale, fees_recorded_on: day }) {
+function describe({ to_end, mailed, never_paid, years, are_fees_stale, fees_recorded_on: day }) {
   const stale = day ? t("lapses.stale", { day: formatDay(day) }) : t("lapses.none_recorded");
   const byYear = years.map(({ year, count }) => t("lapses.in_year", { count, year: String(year) })).join(", ");
   return html`${are_fees_stale ? html`<p class="ds-alert" data-color="warning">${stale}</p>` : nothing}
     <p><b>${t("lapses.will_end", { count: to_end })}</b>
       ${never_paid ? t("lapses.never_paid", { count: never_paid }) : nothing}</p>
-    <p>${t("lapses.dated", { years: byYear })}</p>`;
+    <p>${t("lapses.dated", { years: byYear })}</p><p>${t("notices.mailed", { count: mailed })}</p>`;
 }
 
 /**

@@ -2,13 +2,14 @@
 
 /** @import { Screen } from "../../../types.js" */
 /** @import { Petition } from "./forms.js" */
-import { put, remove } from "../../../api/client.js";
+import { post, put, remove } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, facts, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { copyableLink } from "../../../parts/share.js";
 import { pictureCard } from "../../../subjects/pictures.js";
+import { takedownButton } from "../../../subjects/takedown.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, today } from "../../../texts/formats.js";
 import { numbers } from "../figures.js";
@@ -72,10 +73,23 @@ function petitionPicture({ id, picture, is_open }) {
 }
 
 /** @param {Petition} petition */
+function takedown({ id, updates, outcome }) {
+  /** @type {[string, string][]} */
+  const parts = updates.map((each) => [each.id, `${formatDay(each.written_on)}: ${each.text.slice(0, 80)}`]);
+  if (outcome) parts.push(["outcome", t("petitions.outcome")]);
+  return takedownButton(t("takedown.petition"), parts, (body) =>
+    post("/membership/petitions/{petition_id}/take-down", { path: { petition_id: id }, body }),
+  );
+}
+
+/** @param {Petition} petition */
 function buttonsOf(petition) {
   const { id, is_open, outcome } = petition;
   if (!is_open)
-    return { actions: !outcome && button(t("petitions.tell"), () => writeOutcome(petition), { variant: "primary" }) };
+    return {
+      actions: !outcome && button(t("petitions.tell"), () => writeOutcome(petition), { variant: "primary" }),
+      more: [takedown(petition)],
+    };
   return {
     actions: button(t("petitions.poster"), addressOf(`/petitions/${id}/poster`), {
       icon: "qr-code",
@@ -84,6 +98,7 @@ function buttonsOf(petition) {
     more: [
       button(t("petitions.change"), () => changePetition(petition)),
       button(t("petitions.close"), () => closePetition(petition), { isDestructive: true }),
+      takedown(petition),
     ],
   };
 }

@@ -26,6 +26,10 @@ const summary = ({ counts }) =>
   });
 
 /** @param {Import} upload */
+const forecast = (upload) =>
+  upload.mailed ? `${summary(upload)} ${t("notices.mailed", { count: upload.mailed })}` : summary(upload);
+
+/** @param {Import} upload */
 function rejectedNotice(upload) {
   const count = upload.counts.rejected;
   const options = { ...pathOf(upload), query: { language }, purpose: PURPOSE };
@@ -42,7 +46,7 @@ const manyEnded = ({ counts, members }) => html`<p class="ds-alert" data-color="
 /** Asks first. To end many memberships, the user must type how many. @param {Import} upload */
 async function apply(upload) {
   const [title, action] = [t("import.apply_title"), t("import.apply")];
-  const consequence = `${summary(upload)} ${t("import.final")}`;
+  const consequence = `${forecast(upload)} ${t("import.final")}`;
   await openForm({
     title,
     submit: action,
@@ -68,7 +72,7 @@ export function previewHeading(upload) {
   const canApply = upload.is_mine && upload.rows > rejected && !upload.open_questions;
   return {
     title: count || rejected ? title : t("import.no_changes"),
-    subtitle: `${t("import.nothing_yet")} ${summary(upload)}`,
+    subtitle: `${t("import.nothing_yet")} ${forecast(upload)}`,
     actions: canApply
       ? button(count ? label : t("import.apply"), () => apply(upload), { variant: "primary" })
       : nothing,

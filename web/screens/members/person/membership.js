@@ -99,6 +99,7 @@ function restoreSchedule(member, revision) {
  * @param {Membership["ScheduleRequest"]} body
  */
 async function schedule(member, body) {
+  if (body.reason === "exclusion") throw new Invalid({ left_on: t("orders.no_expulsion") });
   if (body.reason === "death") throw new Invalid({ left_on: t("form.max_day", { limit: formatDay(today()) }) });
   const { revision } = await post("/membership/members/{member_id}/leave/schedule", { path: pathOf(member), body });
   return {

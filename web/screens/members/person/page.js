@@ -34,6 +34,10 @@ function banners(member, canWrite) {
 /** @type {(member: Member, day: string, canWrite: boolean) => ReturnType<typeof banner>} */
 function scheduleBanner(member, day, canWrite) {
   const isDue = day <= today();
+  if (member.is_departure_paused) {
+    const cancel = button(t("person.cancel_departure"), () => cancelDeparture(member, true));
+    return banner("warning", t("orders.departure_paused", { day: formatDay(day) }), canWrite ? cancel : nothing);
+  }
   const actions = html`<div class="buttons">${isDue ? button(t("person.confirm_departure"), () => end(member)) : nothing}
     ${button(t("person.cancel_departure"), () => cancelDeparture(member, isDue))}</div>`;
   const text = t(isDue ? "person.departure_waits" : "person.leaves", { day: formatDay(day) });

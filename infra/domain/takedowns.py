@@ -1,0 +1,27 @@
+"""A chair takes a published text down by overwriting it, so that no reader can show it again."""
+
+from dataclasses import dataclass
+
+from infra.domain.texts import CATALOGUES, TEXTS
+from infra.errors import Conflict
+
+CHAIR_SCOPE = "membership:appoint"
+
+REMOVED: str = TEXTS["takedowns"]["removed"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class TakedownRequest:
+    """What to take down: `all`, or one of the parts that the operation's description names."""
+
+    part: str
+
+
+def is_removed(text: str | None) -> bool:
+    """Return whether a text was taken down, perhaps while another language was the default."""
+    return any(text == each["takedowns"]["removed"] for each in CATALOGUES.values())
+
+
+def check_not_removed(text: str) -> None:
+    if is_removed(text):
+        raise Conflict("taken_down", "A chair has taken this down, so it cannot be changed.")

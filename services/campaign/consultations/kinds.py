@@ -1,0 +1,83 @@
+"""The two kinds of consultation, which differ in how answers are validated, summed and counted."""
+
+from dataclasses import dataclass
+from uuid import UUID
+
+import orjson
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.domain.privacy.cell_suppression import MIN_PEOPLE
+from infra.errors import invalid
+from infra.security.encryption import Cipher
+from services.campaign.consultations.ballots import (
+    BallotBox,
+    add_respondent,
+    lock_box,
+    read_ballot,
+    statement_sums,
+)
+from services.campaign.consultations.common_ground import summarise
+from services.campaign.consultations.models import Consultation
+from services.campaign.consultations.opinion_groups import Sums
+from services.campaign.consultations.schemas import ConsultationAnswerRequest
+
+
+@dataclass(frozen=True)
+class OptionPoll:
+    """A consultation in which each member chooses one option."""
+
+    session: Session
+    cipher: Cipher
+    consultation: Consultation
+
+    def add_answer(self, member_id: UUID, answer: ConsultationAnswerRequest) -> None:
+        size = len(self.consultation.options)
+        if answer.ballot is not None:
+            raise invalid("ballot", "The consultation has no statements. Send only `option`.")
+        if answer.option is None or answer.option >= size:
+            raise invalid("option", "There is no such option.")
+        add_respondent(self.session, self.consultation.id, member_id)
+        box = lock_box(self.session, self.consultation)
+        sums = box.read(self.cipher) if box.answers else [0] * size
+        sums[answer.option] += 1
+        box.write(self.cipher, sums)
+
+    def store_result(self) -> None:
+        # A consultation that opened under an earlier version has a box for each member's unit.
+        query = select(BallotBox).filter_by(consultation_id=self.consultation.id)
+        boxes = [box.read(self.cipher) for box in self.session.scalars(query)]
+        counts = [sum(of_option) for of_option in zip(*boxes, strict=True)]
+        shown = counts if sum(counts) >= MIN_PEOPLE else [None] * len(self.consultation.options)
+        self.consultation.results = {self.consultation.unit: [sum(counts), *shown]}
+
+
+@dataclass(frozen=True)
+class StatementPoll:
+    """A consultation in which each member agrees with, disagrees with or passes on statements."""
+
+    session: Session
+    cipher: Cipher
+    consultation: Consultation
+
+    def add_answer(self, member_id: UUID, answer: ConsultationAnswerRequest) -> None:
+        if answer.option is not None:
+            raise invalid("option", "The consultation has no options. Send only `ballot`.")
+        ballot = read_ballot(self.session, self.consultation.id, answer.ballot or [])
+        add_respondent(self.session, self.consultation.id, member_id)
+        box = lock_box(self.session, self.consultation)
+        sums = box.read_statements(self.cipher, len(ballot)) if box.answers else Sums(len(ballot))
+        sums.add(ballot)
+        box.write_statements(self.cipher, sums)
+
+    def store_result(self) -> None:
+        sums = statement_sums(self.session, self.cipher, self.consultation)
+        result = summarise([each.id for each in self.consultation.statements], sums)
+        self.consultation.statement_result = orjson.loads(orjson.dumps(result))
+        self.consultation.results = {self.consultation.unit: [sums.total().people]}
+
+
+POLLS: dict[str, type[OptionPoll | StatementPoll]] = {
+    "options": OptionPoll,
+    "statements": StatementPoll,
+}

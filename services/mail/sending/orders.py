@@ -1,0 +1,89 @@
+"""Stops officers' messages, and pauses those whose author may no longer send them.
+
+Authority is checked before every batch, and by a job so that a chair is told in good time.
+"""
+
+from sqlalchemy import delete, select
+from sqlalchemy.orm import Session
+
+from infra import clock, context
+from infra.database import Database, insert_ignore
+from infra.database.job_records import take_unless_failed
+from infra.domain.correspondence.recipients import GET_AUTHORITY, Authority, AuthorityRequest
+from services.mail.lookups import Lookups
+from services.mail.messages.deliveries import Delivery, add_deliveries, settle_waiting
+from services.mail.messages.kinds import SENT_BY_OFFICERS
+from services.mail.messages.models import Message, automatic_id, new_message, restored_at
+
+MAY_SEND = ["mailings"]
+MAY_INVITE = [*MAY_SEND, "activities", "welcome", "training"]
+"""The responsibilities with which an officer may invite chosen members at once."""
+
+
+def stop_message(session: Session, message: Message) -> None:
+    """Stop sending a message, unless it is finished. The caller must hold its row lock."""
+    message.paused_at = None
+    is_waiting = (Delivery.message_id == message.id) & (Delivery.state == "waiting")
+    if not message.is_prepared or session.scalar(select(Delivery.id).where(is_waiting).limit(1)):
+        message.stopped_at, message.is_prepared = clock.now(), True
+        settle_waiting(session, Delivery.message_id == message.id, "suppressed", "stopped")
+
+
+def pause_messages(database: Database, lookups: Lookups) -> None:
+    waiting = select(Delivery.message_id).filter_by(state="waiting")
+    query = select(Message).where(~Message.is_prepared | Message.id.in_(waiting))
+    with database.read_only() as session:
+        messages = session.scalars(query.where(Message.kind.in_(SENT_BY_OFFICERS))).all()
+    for message in take_unless_failed(messages, Message.id, lambda message: message.id):
+        pause_if_unauthorised(database, lookups, message)
+
+
+def pause_if_unauthorised(database: Database, lookups: Lookups, message: Message) -> bool:
+    """Pause the message if its author is unknown or lacks the authority. Returns whether so."""
+    if message.kind not in SENT_BY_OFFICERS or message.sender is None or message.unit is None:
+        return False
+    # An earlier release stored only the creator.
+    author = message.ordered_by or (str(message.creator) if message.creator else None)
+    is_to_chosen = (message.audience or {}).get("member_ids") and not message.send_at
+    needed = MAY_INVITE if is_to_chosen and message.kind != "mailing" else MAY_SEND
+    request = AuthorityRequest(author=author, unit=message.unit, responsibilities=needed)
+    authority = lookups.ask(GET_AUTHORITY, request)
+    if not authority.is_held:
+        with database.transaction() as session:
+            locked = session.get_one(Message, message.id, with_for_update=True)
+            if locked.ordered_by == message.ordered_by and locked.stopped_at is None:
+                _pause(session, locked, authority)
+    return not authority.is_held
+
+
+def _pause(session: Session, message: Message, authority: Authority) -> None:
+    stop_message(session, message)
+    # A message that was due before a restore may have been sent, so no chair is asked to repeat it.
+    if message.stopped_at is None or message.due_at < (restored_at(session) or message.due_at):
+        return
+    message.paused_at = message.stopped_at
+    if message.board_only and authority.chair_unit != message.unit:
+        return  # A chair above the board may not see its mail.
+    for chair_id in authority.chair_ids:
+        # The derived id gives a chair one mail about all of an author's messages.
+        cause = f"paused {authority.chair_unit} {message.ordered_by} {clock.today()}"
+        alert = new_message(
+            id=automatic_id(chair_id, cause),
+            kind="orders_paused",
+            unit=authority.chair_unit,
+            is_prepared=True,
+        )
+        if insert_ignore(session, Message, [alert]):
+            add_deliveries(session, alert, [chair_id])
+
+
+def confirm_message(session: Session, message: Message) -> None:
+    """Resume a locked message on the caller's authority, if it is paused."""
+    if message.paused_at:
+        session.execute(delete(Delivery).filter_by(message_id=message.id, reason="stopped"))
+        # Starting again is harmless, because a recipient gets only one delivery.
+        message.audience = (message.audience or {}) | {"after": None}
+        message.is_prepared = message.audience.get("member_ids") == []
+        message.due_at = max(message.due_at, clock.now())
+        message.paused_at = message.stopped_at = None
+        message.ordered_by = context.current().caller

@@ -1,0 +1,100 @@
+"""Every route that changes something needs a passkey and is recorded, unless it is listed here."""
+
+import inspect
+import re
+from typing import get_args
+
+import pytest
+
+from infra.config import SERVICES
+from infra.http.route import HttpEntrypoint
+from samtal.installation.run import service_class
+from services.membership.member_details.audit_log import Effect
+from tests.support.process import PROJECT
+
+EXCEPTIONS = {
+    "audited": (
+        # The audit log has a lasting entry of its own.
+        "change_connection create_connection end_lapses invite_again invite_first_chair "
+        "record_board replace_connection_secret revoke_connection undo_ended_lapses "
+    ),
+    "lasting": (
+        # The method asks for the passkey if it moves members or changes a departure.
+        "change_unit correct_membership "
+        # Ordinary work that is published, is hard to undo, or decides who may vote.
+        "break_target_down change_petition change_targets close_consultation close_petition "
+        "close_wave create_petition decline_application delete_petition_picture "
+        "delete_petition_update delete_proposals delete_unit_picture freeze_report invite_to_wave "
+        "join_batch open_consultation plan_consultation plan_wave publish_annual_plan "
+        "publish_board_answer record_member_opt_out register_unit rejoin send_mailing "
+        "set_petition_picture set_target set_target_parts set_unit_picture start_trial "
+        "stop_message stop_trial unpublish_annual_plan void_device_reports withdraw_consultation "
+        "withdraw_target write_petition_outcome write_petition_update "
+    ),
+    "routine": (
+        # The method audits the sensitive cases, and asks for the passkey where one is needed.
+        "change_member confirm_member end_role merge_member start_role void_merge void_role "
+        # Everyday work.
+        "adapt_annual_plan_entry add_annual_plan_entry add_statement add_task add_template "
+        "add_template_version add_topics answer_proposals approve_application assign_area "
+        "attend_conference begin_area_round cancel_activity cancel_import cancel_series "
+        "cancel_session cancel_signup change_activity change_annual_plan_entry change_area "
+        "change_campaign change_course change_draft change_prospect change_series change_session "
+        "change_task complete_course complete_courses correct_conversation create_area "
+        "create_calendar_token create_campaign create_canvass_link create_course create_import "
+        "delete_activity_picture delete_area delete_campaign discard_interest dismiss_duplicate "
+        "end_campaign end_mentorship end_support_agreement enrol evaluate_activity evaluate_role "
+        "fulfil_commitment hand_out_area include_proposals join join_proposals open_introductions "
+        "pass_proposals plan_activity plan_annual_plan plan_next_annual_plan plan_series "
+        "plan_session preview_import read_import record_attendance record_member_call "
+        "record_offer record_offers record_prospect_ask register_prospect release_area "
+        "remember_column_mapping remove_member_bounce remove_prospect_bounce remove_statement "
+        "reopen_area reopen_support_agreement replace_election_districts replace_election_results "
+        "resend_message restore_activity review_template revoke_calendar_token "
+        "revoke_canvass_link revoke_session reword_statement send_invitation set_activity_picture "
+        "set_campaign_goal set_fee set_required_courses set_study_plan_course share_template "
+        "sign_up start_mentorship start_support_agreement take_back_areas unshare_template "
+        "upload_import_part void_attendance void_completion void_conversation void_dismissal "
+        "void_fulfilment void_member_call void_prospect_ask void_support_agreement void_tally "
+        "void_visit withdraw_enrolment withdraw_member_offers withdraw_offer withdraw_task "
+    ),
+    "none": (
+        # These change nothing.
+        "count_audience preview_mail_template preview_text search_fees search_member_lists "
+        "search_members search_names search_people_to_call send_test_event send_test_mailing "
+        # New reports of conversations and doors, and the monitor's periodic report.
+        "log_conversation log_conversations log_tally log_visits report_status "
+        # An entry would tie the officer or the member to union work, a nomination or a proposal.
+        "add_workplace delete_workplace discard_nominee match_nominee rename_workplace "
+        "set_union_contact set_willingness submit_meeting_proposal "
+        # The method writes an audit entry, and a second entry would say too much.
+        "erase_member erase_prospect pseudonymise_member remove_signature set_harassment_contacts "
+    ),
+}
+ANONYMOUS = {"answer_consultation", "submit_door_proposal"}
+
+
+def find_guards() -> set[tuple[str, str]]:
+    """Return the name and guard of each route, other than a GET, for officers and systems."""
+    return {
+        (name, each.route.guard)
+        for service in SERVICES
+        for name, method in inspect.getmembers(service_class(service), inspect.isfunction)
+        for each in getattr(method, "nameko_entrypoints", ())
+        if isinstance(each, HttpEntrypoint)
+        and each.route.method != "GET"
+        and each.route.scope not in (None, "me")
+    }
+
+
+def test_only_listed_routes_have_less_than_the_full_guard() -> None:
+    listed = {(name, guard) for guard, names in EXCEPTIONS.items() for name in names.split()}
+    listed |= {(name, "none") for name in ANONYMOUS}
+    assert {(name, guard) for name, guard in find_guards() if guard != "sensitive"} == listed
+
+
+@pytest.mark.parametrize("language", ["en", "sv"])
+def test_every_recorded_change_has_plain_words(language: str) -> None:
+    source = (PROJECT / f"web/texts/export/{language}.js").read_text("utf-8")
+    recorded = {name for name, guard in find_guards() if guard != "none"} | {*get_args(Effect)}
+    assert recorded - set(re.findall(r'"change\.(\w+)":', source)) == set()

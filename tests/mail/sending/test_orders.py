@@ -1,0 +1,47 @@
+"""A message is sent only while its author has the right to send it."""
+
+from uuid import uuid4
+
+import pytest
+from sqlalchemy import select
+
+from infra.domain.correspondence.recipients import Authority, AuthorityRequest
+from infra.security.scopes import CONNECTION_SCOPES
+from services.access.roles.scopes import SCOPES_OF_RESPONSIBILITIES
+from services.mail.messages.models import Message
+from services.mail.sending.orders import MAY_INVITE, MAY_SEND, confirm_message
+from services.mail.sending.preparation import prepare_messages
+from tests.mail.office import Office
+from tests.membership.factories.officers import acting
+
+
+def test_checked_responsibilities_are_those_that_grant_the_scopes() -> None:
+    def granting(scope: str) -> set[str]:
+        assert scope not in CONNECTION_SCOPES
+        return {name for name, scopes in SCOPES_OF_RESPONSIBILITIES.items() if scope in scopes}
+
+    assert set(MAY_SEND) == granting("mail:send")
+    assert set(MAY_INVITE) == granting("mail:send") | granting("mail:invite")
+
+
+@pytest.mark.slow
+def test_prepared_mailing_waits_until_a_chair_confirms_it(office: Office) -> None:
+    people, chair = [office.person() for _ in range(3)], uuid4()
+    allowed = {None, str(chair)}
+
+    def ask(_: object, request: AuthorityRequest) -> Authority:
+        return Authority(is_held=request.author in allowed, chair_unit="1280", chair_ids=[chair])
+
+    office.others.ask = ask
+    with acting(uuid4(), "1280", "secretary"):
+        office.write()
+    allowed.remove(None)
+    office.send()
+    assert {office.state_of(each) for each in people} == {("suppressed", "stopped")}
+
+    with acting(chair, "1280", "chair"), office.database.transaction() as session:
+        confirm_message(session, session.scalars(select(Message).filter_by(kind="mailing")).one())
+    while prepare_messages(office.database, office.others):
+        pass
+    office.send()
+    assert {office.state_of(each)[0] for each in people} == {"sent"}

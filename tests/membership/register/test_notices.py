@@ -1,0 +1,108 @@
+"""Which changes to a membership are mailed, and that an officer cannot prevent the mail."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.domain.organisation.units import load_tree
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.privacy.pseudonymise import pseudonymise
+from services.membership.register.addresses import MembershipNotice
+from services.membership.register.correspondence.recipients import read_notice
+from services.membership.register.lapses.endings import preview_lapses
+from tests.membership.factories.changes import LEFT, Changes
+from tests.membership.factories.members import leave
+from tests.membership.factories.officers import acting
+from tests.membership.factories.uploads import Upload, line
+
+OWN, OTHER = "vera@example.se", "other@example.se"
+JOINED, LONG_AGO = date(2018, 1, 1), date(2020, 12, 31)
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Changes:
+    return Changes(database, vault)
+
+
+def told(do: Changes) -> list[str]:
+    """Return the changes that would now be mailed to OWN, in order."""
+    with do.database.transaction() as session:
+        ids = session.scalars(select(MembershipNotice.id).order_by(MembershipNotice.at)).all()
+        letters = [read_notice(session, do.vault, each, str, "mail") for each in ids]
+    return [each.change for each in letters if each and each.recipient.email == OWN]
+
+
+def test_every_change_is_told_even_if_it_is_undone_at_once(do: Changes) -> None:
+    member = do.join(email=OWN)
+    leave(do.database, member, LEFT, "exclusion")
+    do.void_departure(member)
+    do.correct(member, unit="1282")
+    do.correct(member, source="activity")
+    do.transfer(member)
+    do.apply_row(member, left_on=str(clock.add_months(clock.today(), 1)), reason="own_request")
+
+    assert told(do) == ["ended", "restored", "moved", "moved", "scheduled"]
+
+
+@pytest.mark.parametrize("email", [OTHER, None])
+@pytest.mark.parametrize("steps", ["edit leave", "leave edit", "edit leave erase", "leave erase"])
+def test_losing_the_address_prevents_no_mail(do: Changes, email: str | None, steps: str) -> None:
+    member = do.join(email=OWN)
+    for step in steps.split():
+        getattr(do, step)(member, **({"email": email} if step == "edit" else {}))
+
+    assert told(do) == ["ended"]
+
+
+@pytest.mark.parametrize("undo", ["void_departure", "rejoin", "correct"])
+def test_only_undoing_a_death_is_told(do: Changes, undo: str) -> None:
+    member = do.join(email=OWN)
+    do.apply_row(member, unit="1281", left_on=str(LEFT), reason="death")
+    assert told(do) == []
+
+    getattr(do, undo)(member, **({"reason": "exclusion"} if undo == "correct" else {}))
+    assert told(do) == ["ended" if undo == "correct" else "restored"]
+
+
+def test_own_departure_merge_and_pseudonymising_are_not_told(do: Changes) -> None:
+    leaver, duplicate, target = (do.join(email=OWN, name=f"{n} Ek") for n in ("Al", "Bo", "Cy"))
+    with acting(leaver, ""):
+        do.leave(leaver)
+    do.merge(duplicate, target)
+    assert told(do) == []
+
+    do.transfer(target)
+    with do.database.transaction() as session:
+        pseudonymise(session, load_tree(session), do.vault, session.get_one(Member, target))
+    assert told(do) == []
+
+
+@pytest.mark.parametrize("fee", ["old", "paid", "unknown", "lowered", "invented"])
+def test_backdated_lapse_is_told_unless_the_fees_show_it(do: Changes, fee: str) -> None:
+    paid_until = {"old": LONG_AGO, "paid": clock.today(), "lowered": clock.today()}.get(fee)
+    member = do.join(email=OWN, joined_on=JOINED, paid_until=paid_until)
+    if fee == "invented":
+        do.edit(member, paid_until=LONG_AGO)
+    with do.database.transaction() as session:
+        if fee == "lowered":
+            session.get_one(Member, member).paid_until = LONG_AGO
+        preview = preview_lapses(session, load_tree(session), "1280")
+    leave(do.database, member, LONG_AGO, "unpaid")
+
+    assert told(do) == ([] if fee == "old" else ["lapsed"])
+    assert preview.mailed == (fee in ("lowered", "invented"))
+
+
+def test_preview_of_a_file_counts_the_mails_and_sends_none(do: Changes) -> None:
+    do.join(email=OWN, name="Åsa Ek", member_number="1")
+    do.join(email=None, name="Bo Al", member_number="2")
+    people = (("1", "Åsa Ek"), ("2", "Bo Al"), ("3", "Cia Ny"))
+    lines = [line(*each, left=str(LEFT), unit="1281") for each in people]
+
+    upload = Upload(do.database, do.vault, *lines).preview()
+
+    assert (upload.state.mailed, told(do)) == (1, [])

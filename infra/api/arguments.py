@@ -61,20 +61,19 @@ class Arguments:
     def __init__(self, method: Callable[..., Any], route: Route) -> None:
         self.method, self.route = method, route
         self.names = list(signature(method).parameters)[1:]
-        variables = [match["name"] for match in PATH_VARIABLE.finditer(route.url)]
-        self.request_names = variables + [name for name in self.names if name in REQUEST_PARTS]
-        self.variables = variables
-        self.rows = _find_rows(method, variables)
+        self.variables = [match["name"] for match in PATH_VARIABLE.finditer(route.url)]
+        self.request_names = self.variables + [name for name in self.names if name in REQUEST_PARTS]
+        self.rows = _find_rows(method, self.variables)
         if self.rows and route.writes and "session" not in self.names:
             raise TypeError(f"Give {method.__name__} a `session`, or its changes are not stored.")
         self.checks_unit = route.scope is not None and "unit" not in route.checks_itself
         # The scope `ops` needs a party-wide token, which may access every row.
         if route.scope not in (None, "ops"):
-            self._check_ids(variables)
+            self._check_ids()
 
-    def _check_ids(self, variables: Collection[str]) -> None:
+    def _check_ids(self) -> None:
         checked = {*self.route.checks_itself, *(row.variable for row in self.rows.values())}
-        for variable in variables:
+        for variable in self.variables:
             if variable.endswith("_id") and variable not in checked:
                 raise TypeError(
                     f"Nothing authorises {variable} of {self.method.__name__}. Take its row as an "

@@ -116,7 +116,7 @@ def carrying_out(session: Session, operation: str, order: Acted | None) -> Itera
         session.flush()
 
 
-def record_effects(session: Session, effects: Iterable[tuple[str, str, str]]) -> None:
+def record_effects(session: Session, effects: Iterable[tuple[str | None, str | None, str]]) -> None:
     """Add a lasting entry for each (record, effect, unit), if an action is being recorded."""
     if (action := _ACTION.get()) is None:
         return

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from infra.domain.texts import CATALOGUES, TEXTS
-from infra.errors import Conflict
+from infra.errors import Conflict, invalid
 
 CHAIR_SCOPE = "membership:appoint"
 
@@ -22,6 +22,12 @@ def is_removed(text: str | None) -> bool:
     return any(text == each["takedowns"]["removed"] for each in CATALOGUES.values())
 
 
-def check_not_removed(text: str) -> None:
+def check_not_removed(text: str | None) -> None:
     if is_removed(text):
         raise Conflict("taken_down", "A chair has taken this down, so it cannot be changed.")
+
+
+def check_not_reserved(field: str, text: str) -> None:
+    """Refuse an author's "Removed", which would lock the record or hold back its mail."""
+    if is_removed(text):
+        raise invalid(field, "This word marks what a chair has taken down. Write something else.")

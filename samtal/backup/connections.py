@@ -5,7 +5,7 @@ Nothing is copied from the replaced data, because an intruder may have made its 
 
 from hashlib import sha256
 
-from sqlalchemy import inspect, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -45,5 +45,5 @@ def _load_rows(session: Session) -> dict[str, Connection | Webhook]:
 
 
 def _fingerprint(row: Connection | Webhook) -> str:
-    names = [each.name for each in inspect(type(row)).columns if each.name != "last_used_at"]
+    names = [each.name for each in row.__table__.columns if each.name != "last_used_at"]
     return sha256(repr([getattr(row, name) for name in names]).encode()).hexdigest()

@@ -97,7 +97,7 @@ def command(path: Path, replace: bool, without_backup: bool, subscribers_only: b
             "This backup lacks the broker's users for other systems. If the broker has lost them, "
             "run samtal restore --subscribers-only with an earlier backup."
         )
-    click.echo("Repeat any later end of a role, change of address or revocation.")
+    click.echo("Repeat any later end of a role, change of address, takedown or revocation.")
     if len(settings.secrets.data_keys) > 1:
         click.echo("If the backup is older than your newest data key, run samtal rotate-keys now.")
     _catch_up(settings)

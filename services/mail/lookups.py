@@ -1,7 +1,7 @@
 """Mail's RPC calls to the other services."""
 
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -30,8 +30,10 @@ from infra.domain.correspondence.recipients import (
 from infra.domain.privacy.leaders import GET_BYLINE, BylineRequest
 from infra.errors import Invalid, Unavailable
 from infra.rpc.call import Call, CallFailed, Request, Response
-from infra.rpc.client import Rpc
+from infra.rpc.client import Name, Rpc, gather
 from infra.validation.schema import UNSET
+
+WeekCall = Call[weeks.WeekRequest, Any]
 
 
 @dataclass(frozen=True)
@@ -150,3 +152,10 @@ class Lookups:
             now = time.monotonic()
             self.backoff_until[call.service] = now + (now - started)
             raise
+
+
+def gather_week(
+    lookups: Lookups, calls: Mapping[Name, WeekCall], request: weeks.WeekRequest
+) -> dict[Name, Any]:
+    """Make each service's call in parallel, and leave out the services that are down."""
+    return gather(list(calls), lambda service: lookups.week(calls[service], request))

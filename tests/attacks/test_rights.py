@@ -143,6 +143,8 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif str(op) == "mail POST /messages/{message_id}/confirm":
             # Only a chair confirms a paused order, whichever service keeps it.
             assert op.scope == "membership:appoint"
+        elif op.path.endswith("/take-down"):
+            assert op.scope == "membership:appoint"
         elif op.path == "/lapses":
             # The preview is part of ending the memberships, so it takes the same right.
             assert op.scope == "membership:write"

@@ -119,3 +119,14 @@ def test_routine_changes_of_all_services_are_paged_together(
         cursor = f"&cursor={page['next']}"
     assert operations == ["join", "create_campaign"] * 2
     assert branch.changes() == []
+
+
+def test_chair_sees_voters_whom_a_higher_unit_adds_or_takes_away(branch: Branch) -> None:
+    club = f"{branch.unit}-club"
+    unit = {"code": club, "name": "Klubben", "kind": "association", "parent": branch.unit}
+    ok(branch.api.send("POST", "/units", unit))
+    ok(branch.api.send("PATCH", f"/units/{club}", {"parent": unused_branch(), "on": TODAY}))
+    voter = {"name": "Ny Röst", "unit": branch.unit, "joined_on": TODAY, "source": "digital"}
+    ok(branch.api.send("POST", "/members/batch", {"items": [voter]}))
+
+    assert [each["operation"] for each in branch.changes()] == ["join_batch", "change_unit"]

@@ -77,8 +77,6 @@ def test_chair_takes_down_a_statement(page: Page, embedded: System) -> None:
     page.get_by_role("button", name="Fler val").click()
     page.get_by_role("button", name="Ta ner").click()
     page.get_by_label("Förtal").check()
-    for w in (1280, 390):
-        page.set_viewport_size({"width": w, "height": 800})
     page.get_by_role("dialog").get_by_role("button", name="Ta ner").click()
     expect(page.locator(".rows")).to_contain_text("Borttaget")
 

@@ -5,6 +5,10 @@ import { openForm } from "../parts/form.js";
 import { html, nothing } from "../parts/html.js";
 import { button } from "../parts/layout.js";
 import { t } from "../texts/app/index.js";
+import { programme } from "../texts/programme.js";
+
+/** @param {string | null} text */
+export const isRemoved = (text) => programme.removed.includes(text ?? "");
 
 /**
  * @param {string} consequence What happens when everything is taken down.

@@ -24,6 +24,7 @@
  * @property {string[]} countries The codes of the countries in which a member can live.
  * @property {string[]} guides Their keys.
  * @property {boolean} has_map
+ * @property {string[]} removed What is left of a text that was taken down, in each language.
  * @property {({source: string, years: number[]} & Record<"code" | "name" | "eligible" | "voted" | "valid" | "party" | "category" | "votes", string[]>) | null} elections
  * @property {Translated[]} [built_in] Titles and other texts that the services store in the first language.
  * @property {{grace_days: number, lapse_months: number}} fees

@@ -53,6 +53,7 @@ def programme_tag(*, with_details: bool) -> bytes:
         contents["countries"] = COUNTRIES
         contents["guides"] = list(PROGRAMME.guides)
         contents["has_map"] = MAP.is_file()
+        contents["removed"] = [each["takedowns"]["removed"] for each in CATALOGUES.values()]
         contents["built_in"] = _list_built_in_texts()
     body = orjson.dumps(contents).replace(b"<", rb"\u003c")
     return b'<script type="application/json" id="programme">' + body + b"</script>"

@@ -188,7 +188,7 @@ def take_down_series(session: Session, activity: Activity, units: Container[str]
         for each in dates:
             each.title, each.closed_reason = REMOVED, each.closed_reason and REMOVED
             each.description, each.place, each.link, each.other_partners = None, None, None, []
-            each.version += 1
+            each.version += session.is_modified(each)
             if each.status == "planned" and each.starts_at > clock.now():
                 cancel_activity(session, each, "other")
     delete_picture(session, activity.picture_owner)

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one, digest
-from infra.domain.takedowns import check_not_removed
+from infra.domain.takedowns import check_not_removed, check_not_reserved
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, invalid
 from infra.events import outbox
@@ -168,6 +168,7 @@ def _check_campaign(session: Session, tree: Tree, activity: Activity) -> None:
 
 
 def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
+    check_not_reserved("title", activity.title)
     _check_times(activity)
     _check_place_and_link(activity)
     if activity.rules.conference and activity.unit != ROOT:

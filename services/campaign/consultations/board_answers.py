@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import is_within
 from infra.domain.correspondence.weeks import Group
+from infra.domain.takedowns import check_not_reserved
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict
 from infra.events import outbox
@@ -35,6 +36,7 @@ def publish_board_answer(session: Session, consultation: Consultation, text: str
         raise Conflict(
             "already_recorded", "The board has already answered. The first answer stays."
         )
+    check_not_reserved("text", text)
     today = clock.today()
     consultation.answer_text, consultation.answered_on = text, today
     event = BoardAnswerPublished(

@@ -24,12 +24,14 @@ from services.campaign.consultations.schemas import ConsultationAnswerRequest
 
 
 @dataclass(frozen=True)
-class OptionPoll:
-    """A consultation in which each member chooses one option."""
-
+class _Poll:
     session: Session
     cipher: Cipher
     consultation: Consultation
+
+
+class OptionPoll(_Poll):
+    """A consultation in which each member chooses one option."""
 
     def add_answer(self, member_id: UUID, answer: ConsultationAnswerRequest) -> None:
         size = len(self.consultation.options)
@@ -52,13 +54,8 @@ class OptionPoll:
         self.consultation.results = {self.consultation.unit: [sum(counts), *shown]}
 
 
-@dataclass(frozen=True)
-class StatementPoll:
+class StatementPoll(_Poll):
     """A consultation in which each member agrees with, disagrees with or passes on statements."""
-
-    session: Session
-    cipher: Cipher
-    consultation: Consultation
 
     def add_answer(self, member_id: UUID, answer: ConsultationAnswerRequest) -> None:
         if answer.option is not None:

@@ -18,6 +18,7 @@ from infra.domain.correspondence.recipients import (
 )
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
+from infra.domain.takedowns import CHAIR_SCOPE
 from infra.domain.tree import Tree
 from infra.errors import Conflict
 from infra.events.event import Event
@@ -136,7 +137,7 @@ class MailingEntrypoints(MailBase):
         orders.stop_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
-    @route("POST", "/messages/<uuid:message_id>/confirm", "membership:appoint")
+    @route("POST", "/messages/<uuid:message_id>/confirm", CHAIR_SCOPE)
     def confirm_message(
         self, session: Session, message: OfficersMessage, body: schemas.ResendRequest
     ) -> schemas.MessageResponse:
@@ -145,6 +146,14 @@ class MailingEntrypoints(MailBase):
         Any other message is returned unchanged, so a stopped one still has `stopped_at`.
         """
         orders.confirm_message(session, message)
+        return use_cases.with_results(session, [message])[0]
+
+    @route("POST", "/messages/<uuid:message_id>/take-down", CHAIR_SCOPE)
+    def take_down_message(
+        self, session: Session, message: OfficersMessage
+    ) -> schemas.MessageResponse:
+        """Stop a message, and remove its texts and files for good, also from the members' pages."""
+        use_cases.take_down_message(session, message)
         return use_cases.with_results(session, [message])[0]
 
     @job(60, at_start=False)

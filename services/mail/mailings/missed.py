@@ -13,6 +13,7 @@ from infra.database import Database
 from infra.database.paging import Page, page
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
 from infra.domain.correspondence.recipients import MAX_IDS, PaperCopy
+from infra.domain.takedowns import check_not_removed
 from infra.errors import Conflict
 from infra.validation.fields import Word
 from infra.validation.query_strings import Paging
@@ -98,6 +99,7 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
     reachable = [each for each, is_reachable in remaining.items() if is_reachable]
     with database.transaction() as session:
         message = session.get_one(Message, message.id, with_for_update=True)
+        check_not_removed(message.subject)
         ids = []
         for chunk in in_chunks(reachable, MAX_IDS):
             willing = {*chunk} - unsubscribed(session, KINDS[message.kind].choice, chunk)

@@ -12,6 +12,7 @@ from infra.database.queries import agrees
 from infra.domain.correspondence.recipients import Recipient
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData
+from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
 from infra.errors import Conflict, NotFound, Unavailable
 from infra.security.caller import Caller
@@ -83,6 +84,12 @@ def create_message(session: Session, tree: Tree, message: Message) -> tuple[Mess
         check=lambda: tree.check_active_on(message.unit or "", clock.today()),
         is_replay=lambda stored: stored.digest == message.digest,
     )
+
+
+def take_down_message(session: Session, message: Message) -> None:
+    """Stop a locked message and overwrite its contents. Its deliveries are still counted."""
+    stop_message(session, message)
+    message.subject, message.text, message.files, message.encoded_files = REMOVED, None, None, None
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:

@@ -9,9 +9,7 @@ from infra.domain.correspondence import weeks
 from infra.domain.correspondence.weeks import Calendar, Calendars, WeekRequest
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import Tree
-from infra.rpc.call import Call
-from infra.rpc.client import gather
-from services.mail.lookups import Lookups
+from services.mail.lookups import Lookups, WeekCall, gather_week
 from services.mail.this_week.rules import (
     Facts,
     Source,
@@ -23,7 +21,7 @@ from services.mail.this_week.rules import (
 )
 from services.mail.this_week.year_turn import Chore, list_chores
 
-WEEK_CALLS: Mapping[Source, Call[WeekRequest, Any]] = {
+WEEK_CALLS: Mapping[Source, WeekCall] = {
     "membership": weeks.GET_MEMBERSHIP_WEEK,
     "campaign": weeks.GET_CAMPAIGN_WEEK,
     "training": weeks.GET_TRAINING_WEEK,
@@ -96,7 +94,7 @@ def _specialities(roles: Collection[str]) -> list[str]:
 
 
 def _fetch_all(lookups: Lookups, request: WeekRequest, sources: list[Source]) -> Responses:
-    responses = gather(sources, lambda source: lookups.week(WEEK_CALLS[source], request))
+    responses = gather_week(lookups, {source: WEEK_CALLS[source] for source in sources}, request)
     return {source: responses.get(source) for source in sources}
 
 

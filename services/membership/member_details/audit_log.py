@@ -65,6 +65,9 @@ Effect = Literal[
     "departure_scheduled",
     "departure_cancelled",
     "fee_lowered",
+    "joining_redated",
+    "member_renamed",
+    "unit_moved_out",
 ]
 
 APPOINTMENT_KINDS = ("role_started", "recipient_named")
@@ -219,6 +222,8 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
     if before("unit") != member.unit:
         yield "moved_out", before("unit")
         yield "moved_in", member.unit
+    if before("joined_on") != member.joined_on:
+        yield "joining_redated", member.unit
     if before("left_on") != member.left_on:
         yield "departure_redated" if before("left_on") else "membership_ended", member.unit
     elif before("leaves_on") != member.leaves_on:

@@ -5,6 +5,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database import Database
+from infra.database.change_log import record_effects
 from infra.database.paging import Page
 from infra.domain.organisation.units import Unit
 from infra.domain.pictures import PictureRequest, PictureResponse, delete_picture, describe_picture
@@ -111,8 +112,9 @@ class OrganisationEntrypoints(EntrypointsBase):
         self.caller.must_reach(tree, units.get_unit(session, code).code)
         if body.parent is not None:
             self.caller.must_reach(tree, body.parent)
-            if body.parent != tree.check_known(code).parent:
+            if (parent := tree.check_known(code).parent) and parent != body.parent:
                 self.caller.require_confirmation()
+                record_effects(session, [(None, "unit_moved_out", parent)])
         unit, _ = units.change_unit(session, tree, code, body)
         return unit
 

@@ -54,7 +54,7 @@ class AuditResponse:
     `member_name` is null if that member was erased, or if the caller may not see the name.
 
     An entry of the kind `change` comes from a service's change log. It has the `operation`, and any
-    `effect` on a membership. `record` identifies what a lasting change concerned, if not a member.
+    `effect` on a membership.
     """
 
     id: UUID
@@ -70,11 +70,10 @@ class AuditResponse:
     actor: OfficerResponse | None
     operation: str | None
     effect: str | None
-    record: str | None
 
 
 @dataclass(frozen=True, kw_only=True)
-class AuditPage:
+class GatheredAuditPage:
     """A page of the audit log. It lacks the changes of the `missing` services, which are down."""
 
     items: list[AuditResponse]
@@ -126,15 +125,12 @@ def describe_changes(
     ids = {each.id: UUID(each.record) for each in entries if HEX_ID.match(each.record or "")}
     members = Names(session, vault, ids.values())
     actors = Names(session, vault, (each.actor_id for each in entries if is_named))
-    protected = set(
-        session.scalars(select(Member.id).where(Member.id.in_(ids.values()), Member.has_code_name))
-    )
+    ordinary = select(Member.id).where(Member.id.in_(ids.values()), ~Member.has_code_name)
+    reached = {each for each in session.scalars(ordinary) if reaches(members.unit_of(each))}
     items = []
     for entry in entries:
         name, unit = members.of(ids.get(entry.id)), tree.get(entry.unit)
-        is_shown = (
-            name and ids[entry.id] not in protected and reaches(members.unit_of(ids[entry.id]))
-        )
+        is_shown = name and ids[entry.id] in reached
         response = from_attributes(
             AuditResponse,
             entry,
@@ -145,8 +141,6 @@ def describe_changes(
             member_id=ids[entry.id] if is_shown else None,
             member_name=name if is_shown and is_named else None,
             actor=actors.officer(tree, entry),
-            # The id of a meeting or a conversation could tie the officer to union work.
-            record=None if name or entry.is_routine else entry.record,
         )
         items.append(response)
     return Page(items, changes.next)
@@ -165,7 +159,6 @@ def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> Au
         actor=names.officer(tree, entry),
         operation=None,
         effect=None,
-        record=None,
     )
 
 

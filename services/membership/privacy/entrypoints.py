@@ -65,8 +65,8 @@ from services.membership.member_details.views import Names
 from services.membership.organisation.support import delete_expired_notes
 from services.membership.privacy import expiry, harassment, history
 from services.membership.privacy.audit import (
-    AuditPage,
     AuditResponse,
+    GatheredAuditPage,
     check_readings,
     describe_changes,
     list_audit,
@@ -336,7 +336,7 @@ class PrivacyEntrypoints(EntrypointsBase):
         return self._complete_history(tree, entries, ids)
 
     @route("GET", "/audit", "membership:appoint")
-    def list_audit(self, tree: Tree, vault: Vault, query: UnitChangeLogQuery) -> AuditPage:
+    def list_audit(self, tree: Tree, vault: Vault, query: UnitChangeLogQuery) -> GatheredAuditPage:
         """List the audit log and all services' changes in a unit and below it, newest first.
 
         People's names need the scope `membership:contacts`. Reading them here is not logged.
@@ -348,9 +348,8 @@ class PrivacyEntrypoints(EntrypointsBase):
         replies = self.rpc.ask_each(calls, request)
         with self.database.read_only() as session:
             page = list_audit(session, vault, tree, query, self.caller, [own, *replies.values()])
-        return AuditPage(
-            items=[*page.items], next=page.next, missing=sorted(calls.keys() - replies)
-        )
+        missing = sorted(calls.keys() - replies)
+        return GatheredAuditPage(items=[*page.items], next=page.next, missing=missing)
 
     @route("GET", "/me/changes", "me")
     def list_my_changes(

@@ -6,6 +6,7 @@ from uuid import UUID
 from sqlalchemy.orm import Session
 
 from infra.config import DEMO_CALLER
+from infra.database.change_log import record_effects
 from infra.database.idempotent_create import Outcome
 from infra.database.paging import Page
 from infra.domain.tree import Tree
@@ -130,6 +131,8 @@ class RegisterEntrypoints(EntrypointsBase):
                 part.check(lambda item: self.caller.must_reach(tree, item.unit))
                 reaches = partial(self.caller.reaches, tree)
                 outcomes = join_all(session, tree, part.good, vault, reaches)
+                units = {each.thing.unit for each in outcomes if each.thing and each.created}
+                record_effects(session, [(None, None, unit) for unit in units])
             problems = [outcome.problem for outcome in outcomes]
             self.log_duplicates(
                 [each for each in problems if isinstance(each, Duplicate)], self.refusal_purpose

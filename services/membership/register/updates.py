@@ -7,6 +7,7 @@ from typing import Final
 from sqlalchemy.orm import Session
 
 from infra import clock, context
+from infra.database.change_log import record_effects
 from infra.domain.date_checks import check_not_before
 from infra.errors import Conflict, invalid
 from infra.validation.partial_dates import first_day, last_day, updated
@@ -88,6 +89,7 @@ def _update(
     if (personal := normalise_address(_changed_details(stored, changes))) != stored:
         if personal["name"] != stored["name"]:
             keep_officer_name(session, vault, member)
+            record_effects(session, [(str(member.id), "member_renamed", member.unit)])
         update_identity_indexes(session, vault, member.id, personal)
         replace_name(session, vault, member.id, personal["name"])
         member.personal = vault.encrypt(personal)

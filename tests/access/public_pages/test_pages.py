@@ -235,7 +235,8 @@ def test_pages_that_were_taken_down_cannot_be_put_back(embedded: System) -> None
         ("campaign", f"/activities/{second}", None, f"/mot-oss/{unit}/{first}", ("restore", {})),
     ):
         ok(embedded.call("PUT", service, f"{path}/picture", upload_body()))
-        ok(embedded.call("POST", service, f"{path}/take-down", body))
+        taken_down = ok(embedded.call("POST", service, f"{path}/take-down", body))
+        assert ok(embedded.call("POST", service, f"{path}/take-down", body)) == taken_down
         attempts = [
             embedded.call("PATCH", service, path, {"title": text}),
             embedded.call("PUT", service, f"{path}/picture", upload_body()),
@@ -245,3 +246,14 @@ def test_pages_that_were_taken_down_cannot_be_put_back(embedded: System) -> None
         assert embedded.call("GET", service, f"{path}/picture/small.jpg").status_code == 404
         shown = fetch(embedded, f"{page}?lang=en")
         assert (preview_of(shown)["title"], text in shown.text) == ("Removed", False)
+
+
+def test_author_cannot_imitate_a_takedown(embedded: System) -> None:
+    petition = f"/petitions/{start_petition(embedded, 'Bussen')}"
+    activity = f"/activities/{plan(embedded, 'Möte', unit=unused_branch())}"
+    attempts = [
+        embedded.call("PATCH", "campaign", activity, {"title": "Removed"}),
+        embedded.call("PATCH", "membership", petition, {"title": "Borttaget"}),
+        embedded.call("POST", "membership", f"{petition}/updates", {"text": "Borttaget"}),
+    ]
+    assert {each.status_code for each in attempts} == {422}

@@ -3,12 +3,14 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.correspondence.recipients import AudienceRequest
 from services.mail.mailings.news import list_news
-from services.mail.messages.models import new_message
+from services.mail.mailings.use_cases import take_down_message
+from services.mail.messages.models import Message, new_message
 from tests.mail.office import TREE
 
 
@@ -47,3 +49,10 @@ def test_narrower_unsent_and_stopped_messages_are_left_out(
 ) -> None:
     store(session, filters, **changes)
     assert list_news(session, TREE, ["1280"]) == []
+
+
+def test_sent_mailing_can_be_taken_down(session: Session) -> None:
+    store(session, {}, files=[{"name": "förtal.pdf", "size": 1}])
+    take_down_message(session, session.scalars(select(Message)).one())
+    [shown] = list_news(session, TREE, ["1280"])
+    assert (shown.subject, shown.html, shown.file_names) == ("Borttaget", "", [])

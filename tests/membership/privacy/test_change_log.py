@@ -15,6 +15,7 @@ from services.membership.member_details.access_log import log_access
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.expiry import LogExpiry
+from tests.membership.factories.changes import Changes
 from tests.membership.factories.members import create_member
 from tests.membership.factories.uploads import Upload, line
 
@@ -65,7 +66,7 @@ def test_routine_entries_expire_first(
 
 
 @pytest.mark.slow
-def test_file_records_each_ended_or_moved_member(database: Database, vault: Vault) -> None:
+def test_file_records_each_ended_moved_or_renamed_member(database: Database, vault: Vault) -> None:
     Upload(database, vault, line("1"), line("2", "Bo Al"), line("3", "Siv En")).preview().apply()
     rows = line("1", left=clock.today()), line("2", "Bo Al", unit="1281"), line("3", "Siv Enqvist")
     upload = Upload(database, vault, *rows).preview()
@@ -77,4 +78,18 @@ def test_file_records_each_ended_or_moved_member(database: Database, vault: Vaul
         ("operator", "membership_ended", "1280"),
         ("operator", "moved_out", "1280"),
         ("operator", "moved_in", "1281"),
+        ("operator", "member_renamed", "1280"),
     ]
+
+
+def test_other_ways_off_the_voting_roll_leave_lasting_entries(
+    database: Database, vault: Vault
+) -> None:
+    do = Changes(database, vault)
+    member = do.join()
+    with recording(Action("any", "crm", "SE", is_person=False, is_routine=True)):
+        do.edit(member, name="Okänd Person")
+        do.apply_row(member, joined_on=str(clock.today()))
+
+    lasting = [each.effect for each in entries(database) if not each.is_routine]
+    assert lasting == ["member_renamed", "joining_redated"]

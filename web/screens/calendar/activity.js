@@ -18,7 +18,7 @@ import { hoursOf } from "../../subjects/activities/times.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { readOfficers, whomToAsk } from "../../subjects/members/contacts.js";
 import { meetingCard } from "../../subjects/proposals/form.js";
-import { takedownButton } from "../../subjects/takedown.js";
+import { isRemoved, takedownButton } from "../../subjects/takedown.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, dayOf, formatInstant, formatLongDay, formatNumber } from "../../texts/formats.js";
 import { addresses } from "../../texts/programme.js";
@@ -127,6 +127,7 @@ function actionsOf(activity, { canInvite, invitations }) {
   const takedown = takedownButton(t("takedown.activity"), [], () =>
     post("/campaign/activities/{activity_id}/take-down", { path: { activity_id: activity.id } }),
   );
+  if (stage === "cancelled" && isRemoved(activity.title)) return { more: [takedown] };
   if (stage === "cancelled")
     return {
       actions: button(t("activities.restore"), () => restoreActivity(activity), primary),
@@ -142,7 +143,7 @@ function actionsOf(activity, { canInvite, invitations }) {
     : nothing;
   const actions = html`
     ${hasBegun(activity) ? button(t("activities.who_came"), () => reportAttendance(activity), primary) : invite}
-    ${button(t("activities.change"), () => changeActivity(activity, hasInvited), { icon: "pencil" })}`;
+    ${isRemoved(activity.title) ? nothing : button(t("activities.change"), () => changeActivity(activity, hasInvited), { icon: "pencil" })}`;
   const cancel = t(stage === "upcoming" ? "activities.cancel" : "activities.missed");
   return {
     actions,
@@ -180,7 +181,7 @@ function cards(activity, context) {
           [detailsCard(activity, context), signups, template],
           [isUpcoming && activity.open ? shareCard(activity) : nothing, series],
         ];
-  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${canChange ? proposalsCard(activity) : nothing}${context.picture?.()}</div></div>`;
+  return html`<div class="split"><div class="stack">${main}</div><div class="stack">${side}${canChange ? proposalsCard(activity) : nothing}${isRemoved(activity.title) ? nothing : context.picture?.()}</div></div>`;
 }
 
 /** @param {Activity} activity */

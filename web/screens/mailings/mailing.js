@@ -10,6 +10,7 @@ import { load, part } from "../../parts/loading.js";
 import { askAndAct } from "../../parts/notice.js";
 import { describeFile, formattedText } from "../../subjects/mail/formatted_text.js";
 import { describeSelection } from "../../subjects/mail/selection.js";
+import { isRemoved, takedownButton } from "../../subjects/takedown.js";
 import { t } from "../../texts/app/index.js";
 import { formatInstant, formatNumber } from "../../texts/formats.js";
 import { MissedCard } from "./missed.js";
@@ -119,8 +120,12 @@ export default function mailingPage({ path }) {
     const { value } = mailing;
     if (!value) return page({ ...heading, title: t("mailings.title") }, part(mailing, cards));
     const actions = isSending(value) && button(t("mailings.stop"), () => stop(value), { isDestructive: true });
+    const takedown = takedownButton(t("takedown.mailing"), [], () =>
+      post("/mail/messages/{message_id}/take-down", { path: { message_id: value.id } }),
+    );
     const pause = drawPause();
-    const content = html`${pause?.notice}${part(mailing, cards)}${missed.view(value)}`;
-    return page({ ...heading, title: nameOf(value), subtitle: pause?.tag ?? statusOf(value), actions }, content);
+    const content = html`${pause?.notice}${part(mailing, cards)}${isRemoved(value.subject) ? nothing : missed.view(value)}`;
+    const subtitle = pause?.tag ?? statusOf(value);
+    return page({ ...heading, title: nameOf(value), subtitle, actions, more: [takedown] }, content);
   };
 }

@@ -75,7 +75,8 @@ async function edit(name, webhook) {
       });
       if (!events.length) throw new Invalid({ events: t("webhook.events_missing") });
       const header = headerChange(webhook, values.text("header_name"), values.text("header_value"));
-      const request = { path: { name }, body: { url: values.text("url"), events, ...header } };
+      const body = /** @type {Access["WebhookChange"]} */ ({ url: values.text("url"), events, ...header });
+      const request = { path: { name }, body };
       if (webhook) await put("/access/connections/{name}/webhook", request);
       else ({ secret } = await post("/access/connections/{name}/webhook", request));
       return { done: t("webhook.saved") };

@@ -37,12 +37,12 @@ function actorCell({ actor, who }) {
 /**
  * Starts to load a log, and returns its view, with a switch for the everyday changes.
  * @param {{label: string, none: string, describe: (entry: Entry) => Content}} words
- * @param {(query: {limit: number, cursor: string | undefined, routine: "true" | "false"}) => Promise<{items: Entry[], next: string | null}>} read
+ * @param {(query: {limit: number, cursor: string | undefined, routine: boolean}) => Promise<{items: Entry[], next: string | null}>} read
  */
 export function changeLog({ label, none, describe }, read) {
   let wantsRoutine = false;
   let isOn = false;
-  const entries = loadPages((cursor) => read({ limit: 50, cursor, routine: wantsRoutine ? "true" : "false" }));
+  const entries = loadPages((cursor) => read({ limit: 50, cursor, routine: wantsRoutine }));
   /** @type {Table<Entry>} */
   const table = new Table({
     label,

@@ -4280,6 +4280,7 @@ export default {
   "takedown.all": "Everything",
   "takedown.question": "The question",
   "takedown.done": "The text has been taken down.",
+  "takedown.mailing": "Sending stops, and the text and attachments are deleted, also from the members’ own pages.",
   "takedown.petition":
     "Taking down the whole petition also closes it and deletes its picture. The signatures still count.",
   "takedown.consultation":

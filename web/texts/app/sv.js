@@ -4263,6 +4263,7 @@ export default {
   "takedown.all": "Allt",
   "takedown.question": "Frågan",
   "takedown.done": "Texten är nertagen.",
+  "takedown.mailing": "Utskicket stoppas, och texten och bilagorna raderas, även från medlemmarnas egna sidor.",
   "takedown.petition": "Tar du ner hela uppropet stängs det, och bilden raderas. Underskrifterna räknas fortfarande.",
   "takedown.consultation":
     "Ett påstående tas ner tillsammans med förslagen bakom det. Tar du ner allt avslutas också rådslaget. Medlemmarnas svar räknas fortfarande.",

@@ -388,7 +388,7 @@ export default {
   "refusal.petition_open": "The petition is still open. Close it first.",
   "refusal.petition_outcome_sent": "Those who signed have already been told the outcome.",
   "refusal.petition_reworded": "The petition has been reworded. Read it again before you sign.",
-  "refusal.taken_down": "A chair has taken this down, so it cannot be changed.",
+  "refusal.taken_down": "This has been taken down, so it cannot be changed.",
   "refusal.petition_signed":
     "Somebody has signed, so the demand, the text and the recipient cannot change. Start a new petition to demand something else.",
   "refusal.prerequisite_missing": "This course builds on another course, which must be completed first.",

@@ -392,7 +392,7 @@ export default {
   "refusal.petition_open": "Uppropet pågår fortfarande. Avsluta det först.",
   "refusal.petition_outcome_sent": "De som skrev under har redan fått veta hur det gick.",
   "refusal.petition_reworded": "Uppropet har formulerats om. Läs det igen innan du skriver under.",
-  "refusal.taken_down": "En ordförande har tagit ner det här, så det går inte att ändra.",
+  "refusal.taken_down": "Det här har tagits ner, så det går inte att ändra.",
   "refusal.petition_signed":
     "Någon har skrivit under, så kravet, texten och mottagaren kan inte ändras. Starta ett nytt upprop om ni vill kräva något annat.",
   "refusal.prerequisite_missing": "Kursen bygger på en annan kurs, som måste vara avklarad först.",

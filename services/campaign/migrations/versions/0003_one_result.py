@@ -11,8 +11,10 @@ down_revision = "v1_0_erased_members"
 
 def upgrade() -> None:
     op.add_column("member_unit", sa.Column("recorded_at", Instant))
-    columns = sa.column("id"), sa.column("unit"), sa.column("results", sa.JSON)
-    table, connection = sa.table("consultation", *columns), op.get_bind()
+    table = sa.table(
+        "consultation", sa.column("id"), sa.column("unit"), sa.column("results", sa.JSON)
+    )
+    connection = op.get_bind()
     for key, unit, results in connection.execute(table.select()).all():
         if results:
             own = {unit: results[unit]} if unit in results else {}

@@ -12,7 +12,7 @@ from infra.chunks import in_chunks
 from infra.database.idempotent_create import create_one, matches_request
 from infra.domain.correspondence.recipients import MAX_IDS
 from infra.domain.pictures import delete_picture, find_pictures
-from infra.domain.takedowns import REMOVED, check_not_removed
+from infra.domain.takedowns import REMOVED, check_not_removed, check_not_reserved
 from infra.domain.tree import KINDS, Tree, check_open_unit
 from infra.errors import Conflict, NotFound, invalid
 from infra.events import outbox
@@ -48,6 +48,7 @@ def create_petition(
 
     def check() -> None:
         check_open_unit(tree, request.unit, KINDS)
+        check_not_reserved("title", request.title)
         _check_last_day(request.last_day, today)
 
     petition = Petition(
@@ -76,6 +77,7 @@ def change_petition(session: Session, tree: Tree, petition: Petition, patch: Pet
         if petition.online or petition.paper:
             message = "People have signed this wording. Close the petition, and start a new one."
             raise Conflict("petition_signed", message, {name: [message] for name in reworded})
+        check_not_reserved("title", patch.title)
         petition.revision += 1
         # Delete the unconfirmed forms, because their senders read the old wording.
         session.execute(delete(Signature).filter_by(petition_id=petition.id))
@@ -125,6 +127,7 @@ def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str
         raise Conflict("petition_open", "The petition is open. Close it first.")
     if petition.outcome is not None:
         raise Conflict("petition_outcome_sent", "The signers have already been told the outcome.")
+    check_not_reserved("outcome", outcome)
     petition.outcome = outcome
     signatures = select(Signature.id).where(Signature.petition_id == petition.id, IS_SIGNED)
     for ids in in_chunks(session.scalars(signatures).all(), MAX_IDS):
@@ -136,6 +139,7 @@ def write_outcome(session: Session, tree: Tree, petition: Petition, outcome: str
 def write_update(petition: Petition, update_id: UUID, text: str) -> None:
     """Add an update with today's date. If the id exists, only that update's text is replaced."""
     check_not_removed(petition.title)
+    check_not_reserved("text", text)
     key = str(update_id)
     if stored := _find_update(petition, key):
         check_not_removed(stored["text"])

@@ -9,7 +9,7 @@ import { button, card, facts, page } from "../../../parts/layout.js";
 import { load, part } from "../../../parts/loading.js";
 import { copyableLink } from "../../../parts/share.js";
 import { pictureCard } from "../../../subjects/pictures.js";
-import { takedownButton } from "../../../subjects/takedown.js";
+import { isRemoved, takedownButton } from "../../../subjects/takedown.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, today } from "../../../texts/formats.js";
 import { numbers } from "../figures.js";
@@ -108,7 +108,7 @@ export default function petitionScreen({ path }) {
   const petition = load(() => readPetition(path.id));
   /** @param {Petition} shown */
   const view = (shown) => html`<div class="split">
-      <div class="stack">${countsCard(shown)}${updatesCard(shown)}</div>
+      <div class="stack">${countsCard(shown)}${isRemoved(shown.title) ? nothing : updatesCard(shown)}</div>
       <div class="stack">${aboutCard(shown)}${petitionPicture(shown)}</div></div>
     ${shown.outcome ? card({ title: t("petitions.outcome") }, html`<p class="prose">${shown.outcome}</p>`) : nothing}`;
   return () => {

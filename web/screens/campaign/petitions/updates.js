@@ -4,9 +4,10 @@
 import { post, remove } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { openForm } from "../../../parts/form.js";
-import { html } from "../../../parts/html.js";
+import { html, nothing } from "../../../parts/html.js";
 import { button, card, rows } from "../../../parts/layout.js";
 import { askAndAct } from "../../../parts/notice.js";
+import { isRemoved } from "../../../subjects/takedown.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 
@@ -42,10 +43,12 @@ export function updatesCard({ id: petition_id, updates }) {
   const entries = updates.map(({ id, written_on, text }) => ({
     title: formatDay(written_on),
     about: html`<span class="prose">${text}</span>`,
-    end: button(t("petitions.update_remove"), () => removeUpdate({ petition_id, update_id: id }), {
-      variant: "tertiary",
-      about: formatDay(written_on),
-    }),
+    end: isRemoved(text)
+      ? nothing
+      : button(t("petitions.update_remove"), () => removeUpdate({ petition_id, update_id: id }), {
+          variant: "tertiary",
+          about: formatDay(written_on),
+        }),
   }));
   return card(
     { title: t("petitions.updates"), actions: button(t("petitions.update_new"), () => writeUpdate(petition_id)) },

@@ -87,14 +87,14 @@ class Raw:
 def _pieces(read: Callable[[Any], tuple[bytes, Any]]) -> Iterator[bytes]:
     cursor, about = None, context.current()
     while True:
-        with _STREAMS.acquire():
+        # Every piece is read for the same caller, on whom the order of a list can depend.
+        with _STREAMS.acquire(), context.working_on(about):
             try:
                 piece, cursor = read(cursor)
             except Exception as error:
                 # After the first piece, the request has already been logged with status 200.
                 if cursor is not None:
-                    with context.working_on(about):
-                        log.warning("download_interrupted", exc_info=error)
+                    log.warning("download_interrupted", exc_info=error)
                 raise
             # Let other requests run.
             sleep(0)

@@ -89,6 +89,11 @@ def store_details_everywhere(site: Site, people: list[Person], text: str) -> Non
     assert site.ask("PATCH", "membership", path, {"name": people[9].name}, **flows.WHY).ok
     send(site, "POST", f"/members/{duplicate['id']}/merge", {"into": member["id"]})
     mover = send(site, "POST", "/members", people[11].joining(site.unit))["id"]
+    # The notice of a departure also keeps an address that was replaced just before.
+    address = {"email": f"ny.{people[11].email}"}
+    assert site.ask("PATCH", "membership", f"/members/{mover}", address, **flows.WHY).ok
+    departure = {"left_on": str(clock.today() + timedelta(days=1)), "reason": "own_request"}
+    send(site, "POST", f"/members/{mover}/leave/schedule", departure)
     own = site.system.token("me", "", subject=mover, person=SignedIn(UUID(mover), uuid4()))
     address = {"email": people[1].email}
     assert site.ask("POST", "membership", "/me/address", address, Authorization=f"Bearer {own}").ok

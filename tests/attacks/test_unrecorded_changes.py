@@ -36,7 +36,7 @@ class Branch:
         )
 
     def changes(self, routine: str = "false") -> list[dict[str, Any]]:
-        log = self.api.get(f"/audit?routine={routine}", self.token())
+        log = self.api.with_purpose(f"/audit?routine={routine}", token=self.token()).json()
         assert log["missing"] == []
         return [each for each in log["items"] if each["kind"] == "change"]
 
@@ -130,3 +130,13 @@ def test_chair_sees_voters_whom_a_higher_unit_adds_or_takes_away(branch: Branch)
     ok(branch.api.send("POST", "/members/batch", {"items": [voter]}))
 
     assert [each["operation"] for each in branch.changes()] == ["join_batch", "change_unit"]
+
+
+def test_log_names_a_changed_member_only_for_a_purpose_that_they_can_see(branch: Branch) -> None:
+    path = "/audit?routine=true"
+    assert "Vera Ek" not in str(branch.api.get(path, branch.token()))
+    assert "Vera Ek" in branch.api.with_purpose(path, token=branch.token(), purpose="Kontroll").text
+
+    member_id = branch.member["id"]
+    own = branch.api.token("me", "", subject=member_id, person=Person(UUID(member_id), uuid4()))
+    assert "Kontroll" in str(branch.api.get("/me/access-log", own))

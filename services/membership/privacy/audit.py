@@ -1,7 +1,7 @@
 """Shows the audit log to chairs, and alerts them if somebody reads too many people's details."""
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import partial
 from typing import Annotated
@@ -28,7 +28,7 @@ from services.membership.member_details.audit_log import AUDIT_KINDS, AuditEntry
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import CONTACTS_SCOPE, Reaches, reaches_all
 from services.membership.member_details.vault import Vault
-from services.membership.member_details.views import Names, OfficerResponse
+from services.membership.member_details.views import MemberView, Names, OfficerResponse
 from services.membership.roles.oversight import find_overseers
 
 ABOUT_RECORDS = (
@@ -139,11 +139,24 @@ def describe_changes(
             role=None,
             connection=None,
             member_id=ids[entry.id] if is_shown else None,
-            member_name=name if is_shown and is_named else None,
+            member_name=None,
             actor=actors.officer(tree, entry),
         )
         items.append(response)
     return Page(items, changes.next)
+
+
+def name_changed_members(view: MemberView, entries: Sequence[AuditResponse]) -> list[AuditResponse]:
+    """Add the members' names to the changes, and log that, if the caller gave a purpose."""
+    ids = {each.id: each.member_id for each in entries if each.kind == "change" and each.member_id}
+    if view.vault is None:
+        return list(entries)
+    view.log(set(ids.values()), "list")
+    names = Names(view.session, view.vault, ids.values())
+    return [
+        replace(each, member_name=names.of(ids[each.id])) if each.id in ids else each
+        for each in entries
+    ]
 
 
 def _describe(entry: AuditEntry, names: Names, tree: Tree, caller: Caller) -> AuditResponse:

@@ -57,7 +57,11 @@ from services.membership.member_details.audit_log import (
 from services.membership.member_details.identities import lock_identities
 from services.membership.member_details.member import Member
 from services.membership.member_details.officer_names import delete_old_names, keep_officer_name
-from services.membership.member_details.permissions import OptionalPurpose, RequiredPurpose
+from services.membership.member_details.permissions import (
+    CONTACTS_SCOPE,
+    OptionalPurpose,
+    RequiredPurpose,
+)
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import MemberResponse, describe_member
 from services.membership.member_details.vault import Vault
@@ -70,6 +74,7 @@ from services.membership.privacy.audit import (
     check_readings,
     describe_changes,
     list_audit,
+    name_changed_members,
 )
 from services.membership.privacy.erasure import (
     ErasedProspectResponse,
@@ -336,20 +341,25 @@ class PrivacyEntrypoints(EntrypointsBase):
         return self._complete_history(tree, entries, ids)
 
     @route("GET", "/audit", "membership:appoint")
-    def list_audit(self, tree: Tree, vault: Vault, query: UnitChangeLogQuery) -> GatheredAuditPage:
+    def list_audit(
+        self, tree: Tree, vault: Vault, query: UnitChangeLogQuery, headers: OptionalPurpose
+    ) -> GatheredAuditPage:
         """List the audit log and all services' changes in a unit and below it, newest first.
 
-        People's names need the scope `membership:contacts`. Reading them here is not logged.
+        People's names need the scope `membership:contacts`. A change names its member only with
+        `X-Purpose`, and that reading is logged. Reading the other names is not.
         """
         request = ChangesRequest(**vars(query))
         # Reading this service's changes first refuses a bad cursor before the others get it.
         own = self.internal_list_changes(request)
         calls = {name: call for name, call in LIST_CHANGES.items() if name != self.name}
         replies = self.rpc.ask_each(calls, request)
-        with self.database.read_only() as session:
+        with self.database.transaction() as session:
             page = list_audit(session, vault, tree, query, self.caller, [own, *replies.values()])
+            view = self.member_view(session, headers.purpose, CONTACTS_SCOPE)
+            items = name_changed_members(view, page.items)
         missing = sorted(calls.keys() - replies)
-        return GatheredAuditPage(items=[*page.items], next=page.next, missing=missing)
+        return GatheredAuditPage(items=items, next=page.next, missing=missing)
 
     @route("GET", "/me/changes", "me")
     def list_my_changes(

@@ -795,6 +795,7 @@ EXAMPLES = {
         conflict={"reason": "death"},
     ),
     "membership POST /members/{member_id}/leave/cancel": Example(empty, replay="harmless"),
+    "membership GET /paused-departures": Example(extra_scope="membership:personal"),
     "membership POST /members/{member_id}/leave/confirm": Example(
         empty,
         path={"member_id": lambda given: given.membership.leaving_member()},

@@ -2,6 +2,8 @@
 
 import pytest
 
+from infra import context
+from infra.api.results import Raw
 from infra.database.fair_semaphore import FairSemaphore
 from infra.database.paging import Page
 from infra.errors import Invalid, Unavailable
@@ -20,3 +22,13 @@ def test_workbook_waiting_too_long_for_another_gets_503(monkeypatch: pytest.Monk
     monkeypatch.setattr(exports, "_WORKBOOKS", busy)
     with busy.acquire(), pytest.raises(Unavailable):
         exports.table_as_workbook([["value"]])
+
+
+def test_every_piece_of_a_download_is_read_for_its_caller() -> None:
+    def read(cursor: int | None) -> tuple[bytes, int | None]:
+        return str(context.current().caller).encode(), None if cursor else 1
+
+    with context.working_on(context.NOTHING.of("warehouse", "SE")):
+        pieces = Raw.streamed(read, "text/csv").body
+
+    assert list(pieces) == [b"warehouse", b"warehouse"]

@@ -9,10 +9,10 @@ from sqlalchemy.exc import DBAPIError
 
 from infra import clock, context
 from infra.database import Database
+from infra.database.change_queries import UnitChangeLogQuery
 from infra.domain.organisation.units import load_tree
 from infra.events.event import Event
 from infra.security.caller import Caller
-from infra.validation.query_strings import UnitPageQuery
 from services.membership.member_details.audit_log import (
     InvitationData,
     PasskeyData,
@@ -49,9 +49,9 @@ def audit(
 ) -> list[AuditResponse]:
     """Return the audit as the unit's chair sees it, but oldest first."""
     caller = Caller("chair", frozenset([scope]), unit, 0)
-    query = UnitPageQuery(unit=unit, limit=100, cursor=None)
+    query = UnitChangeLogQuery(unit=unit, limit=100, cursor=None)
     with context.working_on(context.NOTHING.of("chair", unit)), database.read_only() as session:
-        return [*reversed(list_audit(session, vault, load_tree(session), query, caller).items)]
+        return [*reversed(list_audit(session, vault, load_tree(session), query, caller, []).items)]
 
 
 def test_branch_chair_sees_who_above_appointed_in_the_branch(

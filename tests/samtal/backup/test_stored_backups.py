@@ -15,6 +15,7 @@ import time_machine
 
 from infra.config import SERVICES
 from infra.database import Database
+from samtal.installation.run import service_class
 from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.infra.database.schemas import differences
 from tests.samtal.backup.installation import Installation
@@ -57,6 +58,7 @@ def test_stored_backup_keeps_its_data_and_gets_current_schema(version: str, tmp_
     samtal = Installation(tmp_path / "var", {})
     restore_and_compare(samtal, version)
     for service in SERVICES:
+        service_class(service)  # Importing a service declares its tables.
         with closing(Database(f"sqlite:///{samtal.home}/{service}.db", service)) as database:
             assert differences(database) == [], f"{service} needs a new migration."
 

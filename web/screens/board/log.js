@@ -10,6 +10,7 @@ import { placeName } from "../../subjects/roles/holders.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise } from "../../texts/formats.js";
 import { roleInSentence } from "../../texts/roles.js";
+import { storedText } from "../../texts/stored/index.js";
 
 /** @typedef {Membership["AuditResponse"]} Entry */
 
@@ -31,7 +32,8 @@ function sentence(entry) {
 export default function log({ unit }) {
   let isIncomplete = false;
   const entries = changeLog({ label: t("log.title"), none: t("log.none"), describe: sentence }, async (query) => {
-    const found = await get("/membership/audit", { query: { ...query, unit: unit.code } });
+    const purpose = storedText("purpose.change_log");
+    const found = await get("/membership/audit", { query: { ...query, unit: unit.code }, purpose });
     isIncomplete = found.missing.length > 0 || (isIncomplete && Boolean(query.cursor));
     return found;
   });

@@ -26,6 +26,7 @@ export default {
   "purpose.nominations": "Nominations",
   "purpose.owners": "Owners of connected systems",
   "purpose.participants": "Participants in a course",
+  "purpose.change_log": "Reviewing the log of changes",
   "purpose.paused_departures": "Deciding on paused departures",
   "purpose.person": "The person's page",
   "purpose.petition": "List of names for a petition",

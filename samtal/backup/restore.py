@@ -36,6 +36,7 @@ from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import Grant
 from samtal.demo.server_process import Stopped
 from samtal.feeds.begin_epoch import begin_epoch
+from samtal.installation.command_log import record_command
 from samtal.installation.migrate import first_line, open_database
 from samtal.installation.preflight import UNFINISHED_RESTORE
 from services.access.connections.models import Connection
@@ -172,6 +173,7 @@ def _restore_or_clear(settings: Config, manifest: Manifest, file: ZipFile) -> st
         last_backup.record(settings, taken_at)
         with open_database(settings, "membership") as database, database.transaction() as session:
             session.add(AccessLogGap(starts_at=taken_at, ends_at=clock.now()))
+            record_command(session, "restore_backup")
         if not settings.embedded:
             subscribers.delete_service_queues(ManagementApi(settings))
             if archive.SUBSCRIBERS in file.namelist():

@@ -16,6 +16,7 @@ from samtal.doctor.finding import Finding, check
 from samtal.doctor.machine import GB
 from samtal.feeds.catalogue import facts
 from samtal.feeds.subscriptions import subscriptions
+from samtal.integrations.subscriber import find_outdated
 
 Binding = tuple[str, str]
 
@@ -80,13 +81,21 @@ def check_users(management: ManagementApi, client: Client) -> str:
 
 
 def subscriber_findings(settings: Config) -> Iterator[Finding]:
-    """Yield a finding for each subscriber's queue, which fails once the queue is half full."""
+    """Yield notes on outdated secrets, and a finding per queue, which fails at half full."""
     try:
         with connect(settings) as connection:
             subscribers = rabbitmq_subscribers.load_queues(ManagementApi(settings), connection)
+        outdated = [user["name"] for user in find_outdated(settings, ManagementApi(settings))]
     except click.ClickException as error:
         yield Finding(False, "subscribers", error.message)
         return
+    for name in outdated:
+        text = (
+            "its secrets come from an earlier key, so that key's holder can guess them until a "
+            f"rotation locks them out. To get new ones, run: samtal subscriber add {name} (with "
+            "--trusted if it is trusted)"
+        )
+        yield Finding(True, f"subscriber {name}", text, remark="note")
     for each in subscribers:
         text = summary = f"{each.waiting} of {each.max_events} waiting, {each.consumers} consumers"
         ok = 2 * each.waiting < each.max_events

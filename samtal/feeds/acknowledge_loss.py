@@ -5,6 +5,7 @@ import click
 from infra import config
 from infra.config import SERVICES
 from infra.events import losses
+from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
 
 
@@ -21,6 +22,8 @@ def command(service: str) -> None:
     with open_database(config.load(), service) as database, database.transaction() as session:
         lost = losses.unacknowledged(session)
         losses.acknowledge(session, lost)
+        if lost:
+            record_command(session, "acknowledge_loss")
     for loss in lost:
         click.echo(f"Acknowledged: {service} has handled {loss.describe()}.")
     if not lost:

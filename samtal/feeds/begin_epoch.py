@@ -7,6 +7,7 @@ from infra.config import SERVICES
 from infra.events import epochs
 from infra.events.cursor import Cursor
 from infra.events.feed_table import FeedHead
+from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
 
 
@@ -21,6 +22,7 @@ def command(service: str) -> None:
     """
     with open_database(config.load(), service) as database, database.transaction() as session:
         epoch = begin_epoch(session)
+        record_command(session, "begin_epoch")
     click.echo(f"{service}: its feed is in epoch {epoch}. Start it, then run: samtal doctor")
 
 

@@ -4,6 +4,7 @@ from contextlib import contextmanager
 from importlib import import_module
 
 import click
+from sqlalchemy import inspect
 from sqlalchemy.exc import OperationalError, SQLAlchemyError
 
 from infra import config
@@ -13,6 +14,7 @@ from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.faults import ProgrammeError
 from infra.domain.programme.model import Programme
 from infra.observability.remedies import explain_outage
+from samtal.installation.command_log import record_command
 from samtal.installation.extras import require_services
 
 RETRY_SECONDS = 0.5
@@ -47,8 +49,12 @@ def command(service: tuple[str, ...], wait: int) -> None:
         with open_database(settings, name) as database:
             with database.read_only() as session:
                 is_current = migrate.is_ready(session.connection(), name)
+                is_new = not inspect(session.connection()).get_table_names()
             if not is_current:
                 migrate.upgrade(database.engine, name)
+            if not (is_current or is_new):
+                with database.transaction() as session:
+                    record_command(session, "migrate")
         click.echo(f"{name}: {'is current' if is_current else 'migrated'}")
 
 

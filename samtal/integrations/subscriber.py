@@ -2,6 +2,7 @@ import hmac
 import os
 import sys
 from base64 import b64decode
+from collections.abc import Iterator
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -191,6 +192,17 @@ def _derive_credentials(settings: Config, name: str, salt: bytes) -> tuple[str, 
     key = str(settings.secrets.signing_key or settings.secrets.token_key).encode()
     digest = hmac.new(key, b"subscriber %s %s" % (name.encode(), salt), "sha512").hexdigest()
     return digest[:40], digest[-40:]
+
+
+def find_outdated(settings: Config, management: ManagementApi) -> Iterator[dict[str, Any]]:
+    """Yield the subscribers' broker users whose passwords do not come from the present key."""
+    names = rabbitmq_subscribers.load_limits(management)
+    for user in management.get("definitions")["users"]:
+        if user["name"] in names:
+            salt = b64decode(user["password_hash"])[: users.SALT_BYTES]
+            password, _ = _derive_credentials(settings, user["name"], salt)
+            if users.hashed(password, salt) != user["password_hash"]:
+                yield user
 
 
 def _find_salt(

@@ -1,16 +1,23 @@
+from secrets import token_bytes, token_hex
+
 import click
 from cryptography.fernet import InvalidToken
-from sqlalchemy import inspect, select
+from sqlalchemy import inspect, select, update
 
 from infra import config
 from infra.config import Config
 from infra.database import Database
 from infra.errors import Unavailable
+from infra.rabbitmq.users import hashed
 from infra.secrets import TOKEN_FILE, derive_webhook_keys
 from infra.security.encryption import Cipher
 from samtal.backup.target import check_stopped
+from samtal.broker.management_api import ManagementApi
+from samtal.installation.command_log import record_command
 from samtal.installation.migrate import open_database
+from samtal.integrations.subscriber import find_outdated
 from samtal.terminal import progress
+from services.access.connections.models import Connection
 from services.access.webhooks.models import Webhook
 from services.campaign.consultations.ballots import BallotBox, rotate_sums
 from services.campaign.proposals.authors import rotate_authors
@@ -30,11 +37,14 @@ def command() -> None:
     3. Remove the old key, when no backup needs it.
 
     The command also replaces the key for blind indexes, with which Samtal looks people up, and
-    the signing key that embedded mode has generated. If the command is interrupted, run it again.
+    the signing key that embedded mode has generated. It locks out subscribers whose secrets come
+    from an earlier signing key. If the command is interrupted, run it again.
     """
     settings = config.load(decrypts=True)
     cipher = Cipher(settings.secrets.data_keys)
     with open_database(settings, "membership") as database:
+        with database.transaction() as session:
+            record_command(session, "rotate_keys")
         count = _rotate_members(database, cipher, "Encrypting")
         late_count = _rotate_members(database, cipher, "Checking")
     if late_count:
@@ -45,6 +55,8 @@ def command() -> None:
     count += _rotate_campaign(settings, cipher)
     count += _rotate_webhooks(settings)
     is_replaced = _rotate_indexes(settings, cipher)
+    if settings.broker_api:
+        lock_out_subscribers(settings, ManagementApi(settings))
     if (settings.home / TOKEN_FILE).exists():
         check_stopped(
             settings, [], "stop it and run this command again, to replace the signing key"
@@ -60,6 +72,18 @@ def command() -> None:
             "The key for blind indexes is replaced. Mailed codes and invitations, and the links "
             "of an open survey round, no longer work."
         )
+
+
+def lock_out_subscribers(settings: Config, management: ManagementApi) -> None:
+    """Replace the secrets that an earlier key yields with unknown ones. The queues are kept."""
+    for user in find_outdated(settings, management):
+        name = user["name"]
+        with open_database(settings, "access") as database, database.transaction() as session:
+            own = update(Connection).filter_by(name=name)
+            session.execute(own.values(secret_digest=token_bytes()))
+        management.load({"users": [user | {"password_hash": hashed(token_hex())}]})
+        management.delete("connections", "username", name)
+        click.echo(f"{name} is locked out. Once Samtal runs, samtal doctor says what to do.")
 
 
 def _rotate_indexes(settings: Config, cipher: Cipher) -> bool:

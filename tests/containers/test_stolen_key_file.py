@@ -105,17 +105,23 @@ def test_stolen_keys_stop_working_and_nothing_is_lost(tmp_path: Path) -> None:
         thief = Thief(stack)
         assert thief.find_ways_in() == {"operator", "service", "broker"}
 
-        assert "All is well" in stack.run("scripts/upgrade", "--no-pull")
+        output = stack.run("scripts/upgrade", "--no-pull")
+        assert "All is well" in output
+        assert "samtal subscriber add atlas" in output
+        pika.BlockingConnection(pika.URLParameters(atlas["AMQP_URI"])).close()
         assert thief.find_ways_in() == set()
         check_data(stack, member_id, 1)
         shutil.copy(max(stack.folder.glob("backups/samtal-*")), stack.folder / "earlier.backup")
 
         rotate(stack)
+        with pytest.raises(ProbableAuthenticationError):
+            pika.BlockingConnection(pika.URLParameters(atlas["AMQP_URI"]))
         request_id = check_data(stack, member_id, 2)
 
         _, *restore = shell_blocks()["back-up-2"].splitlines()
         output = stack.run("bash", "-ec", "\n".join(["backup=earlier.backup", *restore]))
-        assert "suspended" not in output
+        assert "connection atlas" in output
+        atlas = add_subscriber(stack, "atlas")
         assert len(list(stack.folder.glob("backups/replaced-*.backup"))) == 1
         assert request_id in read_saved_logs(stack)
         assert thief.find_ways_in() == set()

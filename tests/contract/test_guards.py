@@ -8,6 +8,7 @@ import pytest
 
 from infra.config import SERVICES
 from infra.http.route import HttpEntrypoint
+from samtal.installation.command_log import Command
 from samtal.installation.run import service_class
 from services.membership.member_details.audit_log import Effect
 from tests.support.process import PROJECT
@@ -97,4 +98,5 @@ def test_only_listed_routes_have_less_than_the_full_guard() -> None:
 def test_every_recorded_change_has_plain_words(language: str) -> None:
     source = (PROJECT / f"web/texts/export/{language}.js").read_text("utf-8")
     recorded = {name for name, guard in find_guards() if guard != "none"} | {*get_args(Effect)}
+    recorded |= {*get_args(Command)}
     assert recorded - set(re.findall(r'"change\.(\w+)":', source)) == set()

@@ -19,6 +19,7 @@ RUN_ELSEWHERE = {
     "samtal connection change",  # tests/samtal/integrations/test_connection.py
     "samtal doctor --all",  # tests/chaos/copies.py
     "samtal mailbox",  # tests/samtal/mail/test_mailbox.py
+    "samtal migrate",  # tests/samtal/installation/test_command_log.py
     "samtal rotate-keys",  # tests/samtal/keys/test_rotate_keys.py
     "samtal token",  # tests/deploy/test_tutorial.py
     "samtal training open-obligations",  # tests/samtal/party/test_open_obligations.py

@@ -12,6 +12,7 @@ from infra.domain.correspondence.occasions import (
     OwnActivities,
     OwnActivitiesRequest,
 )
+from infra.domain.takedowns import CHAIR_SCOPE, TakedownRequest
 from infra.domain.tree import ROOT, Tree
 from infra.errors import based_on_copy, invalid
 from infra.formats.ical import CONTENT_TYPE, render
@@ -291,6 +292,14 @@ class AnnualPlanEntrypoints(Service):
     ) -> TemplateResponse:
         """Stop sharing a template. Annual plans that already use it are not affected."""
         template.unshare()
+        return describe_template(session, template)
+
+    @route("POST", "/templates/<uuid:template_id>/take-down", CHAIR_SCOPE)
+    def take_down_template(
+        self, session: Session, template: Template, body: TakedownRequest
+    ) -> TemplateResponse:
+        """Replace a template's texts with "Removed", for good. `part` is `reviews` or `all`."""
+        templates.take_down(session, template, body.part)
         return describe_template(session, template)
 
     @route("GET", "/templates", "campaign:calendar", public=True)

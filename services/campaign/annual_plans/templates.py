@@ -8,7 +8,18 @@ from typing import Annotated, Any, TypedDict
 from uuid import UUID
 
 from marshmallow.validate import Length
-from sqlalchemy import JSON, ColumnElement, ForeignKey, Row, Select, String, Text, func, select
+from sqlalchemy import (
+    JSON,
+    ColumnElement,
+    ForeignKey,
+    Row,
+    Select,
+    String,
+    Text,
+    func,
+    select,
+    update,
+)
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, Session, mapped_column
 
 from infra import clock
@@ -17,6 +28,7 @@ from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import agrees, is_related, is_within, matches
 from infra.domain.date_checks import check_not_future
+from infra.domain.takedowns import REMOVED
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid
 from infra.ids import new_id
@@ -87,7 +99,7 @@ class Template(Replayable):
 
 
 class TemplateVersion(Replayable):
-    """An immutable version of a template. The first version has the template's id."""
+    """A version of a template, which only a takedown changes. The first has the template's id."""
 
     __tablename__ = "template_version"
 
@@ -287,6 +299,16 @@ def add_version(
     if is_new:
         template.version += 1
     return stored, is_new
+
+
+def take_down(session: Session, template: Template, part: str) -> None:
+    if part not in ("all", "reviews"):
+        raise invalid("part", "A template has no such part. Use `all` or `reviews`.")
+    reviews = update(TemplateReview).filter_by(template_id=template.id)
+    session.execute(reviews.where(TemplateReview.text != REMOVED).values(text=REMOVED))
+    if part == "all":
+        versions = update(TemplateVersion).filter_by(template_id=template.id)
+        session.execute(versions.values(title=REMOVED, material=REMOVED, links=[]))
 
 
 def _new_version(template_id: UUID, version: int, request: VersionRequest) -> TemplateVersion:

@@ -192,8 +192,8 @@ def change_campaign(
     changes = provided_fields(request)
     if all(getattr(campaign, name) == value for name, value in changes.items()):
         return
-    if campaign.ended_on is not None:
-        raise Conflict("already_ended", "The campaign has ended. Create a new one.")
+    if campaign.ended_on is not None and changes.keys() & {"ends_on", "topics"}:
+        raise Conflict("already_ended", "The campaign has ended. Leave out `ends_on` and `topics`.")
     check_topics(session, changes.get("topics", []), kept=campaign.topics)
     ends_on = changes.get("ends_on", campaign.ends_on)
     _check_period(tree, campaign.unit, campaign.starts_on, ends_on)

@@ -44,7 +44,8 @@ class Consultation(Replayable):
     """A question to members, with either `options` to choose from or `statements` to react to.
 
     `unit` is the unit that asks the question. Members of `units`, and of the units below them, can
-    answer.
+    answer. The opening lists them all in `units_at_opening`, unless the whole party is asked or an
+    earlier release opened it.
 
     `opens_at` and `closes_at` are the scheduled times. Closing early moves `closes_at`. `opened_at`
     and `closed_at` are set when the corresponding events are published. Closing also stores
@@ -62,6 +63,7 @@ class Consultation(Replayable):
     question: Mapped[str] = mapped_column(String(500))
     options: Mapped[list[str]] = mapped_column(JSON)
     units: Mapped[list[str]] = mapped_column(JSON)
+    units_at_opening: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     opens_at: Mapped[datetime] = mapped_column(Instant)
     closes_at: Mapped[datetime] = mapped_column(Instant)
     opened_at: Mapped[datetime | None] = mapped_column(Instant)
@@ -139,6 +141,8 @@ class Consultation(Replayable):
 
     def asks(self, tree: Tree, unit: str | None) -> bool:
         """Return whether members of the unit may answer this consultation."""
+        if self.units_at_opening is not None:
+            return unit in self.units_at_opening
         return unit is not None and any(tree.within(unit, asked) for asked in self.units)
 
     def concerns(self, tree: Tree, unit: str) -> bool:
@@ -150,6 +154,8 @@ class Consultation(Replayable):
         """
         if self.is_draft:
             return tree.within(self.unit, unit)
+        if self.asks(tree, unit):
+            return True
         units = {self.unit, *self.units}
         return any(tree.within(each, unit) or tree.within(unit, each) for each in units)
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import Text, cast, exists, func, or_, select
 from sqlalchemy.orm import Session, selectinload
 
 from infra import clock
@@ -131,7 +131,8 @@ def list_own_questions(
 ) -> list[OwnQuestionResponse]:
     """Return a member's open consultations and still visible results, latest closing first."""
     now = clock.now()
-    units = session.scalars(select(MemberUnit.unit).filter_by(member_id=member.id))
+    units = session.scalars(select(MemberUnit.unit).filter_by(member_id=member.id)).all()
+    recorded = cast(Consultation.units_at_opening, Text)
     is_asked = exists().where(
         AskedUnit.consultation_id == Consultation.id,
         AskedUnit.unit.in_({code for unit in units for code in tree.path(unit)}),
@@ -139,7 +140,7 @@ def list_own_questions(
     today = clock.today()
     answer_day = func.coalesce(Consultation.answered_on, Consultation.answer_due_on, today)
     query = select(Consultation).where(
-        is_asked,
+        or_(is_asked, *(recorded.contains(f'"{unit}"') for unit in units)),
         ~Consultation.is_draft,
         Consultation.withdrawal_reason.is_(None),
         Consultation.opens_at <= now,

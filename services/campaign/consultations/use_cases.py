@@ -7,8 +7,9 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database import insert_ignore
 from infra.database.idempotent_create import create_one
+from infra.domain.organisation.units import load_tree
 from infra.domain.takedowns import REMOVED
-from infra.domain.tree import Tree
+from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid, unknown_member
 from infra.events import outbox
 from infra.security.encryption import Cipher
@@ -154,12 +155,16 @@ def _schedule(
 
 
 def publish_opened(session: Session, consultation: Consultation, opened_at: datetime) -> None:
-    """Publish ConsultationOpened, unless it was already published.
+    """Record which units are asked and publish ConsultationOpened, unless that is done.
 
     The caller must hold the consultation's row lock.
     """
     if consultation.opened_at is None:
         consultation.opened_at = opened_at
+        if ROOT not in consultation.units:
+            tree = load_tree(session)
+            asked = (each.code for each in tree if consultation.asks(tree, each.code))
+            consultation.units_at_opening = sorted(asked)
         outbox.append(
             session, ConsultationOpened(consultation_id=consultation.id, unit=consultation.unit)
         )

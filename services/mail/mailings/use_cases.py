@@ -47,6 +47,7 @@ from services.mail.texts.templates import Wording
 
 UNREACHABLE = "Mail cannot reach your address in the register. Have the address corrected."
 TEST_TIMEOUT_SECONDS = 10.0
+IS_WAITING = exists().where(Delivery.message_id == Message.id, Delivery.state == "waiting")
 
 
 def check_visible(caller: Caller, tree: Tree, message: Message) -> None:
@@ -93,14 +94,14 @@ def take_down_message(session: Session, message: Message) -> None:
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:
-    """Transfer a merged unit's scheduled mail to the unit that it was merged into.
+    """Transfer a merged unit's unfinished mail to the unit that it was merged into.
 
     Mail to the old unit's board, or about its consultations, is stopped instead.
     """
     query = select(Message).where(
         Message.unit == merge.code,
         Message.kind.in_(SENT_BY_OFFICERS),
-        ~Message.is_prepared | Message.paused_at.is_not(None),
+        ~Message.is_prepared | IS_WAITING | Message.paused_at.is_not(None),
     )
     for message in session.scalars(query.order_by(Message.id).with_for_update()).all():
         audience = message.audience or {}
@@ -142,12 +143,11 @@ def send_test_mail(
 def list_messages(
     session: Session, tree: Tree, caller: Caller, query: MessagesQuery
 ) -> Page[MessageResponse]:
-    is_waiting = exists().where(Delivery.message_id == Message.id, Delivery.state == "waiting")
     statement = select(Message).where(
         Message.kind.in_(SENT_BY_OFFICERS),
         Message.unit.in_(tree.subtree(query.unit)),
         ~Message.board_only | Message.unit.in_(boards_of_caller(caller)),
-        agrees(Message.is_prepared & ~is_waiting, query.finished),
+        agrees(Message.is_prepared & ~IS_WAITING, query.finished),
         agrees(Message.paused_at.is_not(None), query.paused),
     )
     if query.about_id:

@@ -7,11 +7,14 @@ from uuid import uuid4
 import pytest
 from sqlalchemy.orm import Session
 
+from infra import clock
 from infra.database.queries import get_row
+from infra.domain.takedowns import REMOVED
 from infra.errors import Conflict, Forbidden, Invalid, NotFound
 from services.campaign.annual_plans.adaptations import entry_for_unit
 from services.campaign.annual_plans.templates import (
     LinkToMaterial,
+    ReviewRequest,
     Template,
     TemplatesQuery,
     add_template,
@@ -19,6 +22,8 @@ from services.campaign.annual_plans.templates import (
     get_version,
     list_templates,
     list_versions,
+    review_template,
+    take_down,
 )
 from tests.campaign.factories.annual_plan import (
     make_annual_plan,
@@ -188,3 +193,20 @@ def test_unknown_id_is_not_found(session: Session) -> None:
         get_row(session, Template, uuid4())
     with pytest.raises(NotFound):
         get_version(session, created.id, 2)
+
+
+@pytest.mark.parametrize("part", ["all", "reviews"])
+def test_takedown_overwrites_texts_and_keeps_grades(session: Session, part: str) -> None:
+    template, other = make_template(session), make_template(session)
+    add_version(session, template, version_request())
+    request = ReviewRequest(unit="SE", grade=2, text="Förtal", tried_on=clock.today())
+    reviews = [
+        review_template(session, unit_tree_of(session), e, request) for e in (template, other)
+    ]
+
+    take_down(session, template, part)
+
+    assert [(each.text, each.grade) for each in reviews] == [(REMOVED, 2), ("Förtal", 2)]
+    assert get_version(session, other.id, 1).title != REMOVED
+    for each in (get_version(session, template.id, number) for number in (1, 2)):
+        assert (each.title == each.material == REMOVED) == (part == "all")

@@ -105,7 +105,9 @@ def test_campaign_can_be_renamed_and_extended_until_ended(session: Session) -> N
     stored.end(TODAY)
     change_campaign(session, tree, stored, changes)
     with pytest.raises(Conflict):
-        change_campaign(session, tree, stored, CampaignChange(name="Vårens samtal"))
+        change_campaign(session, tree, stored, CampaignChange(ends_on=TODAY + 99 * DAY))
+    change_campaign(session, tree, stored, CampaignChange(name="Vårens samtal", text=None))
+    assert (stored.name, stored.text) == ("Vårens samtal", None)
 
 
 def test_unknown_campaign_raises_not_found(session: Session) -> None:

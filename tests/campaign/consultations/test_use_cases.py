@@ -271,3 +271,20 @@ def test_unit_recorded_at_the_opening_decides_who_may_answer(session: Session) -
         make_answer(session, asked.id, member_id=member_id)
     with pytest.raises(Forbidden, match="when it opened"):
         make_answer(session, asked.id, member_id=moved_in)
+
+
+def test_moving_a_unit_does_not_change_who_may_answer(session: Session) -> None:
+    inside, outside = (session.get_one(units.Unit, code) for code in ("0001", "0002"))
+    district, outside.parent = inside.parent, "SE"
+    asked = make_consultation(session, unit=district)
+    inside.parent, outside.parent = "SE", district
+    members = [CurrentMember(next_member(unit), unit, NOW) for unit in ("0001", "0002")]
+    tree = units.load_tree(session)
+
+    assert [len(list_own_questions(session, tree, each)) for each in members] == [1, 0]
+    make_answer(session, asked.id, member_id=members[0].id)
+    with pytest.raises(Forbidden, match="when it opened"):
+        make_answer(session, asked.id, member_id=members[1].id)
+
+    asked.units_at_opening = None  # As if an earlier release had opened it.
+    make_answer(session, asked.id, member_id=members[1].id)

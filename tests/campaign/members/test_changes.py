@@ -158,7 +158,8 @@ def test_unit_of_member_is_taken_from_highest_event_revision(session: Session) -
         data = JoinedProspectData(
             member_id=member_id, unit=unit, revision=revision, joined_on=date.fromisoformat(since)
         )
-        event = Event(uuid4(), "membership", "membership.member_joined.v1", "", data, 1, "one")
+        time = f"{since}T12:00:00Z"
+        event = Event(uuid4(), "membership", "membership.member_joined.v1", time, data, 1, "one")
         MemberEntrypoints().store_new_memberships(session, [event])
 
     assert units_of_members(session, [member_id]) == {member_id: "1281"}

@@ -670,6 +670,9 @@ EXAMPLES = {
     "campaign POST /templates": Example(_template, conflict={"title": "En annan"}),
     "campaign POST /templates/{template_id}/reviews": Example(_review, replay="harmless"),
     "campaign POST /templates/{template_id}/share": Example(empty, replay="harmless"),
+    "campaign POST /templates/{template_id}/take-down": Example(
+        lambda _: {"part": "all"}, replay="harmless"
+    ),
     "campaign POST /templates/{template_id}/unshare": Example(empty, replay="harmless"),
     "campaign POST /templates/{template_id}/versions": Example(
         _version, conflict={"title": "En annan"}

@@ -170,6 +170,15 @@ def test_scheduled_mailing_follows_merge_unless_to_the_board(
     assert len(smtp.received(moved.email)) == copies
 
 
+def test_mailing_that_is_being_sent_follows_merge(office: Office) -> None:
+    moved = office.person(unit="1281")
+    office.write()
+    with office.database.transaction() as session:
+        hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=clock.today()))
+    office.send()
+    assert office.state_of(moved) == ("sent", None)
+
+
 def test_series_invitation_outlives_its_cancelled_first_date(
     office: Office, smtp: SmtpServer
 ) -> None:

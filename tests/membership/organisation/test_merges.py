@@ -1,6 +1,7 @@
 """Merging a unit into another."""
 
 from datetime import timedelta
+from unittest.mock import Mock
 from uuid import UUID
 
 import pytest
@@ -8,11 +9,13 @@ from sqlalchemy import select
 
 from infra import clock
 from infra.database import Database
+from infra.domain.correspondence.recipients import AuthorityRequest
 from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict, Forbidden, Invalid
 from services.membership.member_details.vault import Vault
 from services.membership.organisation.merges import merge_on_request
 from services.membership.organisation.units import lock_tree
+from services.membership.register.correspondence.entrypoints import CorrespondenceEntrypoints
 from services.membership.roles.models import HeldRole
 from tests.membership.factories.mail import audience
 from tests.membership.factories.members import (
@@ -127,3 +130,11 @@ def test_successor_must_be_another_open_unit_of_same_kind(
         merge(small_database, "0001", into)
 
     assert set(refused.value.errors) == {"into"}
+
+
+def test_no_mail_is_sent_in_the_name_of_a_merged_unit(small_database: Database) -> None:
+    service = Mock(database=small_database, authorise_unit=lambda session, _: load_tree(session))
+    request = AuthorityRequest(author="samtal-cli", unit="0001", responsibilities=["mailings"])
+    assert CorrespondenceEntrypoints.internal_get_authority(service, request).is_held
+    merge(small_database, "0001", "0003")
+    assert not CorrespondenceEntrypoints.internal_get_authority(service, request).is_held

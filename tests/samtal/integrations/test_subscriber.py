@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
-from unittest.mock import Mock
+from unittest.mock import Mock, patch
 from urllib.parse import urlsplit
 from uuid import uuid4
 
@@ -20,13 +20,15 @@ from click.testing import CliRunner, Result
 from nameko.exceptions import RemoteError
 from pika.exceptions import AMQPConnectionError, ChannelClosedByBroker
 
+from infra import config
 from samtal.backup import subscribers as backup
 from samtal.broker import rabbitmq_subscribers
 from samtal.broker.management_api import ManagementApi
 from samtal.broker.rabbitmq_subscribers import DEFAULT_USER_LIMITS, Grant
-from samtal.doctor.management import check_users
+from samtal.doctor.management import check_users, subscriber_findings
 from samtal.integrations import connection as connections
 from samtal.integrations.subscriber import command
+from samtal.keys.rotate_keys import lock_out_subscribers
 from services.access.connections.models import Connection
 from tests.conftest import System
 from tests.samtal.broker_admin import manage, virtual_host
@@ -375,6 +377,35 @@ def test_internal_events_from_an_earlier_release_are_taken_away_and_the_queue_is
     assert operator.bindings(name) == {"conversation_logged"}
     narrowed = Grant(frozenset({f"{LOGGED}.v1"}), is_trusted)
     assert rabbitmq_subscribers.load_grants(management)[name] == narrowed
+
+
+def test_secrets_from_an_earlier_key_are_named_and_a_rotation_locks_them_out(
+    operator: Operator, real: System
+) -> None:
+    with patch("samtal.integrations.subscriber._derive_credentials", return_value=["a" * 40] * 2):
+        old = operator.add("magpie")
+    current = operator.add("rook")
+    with patch.dict("os.environ", operator._env):
+        settings = config.load()
+
+    def noted() -> list[str]:
+        return [e.name for e in subscriber_findings(settings) if e.ok and e.remark == "note"]
+
+    assert noted() == ["subscriber magpie"]
+    assert request_token(old).ok
+    operator.publish("conversation_logged", 1)
+    database = closing(database_of(real.running["access"], "access"))
+    with patch("samtal.keys.rotate_keys.open_database", return_value=database):
+        lock_out_subscribers(settings, operator.management)
+    assert request_token(old).status_code == 401
+    with pytest.raises(AMQPConnectionError):
+        pika.BlockingConnection(pika.URLParameters(old["AMQP_URI"]))
+    assert noted() == ["subscriber magpie"]
+    for each in (current, operator.add("magpie")):
+        assert request_token(each).ok
+        with pika.BlockingConnection(pika.URLParameters(each["AMQP_URI"])) as connection:
+            assert connection.channel().basic_get(each["AMQP_QUEUE"], auto_ack=True)[2] == b"0"
+    assert noted() == []
 
 
 def test_repeating_the_command_restores_lost_topic_permissions(operator: Operator) -> None:

@@ -4278,6 +4278,8 @@ export default {
     "The text is replaced with “Removed”, and the log shows that you did it. This cannot be undone. Mail that has been sent cannot be recalled.",
   "takedown.part": "What should be taken down?",
   "takedown.all": "Everything",
+  "takedown.reviews": "Only the reviews",
+  "takedown.template": "Taking down everything empties all versions, also in annual plans. The grades are kept.",
   "takedown.question": "The question",
   "takedown.done": "The text has been taken down.",
   "takedown.mailing": "Sending stops, and the text and attachments are deleted, also from the members’ own pages.",

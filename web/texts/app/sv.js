@@ -4261,6 +4261,8 @@ export default {
     "Texten ersätts med ”Borttaget”, och loggen visar att du gjorde det. Det går inte att ångra. Mejl som har skickats går inte att ta tillbaka.",
   "takedown.part": "Vad ska tas ner?",
   "takedown.all": "Allt",
+  "takedown.reviews": "Bara omdömena",
+  "takedown.template": "Om du tar ner allt töms alla versioner, även i årshjul. Betygen finns kvar.",
   "takedown.question": "Frågan",
   "takedown.done": "Texten är nertagen.",
   "takedown.mailing": "Utskicket stoppas, och texten och bilagorna raderas, även från medlemmarnas egna sidor.",

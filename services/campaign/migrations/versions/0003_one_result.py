@@ -1,4 +1,4 @@
-"""Store when members' units were recorded, and keep only the result of the unit that asked."""
+"""Store what decides who may answer, and keep only the result of the unit that asked."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -11,6 +11,7 @@ down_revision = "v1_0_erased_members"
 
 def upgrade() -> None:
     op.add_column("member_unit", sa.Column("recorded_at", Instant))
+    op.add_column("consultation", sa.Column("units_at_opening", sa.JSON))
     table = sa.table(
         "consultation", sa.column("id"), sa.column("unit"), sa.column("results", sa.JSON)
     )

@@ -12,6 +12,7 @@ import { unitName } from "../../../parts/unit_name.js";
 import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
 import { gradeOf } from "../../../subjects/activities/details.js";
 import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
+import { takedownButton } from "../../../subjects/takedown.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
 import { changeTemplate, materialOf, reviewTemplate } from "./material.js";
@@ -39,6 +40,9 @@ function actionsOf(template, unit) {
   const own = [
     button(t("activities.change"), () => changeTemplate(template), { icon: "pencil" }),
     canShare && button(sharing, () => act(() => toggleSharing(template))),
+    takedownButton(t("takedown.template"), [["reviews", t("takedown.reviews")]], (body) =>
+      post("/campaign/templates/{template_id}/take-down", { path: { template_id: template.id }, body }),
+    ),
   ];
   const actions = button(t("activities.plan"), () => planFromTemplate(unit, template), {
     variant: "primary",

@@ -68,11 +68,11 @@ export default function campaignScreen({ path, unit, session }) {
 
 /** @param {Shown} campaign */
 function buttonsOf(campaign) {
-  const { id, isOwn, isLocal, ended_on, progress } = campaign;
+  const { id, isOwn, isLocal, progress } = campaign;
   const isOpen = stageOf(campaign) === "open";
   const more = [
     isOpen && isLocal && button(t("campaigns.choose_areas"), () => chooseAreas(id, progress.unit)),
-    isOwn && !ended_on && button(t("doors.change"), () => changeCampaign(campaign)),
+    isOwn && button(t("doors.change"), () => changeCampaign(campaign)),
     isOwn && isOpen && button(t("campaigns.end"), () => end(campaign), { isDestructive: true }),
     isOwn && !progress.conversations && button(t("doors.delete"), () => discard(campaign), { isDestructive: true }),
   ];
@@ -116,8 +116,8 @@ function aboutCard(campaign) {
 
 /** @param {Shown} campaign */
 function onlineCard(campaign) {
-  const canChange = campaign.isOwn && stageOf(campaign) !== "over";
   const hasTexts = campaign.share_texts.length + campaign.arguments.length > 0;
+  const canChange = campaign.isOwn && (hasTexts || stageOf(campaign) !== "over");
   if (!canChange && !hasTexts) return nothing;
   /** @type {(title: string, texts: string[]) => unknown} */
   const list = (title, texts) =>

@@ -26,8 +26,10 @@ function campaignFields(fields, words, stored) {
   const methods = METHODS.map((value) => ({ value, label: t(`campaigns.method.${value}`) }));
   const end = { ...DAY, value: stored?.ends_on, isOptional: true, invalid: t("campaigns.invalid_end") };
   const text = { value: stored?.text, maxLength: 2000, isOptional: true, invalid, hint: t("campaigns.text_hint") };
+  const name = fields.input("name", t("campaigns.name"), { value: stored?.name, maxLength: 200, invalid });
+  if (stored?.ended_on) return html`${name}${fields.textarea("text", t("campaigns.text"), text)}`;
   return html`
-    ${fields.input("name", t("campaigns.name"), { value: stored?.name, maxLength: 200, invalid })}
+    ${name}
     ${stored ? nothing : fields.select("method", t("campaigns.method"), methods)}
     <div class="columns">
       ${stored ? nothing : fields.input("starts_on", t("campaigns.starts_on"), { ...DAY, value: today() })}
@@ -91,7 +93,8 @@ export const changeCampaign = (stored) =>
       title: t("campaigns.change_title"),
       fields: (fields) => campaignFields(fields, words, stored),
       save: async (values) => {
-        const { changes, earlier } = difference(before, changeOf(values));
+        const fixed = stored.ended_on ? { ends_on: stored.ends_on, topics: stored.topics } : {};
+        const { changes, earlier } = difference(before, { ...changeOf(values), ...fixed });
         await patch("/campaign/campaigns/{campaign_id}", { path, body: changes });
         return {
           done: t("campaigns.saved"),

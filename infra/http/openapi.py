@@ -133,7 +133,7 @@ def _build_document(service_cls: type, public: bool) -> dict[str, Any]:
     # Requests come first, so that the remaining classes are known to be responses.
     for _, route in routes:
         if route.body is not None:
-            schemas.reference(route.body)
+            schemas.request(route.body)
     schemas.in_responses = True
     for method, route in routes:
         operation = _operation(route, method, schemas)
@@ -207,7 +207,7 @@ def _operation(route: Route, method: Any, schemas: Schemas) -> dict[str, Any]:
         "security": [{"token": []}] if route.scope is not None else [],
     }
     if route.body is not None:
-        content = {"application/json": {"schema": schemas.reference(route.body)}}
+        content = {"application/json": {"schema": schemas.request(route.body)}}
         operation["requestBody"] = {"required": True, "content": content}
     return operation
 

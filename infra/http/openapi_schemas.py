@@ -36,6 +36,11 @@ class Schemas(OpenAPIConverter):
     def reference(self, cls: type[Any]) -> JsonSchema:
         return self.resolve_nested_schema(schema_of(cls))
 
+    def request(self, cls: type[Any]) -> JsonSchema:
+        """Return the `$ref` to a request's body, whose lists of values stay closed."""
+        reference: JsonSchema = super().resolve_nested_schema(schema_of(cls))  # type: ignore[no-untyped-call]
+        return reference
+
     def resolve_nested_schema(self, schema: Any) -> JsonSchema:
         reference: JsonSchema = super().resolve_nested_schema(schema)  # type: ignore[no-untyped-call]
         # Samtal's own pages are released with the services, so only public responses are open.

@@ -200,7 +200,11 @@ def signed_in(
     if role == "member":
         ok(member.use_code())
         return member
-    setup = system.call("POST", "access", "/invitations/setup", {"member_id": member.member_id})
+    # Access answers 503 until it has caught up with membership.
+    body = {"member_id": member.member_id}
+    setup = eventually(
+        lambda: system.call("POST", "access", "/invitations/setup", body), "access invites"
+    )
     ok(member.accept(ok(setup)["token"]))
     member.appoint(role, unit)
     return member

@@ -57,7 +57,8 @@ def test_undone_departure_is_shown_once_to_the_chair_and_the_member(branch: Bran
         ("membership_ended", "Olle Ord", "Vera Ek"),
     ]
     own = branch.api.sign_in(branch.member)
-    assert branch.api.get("/me/changes", own)["items"] == changes
+    unnamed = [each | {"member_name": None} for each in changes]
+    assert branch.api.get("/me/changes", own)["items"] == unnamed
     exported = branch.api.get("/me/export", own)["mentions"]["changes"]
     assert [each["operation"] for each in exported] == ["join", "leave", "void_departure"]
 

@@ -51,8 +51,13 @@ PLUMBING = {
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
 """Matches timestamps, which comparisons ignore because a replay may update them."""
 
-RESENDS = re.compile("change_webhook|replay_webhook")
-"""Matches the entries of requests that restart a delivery, and so are recorded each time."""
+REWRITES = re.compile(
+    "(change|replay)_webhook|(read|preview)_import|(replace|reset)_mail_template|take_down_message"
+)
+"""Matches the change log's entries for requests that write, and so are recorded, each time.
+
+They restart a delivery or a reading, undo each other, or clear files without loading them.
+"""
 
 TIMED = {"obligation", "consultation", "consultation_unit"}
 """Tables that scheduled jobs update. Only their row counts are compared."""
@@ -81,7 +86,7 @@ class Stored:
                 query = COUNT if name in TIMED else ROWS[self._mode]
                 cursor.execute(query.format(name=name))
                 rows = map(str, cursor.fetchall())
-                tables[name] = {INSTANT.sub("", row) for row in rows if not RESENDS.search(row)}
+                tables[name] = {INSTANT.sub("", row) for row in rows if not REWRITES.search(row)}
             return tables
 
     def waits(self, service: str) -> bool:

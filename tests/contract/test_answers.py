@@ -30,7 +30,7 @@ NOT_THERE = {
 }
 """Routes that return 404 in these tests, because the resource or feature is absent."""
 
-IF_ASKED = {"personal", "contact"}
+IF_ASKED = {"personal", "contact", "mail_opted_out"}
 """Response fields that are returned only if the request has an X-Purpose header."""
 
 
@@ -123,6 +123,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.membership.new_import()
     given.membership.own_contact()
     given.membership.own_trial()
+    given.membership.paused_departure()
     petition(given)
     given.campaign.own_proposal()
     heard = {"unit": "SE", "topic": "skola", "text": "Mindre klasser."}

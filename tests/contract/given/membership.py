@@ -97,6 +97,17 @@ class MembershipFactory(Factory):
         self.write("POST", f"/members/{member_id}/leave/schedule", body)
         return member_id
 
+    def paused_departure(self) -> None:
+        """Let somebody without a role schedule a departure, and the member read that change."""
+        member_id, system = self.member(), self.api.system
+        op = self.api.operation("membership POST /members/{member_id}/leave/schedule")
+        token = system.token(subject=str(uuid4()))
+        assert self.api.send(op, {"member_id": member_id}, self.given.body(op), token=token).ok
+        system.run_jobs("membership.end_due_memberships")
+        paused = self.api.operation("membership GET /paused-departures")
+        eventually(lambda: self.api.send(paused).json()["items"], "the departure is paused")
+        self.api.stand_ins["membership GET /me/changes"] = Person(UUID(member_id), uuid4())
+
     def former_member(self) -> str:
         """Create a member who has left the party, and return the member's id."""
         member_id = self.member()

@@ -364,8 +364,7 @@ export default {
   "consultations.overdue": "Svaret skulle ha kommit {day}",
   "consultations.question": "Fråga",
   "consultations.reason": "Skäl, som medlemmarna kan läsa",
-  "consultations.secret":
-    "Omröstningen är hemlig. Resultatet visas efter sista svarsdagen, om minst fem har svarat.",
+  "consultations.secret": "Omröstningen är hemlig. Resultatet visas efter sista svarsdagen, om minst fem har svarat.",
   "consultations.see_mail": "Se utskicket",
   "consultations.send_answer": "Skicka svaret",
   "consultations.share": "{share} av dagens {count} medlemmar i {unit}",

@@ -129,7 +129,9 @@ def _prepare(session: Session, model: type[Base], rows: Sequence[Row | Base]) ->
     session.flush()
     # Convert model instances to dicts, using every column that is set on any instance.
     names_set = {name for row in rows if isinstance(row, Base) for name in vars(row)}
-    names = {key: each.name for key, each in inspect(model).columns.items() if key in names_set}
+    # A column's name can be a subclass of str, which orjson refuses as a key.
+    columns = inspect(model).columns.items()
+    names = {key: str(each.name) for key, each in columns if key in names_set}
     mappings = [
         {name: getattr(row, key) for key, name in names.items()} if isinstance(row, Base) else row
         for row in rows

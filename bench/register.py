@@ -27,6 +27,7 @@ from infra.chunks import in_chunks
 from infra.config import SERVICES
 from infra.database import Database
 from infra.database.bulk import insert_all
+from infra.database.changes import CHANGED
 from infra.security.encryption import Cipher
 from services.membership.member_details.identities import index_names
 from services.membership.member_details.member import Member, personal_values
@@ -75,6 +76,8 @@ def seed(url: str, members: int) -> None:
         for numbers in in_chunks(range(members), 2000):
             with database.transaction() as session:
                 insert_members(session, vault, random, numbers)
+                # Otherwise an event per member would be published during the measurements.
+                session.info.pop(CHANGED, None)
         if not database.is_sqlite:
             with database.transaction() as session:
                 session.execute(text("ANALYZE"))

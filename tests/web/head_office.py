@@ -66,8 +66,7 @@ def ask_all_members(page: Page, phone: Page, system: System, addresses: Sequence
     choose_more(page, "Avsluta nu")
     press_last(page, "Avsluta nu")
     expect(page.locator(".results b")).to_have_text([re.compile(r"4 \(80"), re.compile(r"1 \(20")])
-    cells = row_with(page, "Skåne").get_by_role("cell")
-    expect(cells).to_contain_text(["5", "%", re.compile(r"80\s%"), re.compile(r"20\s%")])
+    expect(row_with(page, "Skåne")).to_have_count(0)
 
 
 def run_panel_wave(page: Page, phone: Page, system: System, addresses: Sequence[str]) -> None:

@@ -133,6 +133,7 @@ def test_list_items_match_documented_schema(given: Given, api: Api) -> None:
     given.metrics.frozen_report(unit="SE")
     given.metrics.target_change()
     given.training.upcoming_session()
+    given.training.completion()
     empty = []
     for op in lists:
         query = {"limit": "500"} if "limit" in op.query else {}

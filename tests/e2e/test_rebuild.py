@@ -256,9 +256,9 @@ def test_events_lost_in_restore_are_not_counted_after_rebuild(
         response = system.call("POST", "campaign", "/conversations/batch", report_batch(1))
         assert response.json()["created"] == BATCH_SIZE
         system.settle()
-        assert conversations(system) == counted + BATCH_SIZE, "none is taken for a lost one"
-        in_process.samtal(["rebuild"], home, running.env)
-        assert conversations(system) == backed_up + BATCH_SIZE
+        # Metrics rebuilds by itself, and may already have done so.
+        assert conversations(system) - BATCH_SIZE in (counted, backed_up), "the new reports count"
+        eventually(lambda: conversations(system) == backed_up + BATCH_SIZE, "metrics has rebuilt")
     finally:
         running.close()
 

@@ -50,7 +50,8 @@ def _describe(membership: Running, member_id: str) -> dict[str, Any]:
     url = f"{membership.url('membership')}/members/{member_id}/export"
     export = membership.http.get(url, headers=headers).json()
     kinds = sorted(each["kind"] for each in export["contact_flags"])
-    opt_outs = [kind.removeprefix("opt_out_") for kind in kinds if kind.startswith("opt_out_")]
+    # The flags also mirror the mail service's choice, some time after the import.
+    opt_outs = [channel for channel in ("calls", "mail") if f"opt_out_{channel}" in kinds]
     return {**export["member"], **export["member"]["personal"], "opt_outs": opt_outs}
 
 

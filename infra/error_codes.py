@@ -58,6 +58,7 @@ ConflictCode = Literal[
     "person_registered",
     "ending_running",
     "more_lapsed",
+    "not_awaiting_reinstatement",
     "rejoined_today",
     "stale_revision",
     "unit_not_correctable",

@@ -25,6 +25,7 @@ class AdvisoryLock(Enum):
     PROPOSALS = 20261288
     YEARLY_COUNTS = 20180909
     # Mail
+    FEE_REMINDERS = 20270124
     MAIL_CHOICES = 20190907
     MAIL_RELAY = 1835100524
     # Membership

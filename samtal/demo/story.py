@@ -1,6 +1,7 @@
 """Collects all the demo's data, in the order in which it must be sent."""
 
 from collections.abc import Iterable
+from datetime import date
 from itertools import chain
 
 from infra.config import SERVICES
@@ -45,6 +46,8 @@ def stages(plan: Plan) -> list[Stage]:
     ]
     other_roles = [held_role for held_role in held if held_role not in first_roles]
     author = proposals.find_author(plan, own, held)
+    # Visitors sign in as this member, whose home page is to ask for the fee.
+    author.paid_until = max(author.joined_on, date(plan.started_on.year - 1, 12, 31))
     calendar = activities.generate(plan)
     reports = list(conversations.reports(plan, by_branch))
     areas = list(doors.areas(plan))

@@ -51,8 +51,11 @@ class Lookups:
     def audience_page(self, request: AudienceRequest) -> AudiencePage:
         return self.ask(recipients.LIST_AUDIENCE, request)
 
+    def debtor_page(self, request: AudienceRequest) -> recipients.DebtorPage:
+        return self.ask(recipients.LIST_DEBTORS, request)
+
     def remaining(self, audience: Any, ids: Collection[UUID]) -> dict[UUID, bool]:
-        """Return which of `ids` still match an audience's units, role, board or prospect list.
+        """Return which of `ids` still match an audience's units, role, board, prospects or debtors.
 
         Other filters are ignored. Each id maps to whether the person has a working e-mail address.
         """
@@ -61,9 +64,10 @@ class Lookups:
             request = replace(request, member_list="board")
         if audience.get("member_list") == "prospects":
             request = replace(request, member_list="prospects", interest=audience.get("interest"))
+        read_page = self.debtor_page if audience.get("is_to_debtors") else self.audience_page
         members: dict[UUID, bool] = {}
         for chunk in in_chunks(ids, MAX_IDS):
-            page = self.audience_page(replace(request, member_ids=[*chunk]))
+            page = read_page(replace(request, member_ids=[*chunk]))
             members |= dict.fromkeys(page.no_address + page.bounced_before, False)
             members |= dict.fromkeys(page.reachable, True)
         return members

@@ -28,8 +28,10 @@ EXCEPTIONS = {
         "delete_petition_update delete_proposals delete_unit_picture freeze_report invite_to_wave "
         "join_batch open_consultation plan_consultation plan_wave publish_annual_plan "
         "publish_board_answer record_member_opt_out register_unit rejoin send_mailing "
+        "send_fee_reminder "
         "set_petition_picture set_target set_target_parts set_unit_picture start_trial "
         "stop_message stop_trial unpublish_annual_plan void_device_reports withdraw_consultation "
+        "reinstate set_fee_exemption "
         "withdraw_target write_petition_outcome write_petition_update "
     ),
     "routine": (

@@ -3,7 +3,7 @@
 import json
 from collections.abc import Collection
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -17,6 +17,8 @@ from infra.domain.correspondence.occasions import OccasionDetails, Participants
 from infra.domain.correspondence.recipients import (
     AudiencePage,
     AudienceRequest,
+    DebtorPage,
+    Fee,
     FormerAddress,
     Recipient,
     RecipientsRequest,
@@ -85,12 +87,18 @@ class FakeLookups:
     details: OccasionDetails = field(default_factory=activity)
     contacts: dict[str | None, str] = field(default_factory=dict)
     is_down: bool = False
+    reminder_due_on: date = date.min
     read_ids: list[UUID] = field(default_factory=list)
 
     def audience_page(self, request: AudienceRequest) -> AudiencePage:
         ids = sorted(each for each in self.people if not request.after or each > request.after)
         last = ids[1] if len(ids) > 2 else None
         return AudiencePage(reachable=ids[:2], no_address=[], bounced_before=[], next=last)
+
+    def debtor_page(self, request: AudienceRequest) -> DebtorPage:
+        page = self.audience_page(request)
+        due_on = dict.fromkeys(map(str, page.ids), self.reminder_due_on)
+        return DebtorPage(**vars(page), due_on=due_on, stale=0, to_end=[], fee=Fee())
 
     def remaining(self, audience: object, ids: Collection[UUID]) -> dict[UUID, bool]:
         return {each: each not in self.bounced for each in ids if each not in self.gone}

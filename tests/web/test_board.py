@@ -60,6 +60,26 @@ def test_treasurer_records_undoes_and_corrects_a_payment(page: Page, embedded: S
     expect(row_of(page, "Betald", member.name)).to_contain_text("2099")
 
 
+def test_treasurer_reinstates_and_exempts(page: Page, embedded: System) -> None:
+    unit, dialog = unused_branch(), page.get_by_role("dialog")
+    member = Member(embedded, unit, name="Sune Sen")
+    departure = {"left_on": str(today()), "reason": "unpaid"}
+    assert embedded.call("POST", "membership", f"/members/{member.member_id}/leave", departure).ok
+    sign_in(page, embedded, "treasurer", unit)
+    page.goto("/fees?list=ended")
+
+    click(page, f"Markera betald: {member.name}")
+    open_list(page, "Att återställa", 1)
+    click(page, f"Återställ: {member.name}")
+    open_list(page, "Betald", 1)
+    click(page, f"Ändra: {member.name}")
+    dialog.get_by_label("Avgiftsbefriad").check()
+    expect(dialog.get_by_label("Avgiften betald till")).to_be_hidden()
+    click(dialog, "Spara")
+    open_list(page, "Avgiftsbefriad", 1)
+    expect(row_of(page, "Avgiftsbefriad", member.name)).to_be_visible()
+
+
 def test_member_nominates_and_committee_finds_the_nominee(page: Page, embedded: System) -> None:
     unit, dialog = unused_branch(), page.get_by_role("dialog")
     nominee = Member(embedded, unit, name="Nora Norén")

@@ -231,7 +231,7 @@ def test_menu_count_opens_everybody_who_is_due(page: Page, embedded: System) -> 
     expect(names).to_have_text(["Nora Nykvist", "Linnéa Lindén", "Alex Avgift"])
     expect(names.first).to_be_in_viewport()
     expect(page.locator(".shortcuts a[href='/calls']")).to_have_attribute("data-count", "3")
-    expect(row_with(page, "Alex Avgift")).to_contain_text("Avgiften gick ut")
+    expect(row_with(page, "Alex Avgift")).to_contain_text("Obetald avgift")
     check(page)
 
 

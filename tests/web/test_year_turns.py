@@ -1,27 +1,25 @@
 """Story 18: New Year, the annual meeting, the lapsed memberships, and their erasure."""
 
 import re
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing
 from dataclasses import dataclass
-from datetime import date, datetime, time
+from datetime import date
 from pathlib import Path
 
 import pytest
-import time_machine
 from playwright.sync_api import Browser, Page, expect
 
 from infra import clock
 from infra.config import SERVICES
 from tests.access.client import Member, ok, signed_in
 from tests.conftest import System
-from tests.fixed_clock.sitecustomize import OFFSET_VARIABLE, offset_seconds
 from tests.support import fork_server
 from tests.support.process import eventually
 from tests.support.secret_mail import invitation_sent_to
-from tests.web.conftest import check, expect_on_board, new_page, share_cookies
+from tests.web.conftest import check, expect_on_board
 from tests.web.controls import click, row_of
 from tests.web.menus import choose_more, open_place, open_tab
+from tests.web.steps.days import on_day, sign_in_again
 from tests.web.steps.members import choose
 
 OLD_YEAR = clock.today().year
@@ -62,27 +60,6 @@ def set_scene(system: System) -> Branch:
         ok(system.call("PUT", "metrics", path, {"target": target}))
     system.settle()
     return branch
-
-
-@contextmanager
-def on_day(browser: Browser, system: System, day: date) -> Iterator[Page]:
-    """Start the stopped installation again at noon on `day`, and open a page with that clock."""
-    noon, stopped = datetime.combine(day, time(12), clock.TIME_ZONE), system.running["access"]
-    offset = offset_seconds() + round((noon - clock.now()).total_seconds())
-    with pytest.MonkeyPatch.context() as patch, time_machine.travel(noon.timestamp()):
-        patch.setenv(OFFSET_VARIABLE, str(offset))
-        home = Path(stopped.env["SAMTAL_HOME"])
-        with closing(fork_server.start(SERVICES, home, ports=stopped.ports)) as running:
-            system.running = dict.fromkeys(SERVICES, running)
-            system.settle()
-            with new_page(browser, system, reuse=False) as page:
-                yield page
-            system.settle()
-
-
-def sign_in_again(page: Page, officer: Member) -> None:
-    ok(officer.use_passkey())
-    share_cookies(page, officer)
 
 
 def begin_year(page: Page, branch: Branch) -> None:

@@ -77,6 +77,32 @@ class AudiencePage:
     bounced_before: list[UUID]
     next: UUID | None
 
+    @property
+    def ids(self) -> list[UUID]:
+        return self.reachable + self.no_address + self.bounced_before
+
+
+@dataclass(frozen=True, kw_only=True)
+class Fee:
+    """The party's text about the fee, and its payment link. Either can be empty."""
+
+    fee_text: Annotated[str, Text(0, 300)] = ""
+    payment_link: Annotated[str, Text(0, 500)] = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class DebtorPage(AudiencePage):
+    """A page of the members whose fee is overdue, with the day on which a reminder became due.
+
+    `stale` counts those who are left out because their branch has not recorded fees lately.
+    `to_end` are the lapsed members whose memberships can be ended, also among the stale.
+    """
+
+    due_on: dict[str, date]
+    stale: int
+    to_end: list[UUID]
+    fee: Fee
+
 
 @dataclass(frozen=True, kw_only=True)
 class AudienceCounts:
@@ -153,6 +179,8 @@ class Recipient:
     invitation_token: str | None = None
     subscription_token: str | None = None
     opted_out_at: datetime | None = None
+    fee: Fee = field(default_factory=Fee)
+    """Empty unless the person is asked to pay."""
 
     @property
     def is_addressed_as_member(self) -> bool:
@@ -360,6 +388,7 @@ GET_PAPER_COPY = Call("mail", "get_paper_copy", PaperRequest, PaperResponse)
 GET_APPLICANT_LETTER = Call("membership", "get_applicant_letter", ApplicantRequest, ApplicantLetter)
 GET_SIGNER_LETTERS = Call("membership", "get_signer_letters", SignersRequest, SignerLetters)
 LIST_AUDIENCE = Call("membership", "list_audience", AudienceRequest, AudiencePage)
+LIST_DEBTORS = Call("membership", "list_debtors", AudienceRequest, DebtorPage)
 COUNT_AUDIENCE = Call(
     "membership", "count_audience", AudienceRequest, AudienceCounts, raises=(Invalid,)
 )

@@ -7,7 +7,7 @@ from infra import clock
 from infra.database.idempotent_create import digest_of
 from infra.database.paging import Page
 from infra.database.queries import get_row
-from infra.domain.correspondence.languages import LANGUAGES
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE, LANGUAGES
 from infra.domain.correspondence.recipients import (
     GET_PAPER_COPY,
     LIST_SENDERS,
@@ -27,9 +27,9 @@ from infra.http import Created, route
 from infra.rpc.internal import internal
 from infra.service import subscribe
 from infra.service.job import job
-from infra.validation.query_strings import Paging
+from infra.validation.query_strings import Paging, UnitQuery
 from services.mail.dependencies import MailBase
-from services.mail.mailings import audiences, missed, news, schemas, use_cases
+from services.mail.mailings import audiences, fee_reminders, missed, news, schemas, use_cases
 from services.mail.mailings.invitations import new_invitation
 from services.mail.messages.models import Message
 from services.mail.sending import orders
@@ -105,6 +105,21 @@ class MailingEntrypoints(MailBase):
         if is_replay:
             return self._create(tree, Message(id=body.id, digest=digest_of(vars(body))))
         return self._create(tree, new_invitation(self.lookups(), tree, self.caller, body))
+
+    @route("GET", "/fee-reminders/preview", "membership:fees")
+    def preview_fee_reminder(
+        self, tree: Tree, query: UnitQuery
+    ) -> fee_reminders.FeeReminderPreview:
+        """Show the text of a reminder of the fee, and count the members who would get it."""
+        return self._preview_reminder(tree, query.unit)
+
+    @route("POST", "/fee-reminders", "membership:fees", guard="lasting")
+    def send_fee_reminder(
+        self, tree: Tree, body: fee_reminders.FeeReminderRequest
+    ) -> Created[schemas.MessageResponse]:
+        """Start reminding the members in a unit and below it whose fee is overdue."""
+        preview = self._preview_reminder(tree, body.unit)
+        return self._create(tree, fee_reminders.new_reminder(body, preview))
 
     @route("GET", "/me/mailings", "me")
     def list_my_mailings(self, tree: Tree) -> Page[news.OwnMailing]:
@@ -212,6 +227,11 @@ class MailingEntrypoints(MailBase):
         with self.database.transaction() as session:
             stored, is_new = use_cases.create_message(session, tree, message)
             return Created(use_cases.with_results(session, [stored])[0], is_new)
+
+    def _preview_reminder(self, tree: Tree, unit: str) -> fee_reminders.FeeReminderPreview:
+        party = self.lookups().party_name(self.settings.mail.party)
+        name = PHRASES[DEFAULT_LANGUAGE].format_unit(party, tree.check_known(unit))
+        return fee_reminders.preview_reminder(self.database, self.lookups(), unit, name)
 
     def _is_local(self) -> bool:
         return mailbox_path(self.settings) is not None

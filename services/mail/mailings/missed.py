@@ -20,27 +20,23 @@ from infra.validation.query_strings import Paging
 from services.mail.choices.preferences import unsubscribed
 from services.mail.lookups import Lookups
 from services.mail.mailings.schemas import Reason
-from services.mail.messages.deliveries import Counts, Delivery, add_deliveries, settle_waiting
+from services.mail.messages.deliveries import (
+    ADDRESS_FAULTS,
+    Counts,
+    Delivery,
+    add_deliveries,
+    settle_waiting,
+)
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message, restored_at
 from services.mail.sending.screening import EXPIRED, outcome_for_all
 from services.mail.texts.contents import is_outdated, skip_cancelled_date
 from services.mail.texts.phrases import PHRASES
 
-ON_PAPER = ("mailing", "activity", "course")
+ON_PAPER = ("mailing", "activity", "course", "fee_reminder")
 
 MISSED = ("bounced", "suppressed", "failed")
 """The states of a delivery that has certainly not arrived."""
-
-ADDRESS_FAULTS = (
-    *("no_address", "bounced_before"),
-    *("no_such_address", "returned", "unsupported_address"),
-)
-"""The delivery failures after which an officer may send the member a letter instead.
-
-Sending a letter shows the officer the member's postal address. The list therefore has only failures
-that an officer cannot cause on purpose.
-"""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -57,6 +57,7 @@ KINDS = {
     "leader_request": Kind(URGENT),
     "welcome": Kind(TIMELY),
     "reminder": Kind(TIMELY, "reminders"),
+    "fee_reminder": Kind(BULK, "reminders"),
     "week": Kind(BULK, "week"),
     "activity": Kind(BULK, "invitations"),
     "course": Kind(BULK, "invitations"),
@@ -84,4 +85,4 @@ TO_APPLICANTS = ("joining", "joining_declined")
 TO_SIGNERS = ("signature_code", "petition_outcome")
 QUESTIONS = ("consultation", "panel")
 WITH_ANSWER_LINKS = (*QUESTIONS, "board_answer")
-SENT_BY_OFFICERS = ("activity", "course", *QUESTIONS, "mailing")
+SENT_BY_OFFICERS = ("activity", "course", *QUESTIONS, "mailing", "fee_reminder")

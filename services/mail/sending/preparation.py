@@ -19,6 +19,7 @@ from services.mail.messages.deliveries import Delivery, add_deliveries, settle_w
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message, morning_of
 from services.mail.sending.orders import pause_if_unauthorised
+from services.mail.sending.reminder_limit import lock_reminded
 
 MAX_MESSAGES = 20
 
@@ -63,6 +64,9 @@ def _postpone(database: Database, lookups: Lookups, message: Message) -> bool:
 def _next_page(lookups: Lookups, message: Message) -> AudiencePage:
     people: list[UUID] = []
     with suppress(NotFound):
+        if message.audience and message.kind == "fee_reminder":
+            request = {name: message.audience.get(name) for name in ("units", "after")}
+            return lookups.debtor_page(load(AudienceRequest, request))
         if message.audience is not None:
             return lookups.audience_page(load(AudienceRequest, message.audience))
         for occasion_id in message.occasion_ids:
@@ -81,6 +85,9 @@ def _add_page(database: Database, message_id: UUID, page: AudiencePage) -> None:
             return
         if message.audience is None:
             _supersede(session, message)
+        if message.kind == "fee_reminder":
+            # A recipient keeps the first delivery that is added.
+            add_deliveries(session, message, lock_reminded(session, page.ids), "reminded")
         opted_out = unsubscribed(session, KINDS[message.kind].choice, page.reachable)
         add_deliveries(session, message, opted_out, "unsubscribed")
         add_deliveries(session, message, page.no_address, "no_address")

@@ -131,7 +131,7 @@ def _screen_people(
     for recipient in recipients:
         if content := contents.get(recipient.person_id):
             values = {**content.values, "first_name": recipient.first_name or ""}
-            values |= replies[recipient.person_id]
+            values |= replies[recipient.person_id] | vars(recipient.fee)
             screening.letters[recipient.person_id] = recipient, replace(content, values=values)
         else:
             screening.suppress(recipient.person_id, "outdated")
@@ -233,6 +233,8 @@ def _screen_notices(reader: ContentReader, notice_ids: Sequence[UUID]) -> Screen
             "when": phrases.format_instant(letter.changed_at),
             "day": phrases.format_day(letter.left_on) if letter.left_on else "",
             "contacts": letter.contacts,
+            "join_link": reader.site + ADDRESSES["join"],
+            **vars(recipient.fee),
         }
         screening.letters[recipient.person_id] = recipient, Content(values)
     for each in set(notice_ids) - screening.letters.keys():

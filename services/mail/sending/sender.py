@@ -31,6 +31,7 @@ from services.mail.sending import quota, relay
 from services.mail.sending.composing import Composer
 from services.mail.sending.orders import pause_if_unauthorised
 from services.mail.sending.refusals import Refusal
+from services.mail.sending.reminder_limit import claim_reminder
 from services.mail.sending.screening import EXPIRED, outcome_for_all, screen, screen_secret
 from services.mail.sending.smtp import (
     RELAYED,
@@ -248,6 +249,9 @@ class Sender:
             nonlocal has_begun
             with self.database.transaction() as session:
                 if composer.kind == "mailing" and not claim_copy(session, delivery_id, recipient):
+                    return False
+                is_limited = composer.kind == "fee_reminder"
+                if is_limited and not claim_reminder(session, delivery_id, recipient.person_id):
                     return False
                 has_begun = deliveries.begin(session, delivery_id, address_id, digest(token))
             self._batch.quota_used += has_begun

@@ -88,6 +88,9 @@ class ContentReader:
             return {each.person_id: _with_trial(welcome(each.unit), each) for each in recipients}
         if message.kind == "week" and message.unit:
             return self._monday_contents(message, message.unit, ids)
+        if message.kind == "fee_reminder":
+            debtors = self.lookups.remaining(message.audience, ids)
+            return dict.fromkeys(debtors, Content({"unit": self._unit_name(message.unit or "")}))
         if message.kind == "subscription":
             # A prospect who has joined in the meantime has no token, and nothing to confirm.
             prospects = [each for each in recipients if each.subscription_token]

@@ -32,6 +32,7 @@ _LINKS = {
     "withdraw_link": "https://party.example/me/calendar",
     "contact_address": "hello@party.example",
     "answer_link": f"https://party.example{ADDRESSES['answer']}",
+    "payment_link": "https://party.example/pay",
     "overview_link": "https://party.example/",
 }
 EXAMPLES = {language: texts["mail_examples"] | _LINKS for language, texts in CATALOGUES.items()}
@@ -42,7 +43,7 @@ _SEAT = (*_OCCASION, "withdraw_link")
 _QUESTION = ("first_name", "unit", "title", "text", "closes", "answer_link")
 
 VARIABLES = {
-    "welcome": (*_OCCASION, "introduction_link"),
+    "welcome": (*_OCCASION, "introduction_link", "fee_text", "payment_link"),
     "confirmation": _SEAT,
     "waiting_list": (*_SEAT, "dates"),
     "seat": _SEAT,
@@ -51,6 +52,7 @@ VARIABLES = {
     "released": (*_OCCASION, "dates"),
     "leader_request": (*_OCCASION, "overview_link"),
     "reminder": _SEAT,
+    "fee_reminder": (*_COMMON, "fee_text", "payment_link"),
     "week": (*_COMMON, "things", "overview_link"),
     "activity": (*_OCCASION, "text", "signup_link", "is_formal"),
     "course": (*_OCCASION, "text", "signup_link"),

@@ -13,6 +13,7 @@ from services.mail.lookups import Lookups, WeekCall, gather_week
 from services.mail.this_week.rules import (
     Facts,
     Source,
+    Thing,
     UndoneOfUnit,
     UndoneResponse,
     WeekResponse,
@@ -72,6 +73,12 @@ def adapt_week(week: WeekResponse, unit_kind: str, roles: Collection[str]) -> We
     return replace(
         week, things=sort_for_roles(things, roles), chores=week.chores if is_leader else []
     )
+
+
+def offers_fee_reminder(unit_kind: str, roles: Collection[str]) -> bool:
+    """Whether to look for members to remind. Above the branches, leaders do not wait for that."""
+    roles = _specialities(roles) if unit_kind in ABOVE_BRANCHES else roles
+    return sort_for_roles([Thing(kind="remind_of_fee")], roles)[0].may_act
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:

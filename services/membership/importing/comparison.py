@@ -11,11 +11,13 @@ from infra import clock
 from infra.database.changes import UNWATCHED
 from infra.database.queries import is_within
 from infra.domain.tree import ROOT, Tree
+from services.membership.importing.files.findings import SKIP
 from services.membership.importing.files.member_rows import restore_row
 from services.membership.importing.models import Import, ImportRow
 from services.membership.importing.queries import chosen_columns
 from services.membership.importing.rows.changes import differences
 from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.member_details.fee_status import has_payment
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.changes import (
@@ -99,7 +101,10 @@ class Comparison:
 
     def step(self) -> bool:
         """Compare the next batch of imported rows with the register. Returns False when done."""
-        fields = set(chosen_columns(self.upload.read_details(self.vault)).values())
+        details = self.upload.read_details(self.vault)
+        answers, columns = (details["choices"] or {})["answers"], chosen_columns(details)
+        # Amounts that are no payments do not show who has never paid.
+        fields = {columns[each] for each in columns if answers.get(f"paid_amount:{each}") != SKIP}
         return self._settle_rows(fields) or self._mark_members(fields)
 
     def _mark_members(self, fields: Collection[str]) -> bool:
@@ -109,7 +114,7 @@ class Comparison:
         marks: list[tuple[ColumnElement[bool], dict[str, Any]]] = []
         if "paid_until" in fields:
             is_in_file = _has_row(upload, ImportRow.status != "rejected")
-            has_gap = Member.member_number_index.is_(None) | Member.paid_until.is_(None)
+            has_gap = Member.member_number_index.is_(None) | ~has_payment()
             marks.append((Member.filed_on.is_(None) & has_gap & is_in_file, {"filed_on": today}))
         if "paid_until" in fields or upload.is_complete:
             marks.append((is_in_unit & was_missing & ~is_absent(upload), {"missing_since": None}))

@@ -73,7 +73,9 @@ class MemberNumbers:
         holders = defaultdict(list)
         members = select(Member.member_number_index, Member.personal, Member.unit).where(
             is_among(self.session, Member.member_number_index, by_index),
-            Member.is_current() if self.upload.is_fees_only else true(),
+            Member.is_current() | (Member.departure_reason == "unpaid")
+            if self.upload.is_fees_only
+            else true(),
         )
         for blind_index, personal, unit in self.session.execute(members):
             if self._reaches(unit):

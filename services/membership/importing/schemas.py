@@ -35,7 +35,7 @@ class ImportRequest:
     """A file of at most 30 MB that is about to be uploaded. `size` is in bytes.
 
     Rows without a unit belong to `unit`, and rows outside it are rejected. A file that
-    `is_fees_only` changes only current members' fees, and fills in missing member numbers.
+    `is_fees_only` changes only fees and exemptions, and fills in missing member numbers.
     """
 
     id: NewId = field(default_factory=new_id)

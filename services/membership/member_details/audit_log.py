@@ -65,6 +65,8 @@ Effect = Literal[
     "departure_scheduled",
     "departure_cancelled",
     "fee_lowered",
+    "fee_exempted",
+    "exemption_ended",
     "joining_redated",
     "member_renamed",
     "unit_moved_out",
@@ -230,6 +232,8 @@ def _find_effects(member: Member) -> Iterator[tuple[Effect, str]]:
         yield "departure_scheduled" if member.leaves_on else "departure_cancelled", member.unit
     if (member.paid_until or date.min) < (before("paid_until") or date.min):
         yield "fee_lowered", member.unit
+    if before("is_fee_exempt") != member.is_fee_exempt:
+        yield "fee_exempted" if member.is_fee_exempt else "exemption_ended", member.unit
 
 
 def erase_from_changes(session: Session, person_ids: Iterable[UUID]) -> None:

@@ -1,4 +1,4 @@
-"""SQL for how far behind a member is with the membership fee.
+"""The rules of the membership fee: who owes it, and what a payment changes.
 
 A fee that has expired becomes overdue after the programme's grace period, and the membership has
 lapsed after the lapse period. Both periods are counted from the last day that was paid for.
@@ -8,15 +8,39 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, case, false, func, null, select
+from sqlalchemy import ColumnElement, Select, case, false, func, null, select
 from sqlalchemy.orm import Session, aliased
 
 from infra import clock
 from infra.database.queries import is_within
+from infra.domain.date_checks import check_not_before
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
+from infra.errors import invalid
+from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.member import Member
+
+
+def record_payment(
+    session: Session, member: Member, paid_until: date | None, *, is_correction: bool = False
+) -> None:
+    """Record that a locked member has paid until a day, which also confirms a current member.
+
+    Payments arrive in any order, so the latest day stays. Only a correction lowers or removes it.
+    """
+    if is_correction:
+        member.own_paid_until = member.own_paid_until and date.min
+    elif member.paid_until and not paid_until:
+        raise invalid("paid_until", "Only a correction removes a payment. Send `revision` too.")
+    is_later = (paid_until or date.min) > (member.paid_until or date.min)
+    if is_later or (is_correction and paid_until != member.paid_until):
+        if not member.previous_left_on:
+            check_not_before("paid_until", paid_until, member.joined_on, "the member joined")
+        member.paid_until, member.fee_recorded_on = paid_until, paid_until and clock.today()
+    if paid_until:
+        member.note_payment(paid_until)
+        confirm_member(session, member)
 
 
 def overdue_before() -> date:
@@ -35,6 +59,22 @@ def has_joined_here() -> ColumnElement[bool]:
     return is_after_import & (Member.source != "import")
 
 
+def has_payment() -> ColumnElement[bool]:
+    """SQL condition: a payment is recorded, other than one that expired before a return."""
+    is_relevant = Member.previous_left_on.is_(None) | (Member.paid_until >= Member.joined_on)
+    return Member.paid_until.is_not(None) & is_relevant
+
+
+def units_with_fees(since: date = date.min) -> Select[str]:
+    """Select the units in which a payment has been recorded, on the day `since` or later."""
+    payer, unit = aliased(Member), aliased(Unit)
+    # A payment that a member brings from another unit does not show that this unit records fees.
+    has_paid_here = payer.fee_recorded_on >= func.coalesce(payer.moved_on, payer.joined_on)
+    # The latest payment is one index lookup for each unit, whereas EXISTS may read every payer.
+    latest = select(func.max(payer.fee_recorded_on)).where(payer.unit == unit.code, has_paid_here)
+    return select(unit.code).where(latest.scalar_subquery() >= since)
+
+
 # Cached, because building the expression takes longer than most queries that use it.
 @cache
 def last_paid_day(*, includes_former: bool = False) -> ColumnElement[date]:
@@ -42,20 +82,14 @@ def last_paid_day(*, includes_former: bool = False) -> ColumnElement[date]:
 
     For a member who never paid, it is the joining day. If that member was imported, it is the day
     on which a file first showed no payment, because nothing is known about earlier years. It is
-    NULL for unknown fees, where nobody records payments in the unit, and by default for former
-    members.
+    NULL for unknown fees, where nobody records payments in the unit, for exempt members, and by
+    default for former members.
     """
-    payer, unit = aliased(Member), aliased(Unit)
-    # A payment that a member brings from another unit does not show that this unit records fees.
-    has_paid_here = payer.fee_recorded_on >= func.coalesce(payer.moved_on, payer.joined_on)
-    # The latest payment is one index lookup for each unit, whereas EXISTS may read every payer.
-    latest = select(func.max(payer.fee_recorded_on)).where(payer.unit == unit.code, has_paid_here)
-    units_with_fees = select(unit.code).where(latest.scalar_subquery().is_not(None))
     is_excluded = false() if includes_former else ~Member.is_current()
     return case(
-        (is_excluded | Member.has_code_name, null()),
-        (Member.paid_until.is_not(None), _not_before(Member.paid_until, Member.joined_on)),
-        (Member.unit.not_in(units_with_fees), null()),
+        (is_excluded | Member.has_code_name | Member.is_fee_exempt, null()),
+        (has_payment(), _not_before(Member.paid_until, Member.joined_on)),
+        (Member.unit.not_in(units_with_fees()), null()),
         (has_joined_here(), Member.joined_on),
         else_=_not_before(Member.filed_on, Member.joined_on),
     )
@@ -70,6 +104,27 @@ def has_not_paid_for(day: date) -> ColumnElement[bool]:
     """SQL condition: the member's last paid day is known, and is before `day`."""
     # The first condition is redundant, but quickly rules out most members.
     return (Member.paid_until.is_(None) | (Member.paid_until < day)) & (last_paid_day() < day)
+
+
+def has_paid() -> ColumnElement[bool]:
+    """SQL condition: a recorded payment covers today."""
+    return Member.paid_until.is_not(None) & (Member.paid_until >= clock.today())
+
+
+def owes_fee() -> ColumnElement[bool]:
+    """SQL condition: a current member's fee has expired or was never paid. They may have lapsed."""
+    return ~has_paid() & last_paid_day().is_not(None)
+
+
+def is_asked_to_pay() -> ColumnElement[bool]:
+    """SQL condition: the member owes the fee, or has just joined a unit that records no fees."""
+    is_new = has_joined_here() & (Member.joined_on >= overdue_before())
+    return owes_fee() | (is_new & ~has_paid() & ~Member.is_fee_exempt)
+
+
+def is_overdue() -> ColumnElement[bool]:
+    """SQL condition: the member still owes the fee after the grace period."""
+    return has_not_paid_for(overdue_before())
 
 
 def has_lapsed() -> ColumnElement[bool]:

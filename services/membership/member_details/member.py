@@ -74,6 +74,7 @@ class Member(Joining, Base):
     `joined_unit` is the unit they joined. `unit` is their current unit, and `moved_on` is the day
     of their latest transfer. `previous_left_on` is the end of the previous membership.
     `departure_recorded_on` is the day on which `left_on` was entered or last corrected.
+    `unlisted_on` is the day on which it was first entered, which took them off the voting roll.
 
     `personal` holds the encrypted fields, and is empty once the member is erased. `digest` is a
     hash of the registration request. Columns ending in `_index` are blind indexes.
@@ -97,6 +98,9 @@ class Member(Joining, Base):
 
     `fee_recorded_on` is the day on which the member's latest payment was recorded.
     `once_paid_until` is the latest `paid_until` that was afterwards lowered or removed.
+    `own_paid_until` is the latest day paid for since a duplicate was merged into this record.
+    It is `date.min` until such a payment arrives.
+    `is_fee_exempt` marks an honorary, life or exempt member, for the latest membership only.
 
     `confirmed_at` is None until the party has verified a member who joined through the public form.
     `notice_version` is the version of the privacy notice that this form showed.
@@ -120,9 +124,12 @@ class Member(Joining, Base):
     leaves_on: Mapped[date | None]
     leaving_reason: Mapped[str | None] = mapped_column(String(20))
     departure_recorded_on: Mapped[date | None]
+    unlisted_on: Mapped[date | None]
     previous_left_on: Mapped[date | None]
     paid_until: Mapped[date | None]
     once_paid_until: Mapped[date | None]
+    own_paid_until: Mapped[date | None]
+    is_fee_exempt: Mapped[bool] = mapped_column(server_default=false())
     fee_recorded_on: Mapped[date | None]
     merged_into: Mapped[UUID | None]
     revision: Mapped[int | None]
@@ -171,10 +178,15 @@ class Member(Joining, Base):
         """SQL condition: the person is a current member. It avoids SQLite's slow status index."""
         return cls.status.not_in([status for status in STATUSES if status != "member"])
 
-    @classmethod
-    def has_expired_fee(cls) -> ColumnElement[bool]:
-        """SQL condition: the paid period has ended. Records kept under a code name never match."""
-        return (cls.paid_until < clock.today()) & ~cls.has_code_name
+    def note_payment(self, paid_until: date) -> None:
+        """Remember a payment that a merged duplicate's fee may hide until the merge is undone."""
+        if self.own_paid_until:
+            self.own_paid_until = max(self.own_paid_until, paid_until)
+
+    @property
+    def awaits_reinstatement(self) -> bool:
+        """Whether the membership was ended as unpaid, although a payment now covers today."""
+        return self.departure_reason == "unpaid" and (self.paid_until or date.min) >= clock.today()
 
     def is_hidden_from_caller(self, session: Session) -> bool:
         """Hide from connections every record that could tell pseudonymising from an erasure."""
@@ -221,6 +233,7 @@ class Member(Joining, Base):
             return False
         self.check_departure_day(left_on)
         self.status, self.left_on, self.departure_reason = "left", left_on, reason
+        self.unlisted_on = clock.today()
         self.leaves_on = self.leaving_reason = None
         return True
 
@@ -247,7 +260,8 @@ class Member(Joining, Base):
         self.unit = self.joined_unit = unit
         self.joined, self.source = joined, source
         self.confirmed_at = clock.now()
-        self.moved_on = self.left_on = self.departure_reason = self.paid_until = None
+        self.moved_on = self.left_on = self.departure_reason = None
+        self.is_fee_exempt = False
         self.leaves_on = self.leaving_reason = None
         self.missing_since = None
 
@@ -283,6 +297,8 @@ class PastMembership(Joining, Base):
     left_unit: Mapped[str] = mapped_column(String(64))
     left_on: Mapped[date]
     reason: Mapped[str] = mapped_column(String(20))
+    unlisted_on: Mapped[date | None]
+    is_fee_exempt: Mapped[bool] = mapped_column(server_default=false())
 
 
 class Transfer(Base):
@@ -365,6 +381,8 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "paid_until": Column(update=WRITE, merge=latest, erased=True),
     # This must follow `paid_until`, whose erasure sets it.
     "once_paid_until": Column(erased=True),
+    "own_paid_until": Column(erased=True),
+    "is_fee_exempt": Column(merge=max, erased=True, empty=bool),
     "filed_on": Column(merge=combine, erased=True),
     "missing_since": Column(erased=True),
     "leaves_on": Column(merge=combine, erased=True),
@@ -388,6 +406,7 @@ FIELDS: Mapping[str, Column | Encrypted] = {
     "left_on": Column(),
     "departure_reason": Column(),
     "departure_recorded_on": Column(),
+    "unlisted_on": Column(),
     "previous_left_on": Column(),
     "merged_into": Column(),
     "revision": Column(),

@@ -172,6 +172,10 @@ class MemberResponse:
     """The day on which the previous membership ended, if the member has rejoined."""
     paid_until: date | None
     """The last day that the membership fee covers."""
+    is_fee_exempt: bool
+    """Whether the latest membership is free of charge, as for an honorary or life member."""
+    awaits_reinstatement: bool
+    """Whether the membership was ended as unpaid, although a payment now covers today."""
     interests: list[Annotated[str, Text(high=50)]]
     """Interests from `GET /vocabulary`."""
     competences: list[Annotated[str, Text(high=50)]]
@@ -231,7 +235,7 @@ class MemberPatch:
     recruited_by: Annotated[str | None, Text(high=64)] = UNSET
     """An opaque reference to the recruiter, such as a member id."""
     paid_until: PartialDate | None = UNSET
-    """The last day, month or year that the membership fee covers."""
+    """The last day, month or year paid for. Lowering or removing it needs `revision`."""
     member_number: Annotated[str | None, Text(high=40)] = UNSET
     """The member's number in another register."""
 

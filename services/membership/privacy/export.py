@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import make_dataclass
+from datetime import date
 from uuid import UUID
 
 from sqlalchemy import select
@@ -225,6 +226,7 @@ def _member_fields(vault: Vault, member: Member) -> Mapping[str, object]:
     return {
         **{name: getattr(member, name) for name in names},
         "joined_on": member.joined,
+        "own_paid_until": None if member.own_paid_until == date.min else member.own_paid_until,
         "personal": personal_values(vault.decrypt(member.personal)),
     }
 

@@ -161,6 +161,7 @@ def void_rejoin(session: Session, member: Member) -> None:
         session.execute(later.filter_by(member_id=member.id))
         member.joined_unit, member.joined = earlier.unit, earlier.joined
         member.source, member.unit = earlier.source, earlier.left_unit
+        member.unlisted_on, member.is_fee_exempt = earlier.unlisted_on, earlier.is_fee_exempt
         member.status, member.left_on, member.departure_reason = (
             "left",
             earlier.left_on,
@@ -220,6 +221,7 @@ def _join_memberships(session: Session, member: Member, must_reach: CheckReach) 
         member.moved_on = member.moved_on or member.joined_on
     member.joined_unit, member.joined = earlier.unit, earlier.joined
     member.source = earlier.source
+    member.is_fee_exempt |= earlier.is_fee_exempt
     member.previous_left_on = before[0].left_on if before else None
     session.delete(earlier)
 

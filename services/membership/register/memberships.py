@@ -202,6 +202,8 @@ def _past_membership(session: Session, member: Member) -> PastMembership:
         left_unit=member.unit,
         left_on=member.left_on,
         reason=member.departure_reason,
+        unlisted_on=member.unlisted_on,
+        is_fee_exempt=member.is_fee_exempt,
     )
 
 

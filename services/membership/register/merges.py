@@ -300,6 +300,8 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     erase_name(session, member.id)
     update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
     target.personal = vault.encrypt(personal)
+    member.is_fee_exempt &= member.status == "member"
+    target.own_paid_until = target.own_paid_until or date.min
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
     target.once_paid_until = latest(target.once_paid_until, member.once_paid_until)
@@ -439,12 +441,20 @@ def _restore_details(
     target.personal, member.personal = vault.encrypt(personal), vault.encrypt(own["personal"])
     keeps_address = address_of(current) == address_of(personal)
     record_merge(session, vault, member, target, "merge_void", keeps_address=keeps_address)
-    member.once_paid_until = target.once_paid_until
+    member.once_paid_until, paid_until = target.once_paid_until, target.paid_until
     target_values, duplicate_values = _with_types(before), _with_types(own)
     for name, merged in merged_values(target_values, duplicate_values).items():
         if getattr(target, name) == merged:
             setattr(target, name, target_values[name])
         setattr(member, name, duplicate_values[name])
+    # The target keeps its own later payments, and those of duplicates that remain merged.
+    kept = target.own_paid_until or date.min
+    others = select(MergeDetails.details).filter_by(into_id=target.id)
+    for other in session.scalars(others.where(MergeDetails.id != member.id)):
+        values = _with_types(vault.decrypt_as(MergeSnapshot, other)["member"])
+        kept = latest(kept, values["paid_until"])
+    if paid_until and kept > (target.paid_until or date.min):
+        target.paid_until = min(kept, paid_until)
 
 
 def _unmerged_personal(
@@ -472,7 +482,8 @@ def _with_types(details: Mapping[str, Any]) -> dict[str, Any]:
             values[name] = UUID(value)
         elif value is not None and isinstance(column_type, Date):
             values[name] = date.fromisoformat(value)
-    return values
+    # An earlier version's snapshot has no exemption.
+    return {"is_fee_exempt": False} | values
 
 
 def _return_references(

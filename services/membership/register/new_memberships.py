@@ -307,6 +307,7 @@ def _new_member(vault: Vault, request: MemberRequest, indexes: Indexes) -> Membe
         departure_reason=request.reason,
         unpublished_until=request.left_on,
         has_code_name=False,
+        is_fee_exempt=False,
         personal=vault.encrypt(personal),
         digest=digest,
         **columns,

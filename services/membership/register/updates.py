@@ -6,13 +6,12 @@ from typing import Final
 
 from sqlalchemy.orm import Session
 
-from infra import clock, context
+from infra import context
 from infra.database.change_log import record_effects
-from infra.domain.date_checks import check_not_before
 from infra.errors import Conflict, invalid
 from infra.validation.partial_dates import first_day, last_day, updated
 from infra.validation.schema import provided_fields
-from services.membership.member_details.confirmation import confirm_member
+from services.membership.member_details.fee_status import record_payment
 from services.membership.member_details.formats import birth_date_of, normalise_address
 from services.membership.member_details.identities import replace_name, update_identity_indexes
 from services.membership.member_details.member import (
@@ -70,22 +69,18 @@ def _update(
 ) -> None:
     check_words(session, changes, member)
     check_personal_dates(changes)
-    check_not_before(
-        "paid_until", last_day(changes.paid_until), member.joined_on, "the member joined"
-    )
     _check_birth_date(session, member, changes)
     stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
     changes = _keep_finer_dates(member, stored, changes)
     provided = provided_fields(changes)
     if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):
         check_may_change(session, member)
-    if provided.get("paid_until", member.paid_until) != member.paid_until:
-        member.fee_recorded_on = clock.today() if changes.paid_until else None
+    if "paid_until" in provided:
+        is_correction = bool(provided.get("revision"))
+        record_payment(session, member, provided.pop("paid_until"), is_correction=is_correction)
     for name, value in provided.items():
         if name in UPDATABLE_COLUMNS:
             setattr(member, name, value)
-    if changes.paid_until:
-        confirm_member(session, member)
     if (personal := normalise_address(_changed_details(stored, changes))) != stored:
         if personal["name"] != stored["name"]:
             keep_officer_name(session, vault, member)

@@ -42,7 +42,7 @@ from services.membership.joining.prospects.models import OPEN_STATUSES, Prospect
 from services.membership.joining.prospects.queries import is_to_contact
 from services.membership.joining.prospects.schemas import Wish
 from services.membership.member_details.contact_flags import has_bounced, refuses_calls
-from services.membership.member_details.fee_status import overdue_before
+from services.membership.member_details.fee_status import is_overdue, last_paid_day
 from services.membership.member_details.member import Member
 from services.membership.member_details.views import ContactResponse, MemberView, Names, contact_of
 from services.membership.roles.models import HeldRole
@@ -288,8 +288,7 @@ def list_statement(tree: Tree, unit: str, name: ListName) -> Statement:
             return due(4, _seconds(due_on), is_new_member(), _awaits_offer(), ~awaits_welcome())
         case "fees":
             is_listed_above = or_(awaits_welcome(), and_(is_new_member(), _awaits_offer()))
-            is_overdue = (Member.paid_until < overdue_before()) & ~Member.has_code_name
-            return due(5, _seconds(Member.paid_until), is_overdue, ~is_listed_above)
+            return due(5, _seconds(last_paid_day()), is_overdue(), ~is_listed_above)
         case "leaving":
             return _calls(MemberCall.call_again_on.is_(None), members)
         case "done":
@@ -435,18 +434,18 @@ def _describe_members(
     steps, calls = journey_steps(session, ids), latest_calls(session, ids)
     tasks, mentorships = _first_tasks(session, ids), _mentorships(session, ids)
     callers, arms = _callers(view, calls), arms_of(session, ids)
-    query = select(Member, awaits_welcome(), *_flags(Member)).where(Member.id.in_(ids))
-    for member, is_waiting, email_bounced, do_not_call in session.execute(query).all():
+    due_on = case((is_overdue(), last_paid_day()))
+    query = select(Member, awaits_welcome(), due_on, *_flags(Member)).where(Member.id.in_(ids))
+    for member, is_waiting, fee_due_on, email_bounced, do_not_call in session.execute(query).all():
         if not tree.within(member.unit, unit):
             continue
         call = None
         if latest := calls.get(member.id):
             call = from_attributes(LatestCall, latest, caller_name=callers.get(member.id))
-        is_overdue = member.paid_until is not None and member.paid_until < overdue_before()
         details = MemberToCall(
             joined_on=member.joined,
             left=member.status != "member",
-            fee_due_on=member.paid_until if is_overdue else None,
+            fee_due_on=fee_due_on,
             welcome_due_on=member.joined_on + WELCOME_WITHIN if is_waiting else None,
             instruction=arms[member.id].instruction if member.id in arms else None,
             interests=member.interests,

@@ -85,6 +85,9 @@ EXAMPLES = {
     "mail POST /choices/lookup": Example(
         lambda given: {"token": given.mail.unsubscribe_token}, replay="harmless"
     ),
+    "mail POST /fee-reminders": Example(
+        lambda given: {"id": str(uuid4()), "unit": given.home}, conflict={"unit": "1281"}
+    ),
     "mail POST /invitations": Example(_invitation, conflict={"text": "Något annat."}),
     "mail POST /mailings": Example(_mailing, conflict={"subject": "Ett annat"}),
     "mail POST /mailings/preview": Example(lambda _: {"text": "**Kom!**"}, replay="harmless"),

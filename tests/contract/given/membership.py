@@ -729,6 +729,10 @@ EXAMPLES = {
     "membership PUT /members/{member_id}/fee": Example(
         lambda _: {"paid_until": str(TOMORROW)}, replay="harmless"
     ),
+    "membership PUT /members/{member_id}/fee-exemption": Example(
+        lambda _: {"is_fee_exempt": True}, replay="harmless"
+    ),
+    "membership POST /members/{member_id}/reinstate": Example(empty, replay="harmless"),
     "membership POST /lapses/endings": Example(_ending, conflict={"count": 2}),
     "membership POST /lapses/endings/{ending_id}/undo": Example(empty, replay="harmless"),
     "membership POST /me/tasks": Example(

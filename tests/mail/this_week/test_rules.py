@@ -183,6 +183,7 @@ def test_buttons_go_to_the_roles_with_their_scope() -> None:
         "campaign:activities": ("plan_activity", "plan"),
         "campaign:write": ("knock", "talk"),
         "membership:organise": ("answer_consultation", "handle_proposals"),
+        "membership:fees": ("remind_of_fee",),
         "membership:write": ("end_lapses",),
         "metrics:targets": ("support_branches", "set_targets", "freeze_report"),
     }

@@ -15,7 +15,7 @@ from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_details.member import Member
 from services.membership.member_details.permissions import reaches_all
-from services.membership.member_details.schemas import MemberPatch
+from services.membership.member_details.schemas import MemberPatch, RevisedMemberPatch, revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.privacy.erasure import erase_member
 from services.membership.register.corrections import (
@@ -48,6 +48,12 @@ class Changes:
             update_member(
                 session, locked(session, Member, member_id), MemberPatch(**fields), self.vault
             )
+
+    def correct_fee(self, member_id: UUID, day: date | None) -> None:
+        with self.database.transaction() as session:
+            member = locked(session, Member, member_id)
+            patch = RevisedMemberPatch(paid_until=day, revision=revision_of(member))
+            update_member(session, member, patch, self.vault)
 
     def apply_row(self, member_id: UUID, **fields: Any) -> str:
         """Import a row for the member, and return its status."""

@@ -1,10 +1,11 @@
 """The fee system's files: what they may change, and what they say about who is missing."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
 
 import pytest
+from sqlalchemy import event
 
 from infra import clock
 from infra.database import Database
@@ -16,6 +17,7 @@ from services.membership.register.fee_system.changes import read_retired_numbers
 from tests.membership.factories.changes import LEFT, Changes
 from tests.membership.factories.fee_files import import_rows, lacking, listed, preview_rows
 from tests.membership.factories.members import JOINED, leave, stored_member
+from tests.membership.factories.uploads import OPERATOR
 
 pytestmark = pytest.mark.slow
 
@@ -83,10 +85,51 @@ def test_file_undoes_neither_departure_nor_return(do: Changes) -> None:
     assert {each.name: each.left_on for each in lacking(do)} == {"Ada Ek": LEFT, "Bo Ek": None}
 
 
-def test_payment_after_departure_for_unpaid_fee_is_pointed_out(do: Changes) -> None:
-    leave(do.database, add(do, 0, paid_until=LAST_YEAR), clock.today(), "unpaid")
+@pytest.mark.parametrize("caller", [TREASURER, OPERATOR])
+def test_late_payment_awaits_reinstatement(do: Changes, caller: Caller) -> None:
+    ada, bo = (add(do, n, paid_until=LAST_YEAR) for n in range(2))
+    leave(do.database, ada, clock.today(), "unpaid")
+    leave(do.database, bo, clock.today(), "own_request")
 
-    assert set(preview_rows(do, [row(0)]).findings) == {"has_left"}
+    for status in ("changed", "unchanged"):
+        upload = preview_rows(do, [row(0), row(1)], caller).apply()
+        assert upload.statuses[0] == status
+        assert upload.findings["awaits_reinstatement:paid_until"].rows == 1
+    assert read(do, ada, "status", "paid_until") == ["left", THIS_YEAR]
+
+
+def test_renewal_of_somebody_who_left_after_the_preview_is_rejected(do: Changes) -> None:
+    ada = add(do, 0, paid_until=LAST_YEAR)
+    upload = preview_rows(do, [row(0)], TREASURER)
+    leave(do.database, ada, clock.today(), "own_request")
+
+    assert (upload.apply().statuses, read(do, ada, "paid_until")) == (["rejected"], [LAST_YEAR])
+
+
+def test_payment_in_a_file_survives_undoing_a_merge(do: Changes) -> None:
+    ada, bo = add(do, 0, paid_until=LAST_YEAR), add(do, 1)
+    do.merge(bo, ada)
+    import_rows(do, [row(0)])
+    do.void_merge(bo)
+
+    assert read(do, ada, "paid_until") == [THIS_YEAR]
+
+
+def test_treasurers_file_asks_until_the_member_is_exempt(do: Changes) -> None:
+    ada, rows = add(do, 0, paid_until=None), [row(0, paid_until=None, Status="Honorary")]
+
+    preview_rows(do, rows, TREASURER).preview({"exemption:Status: honorary": "exempt"}).apply()
+
+    assert read(do, ada, "is_fee_exempt", "paid_until", "fee_recorded_on") == [True, None, None]
+    assert preview_rows(do, rows, TREASURER).findings == {}
+
+
+def test_amounts_that_are_no_payments_leave_the_fee_unknown(do: Changes) -> None:
+    add(do, 1)
+    prices = [{"member_number": "700", "name": "Ada Ek", "unit": "1280", "Fee": 200}]
+    preview_rows(do, prices).preview({"paid_amount:Fee": "skip"}).apply()
+
+    assert listed(do, "unknown") == ["Ada Ek"]
 
 
 def test_sent_change_is_unlisted_if_files_lack_its_column(do: Changes) -> None:
@@ -194,7 +237,7 @@ def test_file_for_another_year_needs_a_confirmation(do: Changes, paid_until: dat
 
 def test_file_does_not_restore_a_payment_removed_by_hand(do: Changes) -> None:
     ada = add(do, 0)
-    do.edit(ada, paid_until=LAST_YEAR)
+    do.correct_fee(ada, LAST_YEAR)
 
     import_rows(do, [row(0)])
 
@@ -261,3 +304,28 @@ def test_treasurers_download_has_no_details_and_no_departures(do: Changes) -> No
         ("Ada Ek", [], None, None),
         ("Dan Ek", ["paid_until"], None, None),
     ]
+
+
+def test_renewals_cost_few_statements_for_each_row(any_database: Database, vault: Vault) -> None:
+    do, count, statements = Changes(any_database, vault), 400, []
+    rows = [
+        row(0, member_number=n + 1, email=None, name=f"Bo Ek{n}", paid_until=None)
+        for n in range(count)
+    ]
+    import_rows(do, rows)
+
+    def note(parameters: Any, executemany: bool, **_: object) -> None:
+        # PostgreSQL's driver sends a statement for each set of parameters.
+        is_repeated = executemany and any_database.engine.name == "postgresql"
+        statements.append(len(parameters) if is_repeated else 1)
+
+    event.listen(any_database.engine, "before_cursor_execute", note, named=True)
+
+    for caller, end in ((TREASURER, THIS_YEAR), (OPERATOR, date(YEAR + 1, 12, 31))):
+        statements.clear()
+        renewals = [each | {"paid_until": end - timedelta(n % 300)} for n, each in enumerate(rows)]
+        upload = preview_rows(do, renewals, caller).apply()
+
+        assert sum(statements) / count < 0.75
+        assert upload.state.counts.changed == count
+        assert read(do, upload.rows[1].member_id, "paid_until") == [end - timedelta(1)]

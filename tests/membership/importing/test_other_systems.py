@@ -78,6 +78,7 @@ def standings(database: Database, vault: Vault) -> list[set[str]]:
         {"member"}
         | {f"no {channel}" for member_id, channel in opt_outs if member_id == member.id}
         | ({f"paid {member.paid_until}"} if member.paid_until else set())
+        | ({"exempt"} if member.is_fee_exempt else set())
         | ({"bounced"} if member.id in bounced else set())
         for _, member in sorted(members(database, vault).items())
         if member.status == "member"
@@ -122,6 +123,29 @@ def test_answer_that_a_status_means_paid_this_year_is_not_remembered(upload) -> 
     lines = "Medlemsnr;Namn;Status", "1;Bo Ek;Betald"
     upload(*lines).preview({"meaning:Status: betald": "paid"}).apply()
     assert open_questions(upload(*lines).preview()) == ["meaning:Status: betald"]
+
+
+def test_answers_about_amounts_and_exemptions_are_not_remembered(upload) -> None:
+    header, answers = "Medlemsnr;Namn;Avgift 2026;Typ", {"paid_amount:Avgift 2026": "paid"}
+    answers["exemption:Typ: befriad"] = "exempt"
+    upload(header, "1;Bo Ek;200;Befriad").preview(answers).apply()
+    assert open_questions(upload(header, "2;Al Ek;200;Befriad").preview()) == list(answers)
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "street"),
+    [
+        ("Strasse;Hausnummer", "Provgatan;1", "Provgatan 1"),
+        ("Gata;Gatunr;c/o", "Provgatan;12 B;Alm", "c/o Alm, Provgatan 12 B"),
+        ("Gata;Husnummer", "Provgatan 12B;12b", "Provgatan 12B"),
+        ("House number;Street", "12a;Main Street", "12a Main Street"),
+    ],
+)
+def test_street_and_number_form_one_address(
+    database: Database, vault: Vault, upload, header: str, cells: str, street: str
+) -> None:
+    upload(f"Medlemsnr;Namn;{header}", f"7;Bo Ek;{cells}").preview().apply()
+    assert vault.decrypt(members(database, vault)["Bo"].personal)["street"] == street
 
 
 def test_civicrm_export_keeps_statuses_and_opt_outs(

@@ -67,7 +67,8 @@ def test_omitted_new_field_does_not_change_join_digest() -> None:
 
 
 def test_responses_show_only_declared_fields() -> None:
-    assert field_names(MemberResponse) <= set(COLUMNS)
+    # `awaits_reinstatement` is derived from `departure_reason` and `paid_until`.
+    assert field_names(MemberResponse) - set(COLUMNS) == {"awaits_reinstatement"}
     assert field_names(ContactResponse) <= set(PERSONAL_FIELDS)
 
 

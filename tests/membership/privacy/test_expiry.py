@@ -293,7 +293,7 @@ def test_period_starts_at_the_last_paid_day_but_not_after_the_recording(
     set_day(LEFT + 100 * DAY)
     member_id = do.join(paid_until=LEFT + paid_days * DAY)
     if is_lowered:
-        do.edit(member_id, paid_until=None)
+        do.correct_fee(member_id, None)
     do.leave(member_id)
 
     for days, is_erased in ((start_days, False), (start_days + 1, True)):

@@ -70,7 +70,8 @@ def test_rejoin_event_includes_previous_leaving_date(
     assert new
     assert (back.status, back.unit, back.joined_unit) == ("member", "0114", "0114")
     assert (back.joined_on, back.source, back.previous_left_on) == (BACK, "recruiter", LEFT)
-    assert (back.left_on, back.departure_reason, back.moved_on, back.paid_until) == (None,) * 4
+    assert (back.left_on, back.departure_reason, back.moved_on) == (None,) * 3
+    assert back.paid_until == date(2024, 12, 31)
     assert published_events(database) == [
         (
             "member_joined",

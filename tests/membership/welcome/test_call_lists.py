@@ -159,9 +159,9 @@ def test_newcomer_without_offer_is_listed_for_one_year(database: Database, vault
 
 def test_fees_are_listed_after_grace_period_oldest_first(database: Database, vault: Vault) -> None:
     requests = (paid_request(days) for days in (-61, -90, 7, None, 0, -2, -60))
-    just_overdue, past, *_ = create_members(database, vault, *requests)
+    just_overdue, past, _, never_paid, *_ = create_members(database, vault, *requests)
 
-    assert lists(database) == {"fees": [past, just_overdue]}
+    assert lists(database) == {"fees": [never_paid, past, just_overdue]}
 
 
 def test_newcomer_is_listed_until_a_call_reaches_them(any_database: Database, vault: Vault) -> None:

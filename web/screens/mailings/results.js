@@ -30,6 +30,7 @@ export const countMissed = (mailing) =>
 export function describeReason(reason, mailing) {
   if (mailing?.member_list === "prospects" && (reason === "not_member" || reason === "left_unit"))
     return t("mailings.no_longer_prospect");
+  if (mailing?.kind === "fee_reminder" && reason === "outdated") return t("fee_reminder.outdated");
   const key = `mailings.reason.${reason}`;
   return isTextKey(key) ? t(key) : reason;
 }

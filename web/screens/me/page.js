@@ -14,11 +14,12 @@ import { loadActivities, shortRow } from "./activities.js";
 import { bounceNotice } from "./bounce.js";
 import { columns } from "./cards.js";
 import { closestContactCard } from "./contacts.js";
+import { paymentCard } from "./fee.js";
 import { askFriendRow } from "./friends.js";
 import { recipientCard } from "./harassment.js";
 import { leadingCard } from "./leading.js";
 import { nextStepCard } from "./next_step.js";
-import { paymentCard, unconfirmedNotice } from "./unconfirmed.js";
+import { unconfirmedNotice } from "./unconfirmed.js";
 
 await loadStyles(new URL("home.css", import.meta.url));
 
@@ -55,15 +56,15 @@ export default function home({ session }) {
     const { unit: code } = await get("/membership/me", {});
     return (await get("/membership/units/{code}/picture", { path: { code } })).picture;
   });
+  const payment = paymentCard();
   /** @type {Card[]} */
-  const first = [leadingCard(), nextStepCard()];
+  const first = [() => payment(own.value), leadingCard(), nextStepCard()];
   /** @type {Card[]} */
   const second = [comingCard(), closestContactCard(), recipientCard()];
-  const payment = paymentCard();
   return () => {
     const me = own.value;
     const name = me?.name?.split(" ")[0];
-    const notice = me?.confirmed_at === null ? [unconfirmedNotice(), me.paid_until ? nothing : payment()] : nothing;
+    const notice = me?.confirmed_at === null ? unconfirmedNotice() : nothing;
     const heading = {
       title: name ? t("me.hello", { name }) : t("me.title"),
       tabTitle: t("me.title"),

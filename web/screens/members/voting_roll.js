@@ -17,7 +17,8 @@ await Promise.all(
 );
 
 /** @param {Membership["Voter"]} voter */
-function feeCell({ has_paid, paid_until }) {
+function feeCell({ has_paid, paid_until, is_fee_exempt }) {
+  if (is_fee_exempt) return html`<b>${t("fees.list.exempt")}</b>`;
   if (has_paid) return html`<b>${t("roll.paid")}</b>`;
   return paid_until ? t("roll.paid_until", { day: formatDay(paid_until) }) : t("roll.no_payment");
 }

@@ -32,6 +32,7 @@ const ICONS = {
   confirm_board: "key-round",
   confirm_boards_below: "network",
   confirm_departure: "key-round",
+  remind_of_fee: "mail",
   end_lapses: "users",
   answer_consultation: "megaphone",
   handle_proposals: "inbox",
@@ -84,6 +85,7 @@ function reasonOf(thing) {
   if (kind === "check_expelled") return t("week.why.expelled");
   if (kind === "freeze_report" || kind === "set_targets") return t(`week.why.${kind}`);
   if (kind === "fill_role") return t("week.why.willing", { count });
+  if (kind === "remind_of_fee") return t("week.why.remind_of_fee");
   if (kind === "end_lapses") return t("week.why.lapsed");
   if (kind === "answer_consultation" && day)
     return t(day < today() ? "week.why.answer_late" : "week.why.answer_due", { day: dayText(day) });
@@ -117,6 +119,7 @@ function actionOf({ kind, remedy, role, branches, member_id, year }, unit) {
   if (remedy === "knock") return addressOf("/doors");
   if (remedy === "talk") return addressOf("/doors/reports");
   if (remedy === "teach" || kind === "plan_course") return async () => (await actions()).planSession(unit);
+  if (kind === "remind_of_fee") return async () => (await import("../mail/fee_reminder.js")).openReminder(unit);
   if (kind === "invite_to_course") return async () => (await actions()).inviteOwed(unit);
   if (kind === "fill_role") return async () => (await actions()).chooseWilling(unit, role);
   return async () => (await actions()).planActivity(unit);

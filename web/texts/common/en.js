@@ -86,7 +86,7 @@ export default {
   "choices.about.questions": "Consultations and the member panel.",
   "choices.complaint":
     "If you report one of our messages as spam, we turn off mailings and that kind of message. You can turn them on again here.",
-  "choices.about.reminders": "The day before something that you have signed up for.",
+  "choices.about.reminders": "The day before something that you have signed up for, and if your fee is unpaid.",
   "choices.about.week": "On Mondays, if you hold a role in {branch.a}.",
   "choices.always":
     "We always send the welcome, confirmations, and notice that your activity or course is moved or cancelled.",
@@ -365,6 +365,8 @@ export default {
   "refusal.email_changed_after_opening":
     "You cannot answer this question, because somebody else changed your e-mail address or how you sign in after it opened. This keeps others from answering in your name. You can answer the next question.",
   "refusal.not_asked": "You are not among those who are asked this question.",
+  "refusal.not_awaiting_reinstatement":
+    "Only somebody whose membership ended as unpaid, and who has now paid, can be reinstated.",
   "refusal.not_current_member": "The person is no longer a member.",
   "refusal.not_former_member": "This can only be done for somebody who has left. Check the person's membership.",
   "refusal.not_found": "This does not exist, or has been removed.",

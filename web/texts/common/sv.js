@@ -85,7 +85,7 @@ export default {
   "choices.about.questions": "Rådslag och medlemspanelen.",
   "choices.complaint":
     "Om du anmäler ett av våra mejl som skräppost stänger vi av utskick och den sortens mejl. Du kan slå på dem igen här.",
-  "choices.about.reminders": "Dagen före något som du har anmält dig till.",
+  "choices.about.reminders": "Dagen före något som du har anmält dig till, och om din avgift är obetald.",
   "choices.about.week": "På måndagar, till dig som har ett uppdrag i {branch.a}.",
   "choices.always":
     "Vi skickar alltid välkomstbrev, bekräftelser och besked om att ditt möte eller din kurs flyttas eller ställs in.",
@@ -370,6 +370,8 @@ export default {
   "refusal.email_changed_after_opening":
     "Du kan inte svara på den här frågan, eftersom någon annan ändrade din e-postadress eller din inloggning efter att den öppnade. Det hindrar andra från att svara i ditt namn. Du kan svara på nästa fråga.",
   "refusal.not_asked": "Du är inte en av dem som frågan ställs till.",
+  "refusal.not_awaiting_reinstatement":
+    "Bara den vars medlemskap avslutades som obetalt, och som nu har betalat, kan få det återställt.",
   "refusal.not_current_member": "Personen är inte längre medlem.",
   "refusal.not_former_member": "Det här går bara för den som har gått ur. Kontrollera personens medlemskap.",
   "refusal.not_found": "Det här finns inte, eller har tagits bort.",

@@ -46,11 +46,14 @@ FITS: dict[str, Test] = {
     ),
     **dict.fromkeys(("name", "first_name", "last_name"), re.compile(r"^(?!.*@).*[^\W\d]").search),
     "personal_number": lambda text: sum(map(str.isdigit, text)) >= len("YYMMDD"),
+    "house_number": re.compile(r"^[1-9](?!(\D?\d){6})").search,
     "email": lambda text: "@" in text,
     "phone": lambda text: re.search(r"(\d\D{0,3}){5}", text) and not ISO_DAY.match(text),
     "paid_until": lambda text: (
         DATE_OR_NUMBER.search(text)
         or WORDS["fee_paid"].fullmatch(text)
+        or WORDS["money"].fullmatch(text)
+        or WORDS["exempt"].fullmatch(text)
         or WORDS["fee_not_paid"].fullmatch(text)
     ),
     "gender": lambda text: any(WORDS[each].fullmatch(text) for each in ("woman", "man", "other")),
@@ -127,7 +130,7 @@ def judge_columns(
 
 def _guess_topic(header: str, values: Sequence[str], fields: Collection[str]) -> Topic:
     words = fold_header(header)
-    if not values or WORDS["irrelevant"].search(words):
+    if not values or WORDS["irrelevant"].search(words) or WORDS["exempt"].search(words):
         return IRRELEVANT
     field = next((each for each in TOPICS if each in fields and _is_about(each, header)), None)
     if field is None:
@@ -159,7 +162,7 @@ def _is_about(field: str, header: str) -> bool:
 
 
 def _may_be(field: str, text: str) -> bool:
-    if _is_mark(text) and field not in MARKED_FIELDS:
+    if _is_mark(text) and field not in (*MARKED_FIELDS, "house_number"):
         return False
     return field not in FITS or bool(FITS[field](text))
 

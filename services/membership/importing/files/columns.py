@@ -112,7 +112,7 @@ def _guess(header: str, known: Mapping[str, str]) -> Guess | None:
     if re.fullmatch(r"20\d\d", text) and "paiduntil" in known:
         return Guess(Likeness.SIMILAR, 0, "paid_until")
     # A header such as "Unpaid" resembles one that means the opposite.
-    if WORDS["unpaid_header"].search(fold_words(header)):
+    if any(WORDS[each].search(fold_words(header)) for each in ("unpaid_header", "exempt")):
         return None
     # A year or a remark in brackets says nothing about the field.
     bare = _normalise(re.sub(r"\(.*\)|\d+", "", header))

@@ -154,6 +154,15 @@ def _interpret_status(text: str, words: str, *, is_reason: bool) -> Reading:
     return Reading(words, "paid" if WORDS["paid"].fullmatch(words) else NOTHING, "doubtful")
 
 
+@lru_cache(maxsize=4096)
+def find_exemption(header: str, text: str) -> str | None:
+    """Return the header and the words of a cell that may say that the member owes no fee."""
+    if match := WORDS["exempt"].search(text):
+        return f"{header}: {match[0].lower()}"
+    is_set = WORDS["marked"].fullmatch(text) or WORDS["date"].fullmatch(text)
+    return header if is_set and WORDS["exempt"].search(fold_header(header)) else None
+
+
 def find_wish(words: str) -> str | None:
     """Return the one of WISHES that a whole cell states, such as "unsubscribed", or None."""
     match = REMARK.fullmatch(words)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 from enum import Enum, auto
 from functools import lru_cache
@@ -34,9 +35,9 @@ from services.membership.member_details.schemas import UnionRequest
 FIELDS = schema_of(RegisterRow).fields | {
     f"union.{name}": field for name, field in schema_of(UnionRequest).fields.items()
 }
-FIELDS |= dict.fromkeys(("first_name", "last_name", "care_of"), FIELDS["name"])
+FIELDS |= dict.fromkeys(("first_name", "last_name", "care_of", "house_number"), FIELDS["name"])
 
-OFTEN_EMPTY = ("left_on", "union.organisation", "care_of", "affiliations")
+OFTEN_EMPTY = ("left_on", "union.organisation", "care_of", "house_number", "affiliations")
 """The columns in which a dash or a "no" is read as an empty cell, without a warning."""
 
 SEVERAL = {
@@ -97,6 +98,14 @@ def _latest_in(text: str, kind: FeeCell) -> str:
     return max(years)
 
 
+def _is_positive(amount: str) -> bool:
+    return bool(re.search("[1-9]", amount)) and not WORDS["negative"].search(amount)
+
+
+def _year_in(header: str) -> str:
+    return max(YEARS.findall(header), default="")
+
+
 def _is_short_year(text: str) -> bool:
     return text.isdecimal() and len(text) == 2 and int(text) <= clock.today().year % 100 + 2
 
@@ -108,7 +117,9 @@ class Cells:
         self.values: dict[str, Any] = {}
         self.findings: list[Finding] = []
         self._days, self._answers = days, answers
-        self._has_fee_end = self._is_unpaid = False
+        self._has_fee_end = self._has_amount = False
+        self._unpaid_years: set[str] = set()
+        """The years for which a cell shows a debt. An empty string stands for an unnamed year."""
         self._consents: dict[str, Reading] = {}
         """The cells, by header, in which a mark means that the person wants mail."""
 
@@ -140,6 +151,15 @@ class Cells:
                 )
                 self._settle("meaning", "reason", header, reading)
 
+    def note_debt(self, text: str, header: str) -> None:
+        """Note an amount that is still owed, or a payment of nothing, even in a left-out column."""
+        if not WORDS["money"].fullmatch(text):
+            return
+        # Systems differ in the sign that they give a debt.
+        is_balance = WORDS["unpaid_header"].search(fold_header(header))
+        if re.search("[1-9]", text) if is_balance else not _is_positive(text):
+            self._unpaid_years.add(_year_in(header))
+
     def read_free_text(self, text: str, header: str) -> None:
         """Ask about each phrase in a note that could change the person's standing."""
         for remark in meanings.find_remarks(text):
@@ -167,6 +187,8 @@ class Cells:
         if is_plain_departure and values["left_on"] < first_day(values.get("joined_on")):
             self.findings.append(Finding("impossible", "left_on", str(values.pop("left_on"))))
         self._ask_about_contradictions()
+        if "house_number" in values:
+            self._add_house_number()
         if care_of := values.pop("care_of", None):
             street = values.pop("street", "")
             care_of = WORDS["care_of"].sub("", care_of).strip()
@@ -179,6 +201,16 @@ class Cells:
         if {"organisation", "consent_at"} <= union.keys():
             values["union"] = union
 
+    def _add_house_number(self) -> None:
+        """Join the street and its number in the order of their columns, which varies by country."""
+        parts = [text for name, text in self.values.items() if name in ("street", "house_number")]
+        number, street = self.values.pop("house_number"), self.values.get("street")
+        if not street:
+            self.findings.append(Finding("unreadable", "house_number", number))
+        elif f" {fold_words(number)} " not in f" {fold_words(street)} ":
+            del self.values["street"]
+            self.read("street", " ".join(parts), "")
+
     def _ask_about_contradictions(self) -> None:
         """Ask if the row's cells disagree about mail, or about whether the fee is paid."""
         # A no beside a yes may concern only one kind of mail, and an opt-out is hard to undo.
@@ -187,10 +219,13 @@ class Cells:
             if reading != meanings.HARMLESS:
                 doubted = reading._replace(certainty="doubtful") if is_disputed else reading
                 self._settle("meaning", "refuses_mail", header, doubted)
-        if self._is_unpaid and self.values.get("paid_until", date.min) >= clock.today():
-            day = str(self.values["paid_until"])
+        is_undecided = any(each.cause == "paid_day" and each.is_open for each in self.findings)
+        if is_undecided or not (day := self.values.get("paid_until")):
+            return
+        may_be_owed = "" in self._unpaid_years and (self._has_amount or day >= clock.today())
+        if may_be_owed or str(day.year) in self._unpaid_years:
             question = Finding(
-                "unpaid_period", "paid_until", day, choices=[SKIP, "until"], is_open=True
+                "unpaid_period", "paid_until", str(day), choices=[SKIP, "until"], is_open=True
             )
             if self._ask(question) == SKIP:
                 del self.values["paid_until"]
@@ -202,7 +237,8 @@ class Cells:
             self._consents[header] = reading
             return
         if reading == meanings.HARMLESS:
-            self._is_unpaid |= bool(text and WORDS["unpaid"].fullmatch(text))
+            if WORDS["unpaid"].fullmatch(text):
+                self._unpaid_years.add("")
             return
         if field == "reason" and "left_on" in self.values and reading.certainty == "doubtful":
             # The leaving date shows that the person has left, so only the reason is unknown.
@@ -311,21 +347,31 @@ class Cells:
 
         A mark or a day of payment is ignored if an earlier cell has said when the period ends.
         """
-        header_year = max(YEARS.findall(header), default="")
-        if WORDS["unpaid_header"].search(fold_header(header)):
+        header_year, words, cell = _year_in(header), fold_header(header), text
+        is_amount = WORDS["money"].fullmatch(text)
+        is_debt = WORDS["unpaid_header"].search(words)
+        if is_debt:
             is_denied = WORDS["fee_not_paid"].fullmatch(text)
             text = "paid" if is_denied and not WORDS["unpaid"].fullmatch(text) else "unpaid"
         if WORDS["fee_not_paid"].fullmatch(text):
-            self._is_unpaid |= not header_year and any(map(str.isalpha, text))
+            if text[0].isalpha():
+                self._unpaid_years.add(header_year)
+            return
+        if is_amount and not is_debt and not _is_positive(text):
             return
         kind = _kind_of_fee_cell(text, header)
         if self._has_fee_end and kind is FeeCell.UNSPECIFIED:
             return
         # Unless the header names a year, 25 means the year 2025 and not an amount.
         if not header_year and _is_short_year(text):
-            day = self._confirm_year(f"20{text}", date(2000 + int(text), 12, 31), is_open=True)
-        elif WORDS["fee_paid"].fullmatch(text):
-            year = header_year or self._ask_for_year(text)
+            day = self._confirm_year(f"20{text}", date(2000 + int(text), 12, 31), header)
+        elif is_amount or WORDS["fee_paid"].fullmatch(text):
+            is_doubtful = is_amount and (is_debt or not WORDS["paid_header"].search(words))
+            question = Finding("paid_amount", "paid_until", cell, header, [SKIP, "paid"])
+            if is_doubtful and self._ask(replace(question, is_open=True)) == SKIP:
+                return
+            self._has_amount |= bool(is_amount)
+            year = header_year or self._ask_for_year(cell)
             day = None if year == SKIP else date(int(year), 12, 31)
         else:
             day = self._read_fee_date(_latest_in(text, kind), header, kind)
@@ -338,18 +384,20 @@ class Cells:
         choices = [*map(str, (year, year - 1, year + 1)), SKIP]
         return self._ask(Finding("paid_mark", "paid_until", mark, choices=choices, is_open=True))
 
-    def _confirm_year(self, text: str, end: date, *, is_open: bool) -> date | None:
-        choices = ["year_end", SKIP]
-        question = Finding("paid_year", "paid_until", text, choices=choices, is_open=is_open)
+    def _confirm_year(self, text: str, end: date, doubted_header: str) -> date | None:
+        """Ask about a year. With a `doubted_header`, it may be an amount, and needs an answer."""
+        question = Finding("paid_year", "paid_until", text, doubted_header, ["year_end", SKIP])
+        if doubted_header:
+            question = replace(question, cause="year_or_amount", is_open=True)
         return None if self._ask(question) == SKIP else end
 
     def _read_fee_date(self, text: str, header: str, kind: FeeCell) -> date | None:
         """Return the last day that is paid, or None if the uploader says to skip the cell."""
         cell_decides = kind is not FeeCell.PAYMENT_FOR_YEAR
         day = self._days.read(text, self.findings, MAX_YEARS_PAID, must_be_exact=cell_decides)
-        end = day.last if cell_decides else date(int(max(YEARS.findall(header))), 12, 31)
+        end = day.last if cell_decides else date(int(_year_in(header)), 12, 31)
         if day.precision == "year":
-            return self._confirm_year(text, end, is_open=False)
+            return self._confirm_year(text, end, "" if end == day.last else header)
         return self._ask_about_day(end, header) if kind is FeeCell.UNSPECIFIED else end
 
     def _ask_about_day(self, day: date, header: str) -> date | None:

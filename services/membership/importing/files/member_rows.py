@@ -16,7 +16,7 @@ from infra.validation.schema import load
 from services.membership.importing.files.columns import Columns, fields_of_row
 from services.membership.importing.files.days import Days
 from services.membership.importing.files.findings import Finding, Rejected
-from services.membership.importing.files.meanings import MEANING_FIELDS
+from services.membership.importing.files.meanings import MEANING_FIELDS, find_exemption
 from services.membership.importing.files.member_cells import Cells, end_of_period
 from services.membership.importing.files.places import Place, Places
 from services.membership.importing.files.protected_rows import DROPPED
@@ -72,6 +72,12 @@ class MemberRows:
             field: [header for header in columns if columns[header] == field]
             for field in (*PLACE_FIELDS, "personal_number", "joined_on", "left_on")
         }
+        self._notes = [h for h in columns if columns[h] in ("", "reason", "paid_until", "roles")]
+        self._balances = [
+            header
+            for header in columns
+            if any(WORDS[w].search(fold_header(header)) for w in ("paid_header", "unpaid_header"))
+        ]
         self._union_columns = {
             n for n, each in enumerate(table.columns) if columns.get(each) == "union.organisation"
         }
@@ -163,13 +169,20 @@ class MemberRows:
     def _read_cells(self, row: Row) -> Cells:
         cells = Cells(self._days, self._answers)
         for header, field in self._plain:
-            if (text := row.cells[header]) or field in MEANING_FIELDS:
+            text = row.cells[header]
+            is_exemption = field in ("reason", "paid_until") and WORDS["exempt"].fullmatch(text)
+            if (text or field in MEANING_FIELDS) and not is_exemption:
                 cells.read(field, text, header)
         for header, likely_field in self._left_out.items():
             if likely_field:
                 cells.read_left_out(likely_field, row.cells[header], header)
             elif row.cells[header]:
                 cells.read_free_text(row.cells[header], header)
+        for header in self._notes:
+            if exemption := find_exemption(header, row.cells[header]):
+                cells.values.setdefault("exemption", exemption)
+        for header in self._balances:
+            cells.note_debt(row.cells[header], header)
         # In a file that has countries, a town without one is in the party's own country.
         if "city" in cells.values and any(field == "country" for _, field in self._plain):
             cells.values.setdefault("country", HOME_COUNTRY)

@@ -46,6 +46,9 @@ def differences(member: Member, personal: Mapping[str, object], row: RegisterRow
 
 
 def _stored(member: Member, name: str) -> Any:
+    if name == "paid_until":
+        # A payment that a merged duplicate's fee hides is still news, as the merge may be undone.
+        return member.own_paid_until or member.paid_until
     return member.joined if name == "joined_on" else getattr(member, name)
 
 

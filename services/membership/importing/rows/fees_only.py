@@ -2,12 +2,13 @@
 
 A treasurer may not search by contact details or national id number, so rows are never matched by
 those. Former members and other units' members are rejected like unknown people, so that the error
-does not reveal their membership.
+does not reveal their membership. The exception is a late payment by somebody ended as unpaid.
 """
 
 from collections.abc import Sequence
 
 from sqlalchemy import select
+from sqlalchemy.orm import undefer
 
 from infra import context
 from infra.database.idempotent_create import Outcome
@@ -15,6 +16,7 @@ from infra.ids import new_id
 from infra.validation.schema import UNSET
 from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.rows.schemas import RegisterRow
+from services.membership.importing.rows.stale_cells import has_paid_late
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.formats import fold_name, typed_words
@@ -29,20 +31,23 @@ class FeesImport(RegisterImport):
     def store(self, rows: Sequence[RegisterRow]) -> list[Outcome[Member]]:
         lock_identities(self.session)
         members = self._find_known(rows)
-        self.stale_cells.load(members)
-        return [self._store_fee(n, members[n], row) for n, row in enumerate(rows)]
+        self._prepare(members, rows)
+        outcomes = [self._store_fee(n, members[n], row) for n, row in enumerate(rows)]
+        return self._finish_fees(rows, outcomes)
 
     def _find_known(self, rows: Sequence[RegisterRow]) -> list[Member | None]:
         blind_indexes = [self.vault.index("member_number", row.member_number or "") for row in rows]
         ids = [row.id for row in rows if row.id]
-        query = select(Member, Member.member_number_index).where(
-            Member.member_number_index.in_(blind_indexes) | Member.id.in_(ids)
+        query = (
+            select(Member)
+            .options(undefer(Member.member_number_index))
+            .where(Member.member_number_index.in_(blind_indexes) | Member.id.in_(ids))
         )
         members: dict[object, Member] = {}
         # Sort current members last, so that they replace former members with the same number.
-        for member, blind_index in self.session.execute(query.order_by(Member.is_current())):
+        for member in self.session.scalars(query.order_by(Member.is_current())):
             if self.reaches(member.unit):
-                members[member.id] = members[blind_index] = member
+                members[member.id] = members[member.member_number_index] = member
         return [
             members.get(blind_index) or (row.id and members.get(row.id)) or self._find_by_name(row)
             for row, blind_index in zip(rows, blind_indexes, strict=True)
@@ -77,7 +82,8 @@ class FeesImport(RegisterImport):
         return namesakes[0]
 
     def _store_fee(self, n: int, member: Member | None, row: RegisterRow) -> Outcome[Member]:
-        if member is None or member.status != "member" or member.has_code_name:
+        may_pay = member and (member.status == "member" or has_paid_late(member, row))
+        if member is None or not may_pay or member.has_code_name:
             text = "No current member matches this row. Ask a registrar to import it."
             return Outcome(new_id(), problem=Rejected("no_current_member", "member_number", text))
         personal = self.vault.decrypt(member.personal)

@@ -21,7 +21,7 @@ from services.membership.member_details.vault import PersonalData
 
 OWN_FIELDS = (
     *("roles", "role_started_on", "is_name_partial", "has_left"),
-    *("refuses_mail", "refuses_calls", "has_bounced"),
+    *("refuses_mail", "refuses_calls", "has_bounced", "exemption"),
 )
 """The fields that only an imported row has, and that a member does not have."""
 
@@ -77,6 +77,8 @@ class RegisterRow(MemberPatch):
     refuses_mail: bool = False
     refuses_calls: bool = False
     has_bounced: bool = False
+    exemption: str | None = None
+    """The file's words that suggest that the member owes no fee. The uploader is asked."""
 
     @property
     def has_key(self) -> bool:
@@ -123,9 +125,10 @@ IS_USED = {
     "association": "association" in PROGRAMME.levels or "club" in PROGRAMME.levels,
     "is_name_partial": False,
     "has_left": False,
+    "exemption": False,
     "language": len(PROGRAMME.languages) > 1,
 }
-OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "role_unit"), "string")
+OTHER_COLUMNS = dict.fromkeys(("association", "care_of", "house_number", "role_unit"), "string")
 FIELD_TYPES = {
     name: kind
     for name, kind in (types_of(schema_of(RegisterRow)) | OTHER_COLUMNS).items()

@@ -40,6 +40,8 @@ class StaleCells:
     def remove(self, member: Member, row: RegisterRow) -> tuple[RegisterRow, list[Finding]]:
         """Return the row without its outdated cells, and a warning for each removed cell."""
         findings = []
+        if has_paid_late(member, row) and not (row.left_on or row.reason):
+            row = replace(row, left_on=member.left_on, reason=member.reason, unit=member.unit)
         if replaced := self.replaced.get(member.id):
             personal = self.vault.decrypt(member.personal)
             before = differences(member, personal, row)
@@ -53,7 +55,7 @@ class StaleCells:
             ]
         if row.paid_until and not includes(row.paid_until, member.paid_until):
             day = last_day(row.paid_until)
-            if member.paid_until and day < member.paid_until:
+            if member.paid_until and day < (member.own_paid_until or member.paid_until):
                 return row.without("paid_until"), [*findings, Finding("older_fee", "paid_until")]
             if day.year > clock.today().year + 1:
                 findings.append(Finding("distant_fee", "paid_until"))
@@ -114,15 +116,10 @@ def _is_stale_departure(member: Member, row: RegisterRow, formers: Collection[st
         return str(row.left_on) in formers
     if row.reason or row.has_left:
         return member.left_on is None and any(formers)
-    return "" in formers and not (is_rejoin(member, row) or _has_paid_late(member, row))
+    return "" in formers and not is_rejoin(member, row)
 
 
-def _has_paid_late(member: Member, row: RegisterRow) -> bool:
-    """Return whether the row shows a new payment by a member who left because of an unpaid fee.
-
-    The row is then rejected, so that a registrar sees it and can void the departure.
-    """
-    if member.departure_reason != "unpaid" or not row.paid_until:
-        return False
-    day = last_day(row.paid_until)
-    return day >= clock.today() and day != member.paid_until
+def has_paid_late(member: Member, row: RegisterRow) -> bool:
+    """Return whether the row has a payment that covers today, for a membership ended as unpaid."""
+    covers_today = bool(row.paid_until) and last_day(row.paid_until) >= clock.today()
+    return covers_today and member.reason == "unpaid" and not is_rejoin(member, row)

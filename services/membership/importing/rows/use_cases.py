@@ -7,10 +7,14 @@ from datetime import date
 from functools import cached_property, partial
 from uuid import UUID
 
-from sqlalchemy.orm import Session
+from sqlalchemy import select
+from sqlalchemy.orm import Session, undefer
+from sqlalchemy.orm.attributes import set_committed_value
 
 from infra import clock
+from infra.database import update_all
 from infra.database.idempotent_create import Outcome
+from infra.database.queries import is_among
 from infra.domain.tree import Tree
 from infra.errors import Forbidden, Problem
 from infra.ids import new_id
@@ -22,7 +26,7 @@ from services.membership.importing.rows.changes import (
     differences,
     is_rejoin,
 )
-from services.membership.importing.rows.first_chair import is_first_row
+from services.membership.importing.rows.first_chair import awaits_import, is_first_row
 from services.membership.importing.rows.matching import (
     Ambiguous,
     Lookup,
@@ -35,6 +39,7 @@ from services.membership.importing.rows.roles import RowRoles
 from services.membership.importing.rows.schemas import DEPARTURE_FIELDS, RegisterRow
 from services.membership.importing.rows.stale_cells import StaleCells
 from services.membership.importing.rows.wishes import store_wishes
+from services.membership.member_details.fee_status import record_payment
 from services.membership.member_details.identities import (
     Duplicate,
     Erased,
@@ -56,6 +61,7 @@ MEMBERSHIP_FIELDS = ("unit", "joined_on", "source", "left_on", "reason")
 LEAVING = ("departures", "no_leaving_day", "no_reason")
 """The kinds of question and warning that concern a member's departure from the party."""
 
+PAYMENT_COLUMNS = ("paid_until", "fee_recorded_on")
 GUESSED_REASONS = ("own_request", "unpaid")
 
 
@@ -82,6 +88,8 @@ class RegisterImport:
     """The members whose membership the rows have ended, or scheduled to end."""
     mailed: set[UUID] = field(default_factory=set)
     """The members who are told by mail that the rows have changed their membership."""
+    payers: set[Member] = field(default_factory=set)
+    """The members for whom a row has another paid day. They are locked."""
 
     row_indexes: list[Indexes] = field(default_factory=list)
     """The blind indexes of each row that was passed to `store`, in order."""
@@ -105,7 +113,7 @@ class RegisterImport:
         # The rows that created no member may match a member that this batch just created.
         if 0 < len(others) < len(outcomes):
             members.update(zip(others, self._find([rows[n] for n in others]), strict=True))
-        self.stale_cells.load(members.values())
+        self._prepare(list(members.values()), rows)
         for n, row in enumerate(rows):
             member = members[n] or outcomes[n].thing
             if isinstance(member, Ambiguous):
@@ -118,7 +126,48 @@ class RegisterImport:
                     outcomes[n] = self._appoint(n, outcomes[n], row)
             if n in later and outcomes[n].problem is None:
                 outcomes[n] = self._schedule(n, outcomes[n], later[n])
-        return self._with_wishes(rows, [outcomes[n] for n in range(len(rows))])
+        ordered = [outcomes[n] for n in range(len(rows))]
+        return self._with_wishes(rows, self._finish_fees(rows, ordered))
+
+    def _prepare(self, members: Sequence[object], rows: Sequence[RegisterRow]) -> None:
+        """Lock and reload the payers at once, so that a renewal needs no statement of its own."""
+        ids = [
+            member.id
+            for member, row in zip(members, rows, strict=True)
+            if isinstance(member, Member) and row.paid_until and row.paid_until != member.paid_until
+        ]
+        query = select(Member).where(is_among(self.session, Member.id, ids)).order_by(Member.id)
+        query = query.options(undefer("*")).execution_options(populate_existing=True)
+        self.payers.update(self.session.scalars(query.with_for_update()))
+        self.stale_cells.load(members)
+
+    def _finish_fees(
+        self, rows: Sequence[RegisterRow], outcomes: list[Outcome[Member]]
+    ) -> list[Outcome[Member]]:
+        """Write the renewals in one statement, which a flush would not, and grant exemptions."""
+        renewals = []
+        for member in self.payers.intersection(self.session.dirty):
+            values = {name: getattr(member, name) for name in PAYMENT_COLUMNS}
+            renewals.append({"id": member.id, **values})
+            for name, value in values.items():
+                set_committed_value(member, name, value)
+        update_all(self.session, Member, renewals, *PAYMENT_COLUMNS)
+        return [self._exempt(n, outcomes[n], row) for n, row in enumerate(rows)]
+
+    def _exempt(self, n: int, outcome: Outcome[Member], row: RegisterRow) -> Outcome[Member]:
+        if outcome.problem or not row.exemption or row.left_on or row.reason or row.has_left:
+            return outcome
+        # A preview may not have stored a new member.
+        member = self.session.get(Member, outcome.id, with_for_update=True, populate_existing=True)
+        if member and (member.is_fee_exempt or member.has_code_name or member.status != "member"):
+            return outcome
+        choices = ["exempt", SKIP]
+        question = Finding("exemption", "paid_until", "", row.exemption, choices, is_open=True)
+        if self._ask(n, question) == SKIP or not member:
+            return outcome
+        member.is_fee_exempt = True
+        self.changed_fields.setdefault(member.id, []).append("is_fee_exempt")
+        return replace(outcome, changed=not outcome.created)
 
     def _with_wishes(
         self, rows: Sequence[RegisterRow], outcomes: list[Outcome[Member]]
@@ -247,13 +296,14 @@ class RegisterImport:
         trimmed: RegisterRow | None = self._with_departure(n, row, member)
         while trimmed:
             try:
-                is_changed = bool(self._checked_differences(member, trimmed)) and self._apply(
-                    member, trimmed
-                )
+                fields = self._checked_differences(member, trimmed)
+                is_changed = bool(fields) and self._apply(member, trimmed, fields)
                 break
             except Problem as problem:
                 if not (trimmed := self._without_faults(n, trimmed, problem, member)):
                     return Outcome(member.id, member, problem=problem)
+        if row.paid_until and member.awaits_reinstatement:
+            self.findings[n].append(Finding("awaits_reinstatement", "paid_until"))
         if row.is_name_partial:
             self.findings[n].append(Finding("half_name", "name"))
         # Warn, because a wrongly mapped column would pass as a valid name or number.
@@ -346,7 +396,11 @@ class RegisterImport:
             if erased.includes(self.tree, member, first_day(row.joined_on)):
                 raise Erased
 
-    def _apply(self, member: Member, row: RegisterRow) -> bool:
+    def _apply(self, member: Member, row: RegisterRow, fields: list[str]) -> bool:
+        if fields == ["paid_until"] and member in self.payers and not awaits_import(member):
+            record_payment(self.session, member, last_day(row.paid_until))
+            self.changed_fields[member.id] = fields
+            return True
         with self.session.begin_nested():
             # Another request may have changed the member since the comparison.
             self.session.refresh(member, with_for_update=True)

@@ -8,6 +8,7 @@ from sqlalchemy import String
 from sqlalchemy.orm import Mapped, Session, mapped_column
 
 from infra.database import Base, upsert_all
+from infra.domain.correspondence.recipients import Fee
 from infra.validation.fields import Text
 from infra.validation.schema import from_attributes
 
@@ -45,6 +46,11 @@ class JoiningRule(JoiningFee):
 def get_rule(session: Session) -> JoiningRule:
     stored = session.get(JoiningSettings, 1)
     return from_attributes(JoiningRule, stored) if stored else JoiningRule(needs_approval=False)
+
+
+def get_fee(session: Session) -> Fee:
+    rule = get_rule(session)
+    return Fee(fee_text=rule.fee_text or "", payment_link=rule.payment_url or "")
 
 
 def set_rule(session: Session, rule: JoiningRule) -> None:

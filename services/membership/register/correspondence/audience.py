@@ -31,13 +31,15 @@ MAX_INDEXED_UNITS = 50
 """Above this many units, scanning members by id is faster, so `unit + ""` disables the index."""
 
 
-def list_audience(session: Session, tree: Tree, request: AudienceRequest) -> AudiencePage:
+def list_audience(
+    session: Session, tree: Tree, request: AudienceRequest, *only: ColumnElement[bool]
+) -> AudiencePage:
     person = _model_of(request)
     query = select(
         person.id,
         person.email_index.is_not(None).label("has_address"),
         has_bounced(person.id, person.email_index).label("bounced"),
-    ).where(*_conditions(session, tree, request))
+    ).where(*_conditions(session, tree, request), *only)
     rows = session.execute(query.order_by(person.id).limit(AUDIENCE_PAGE_SIZE)).all()
     return AudiencePage(
         reachable=[each for each, has_address, bounced in rows if has_address and not bounced],

@@ -12,12 +12,14 @@ from infra.domain.correspondence.recipients import (
     GET_NOTICE_LETTERS,
     GET_RECIPIENTS,
     LIST_AUDIENCE,
+    LIST_DEBTORS,
     LIST_SENDERS,
     AudienceCounts,
     AudiencePage,
     AudienceRequest,
     Authority,
     AuthorityRequest,
+    DebtorPage,
     FormerAddress,
     FormerAddressRequest,
     NoticeLetters,
@@ -68,6 +70,7 @@ from services.membership.register.correspondence.audience import (
     list_audience,
     list_senders,
 )
+from services.membership.register.correspondence.debtors import list_debtors
 from services.membership.register.correspondence.recipients import (
     BounceData,
     CallChoiceData,
@@ -103,6 +106,12 @@ class CorrespondenceEntrypoints(EntrypointsBase):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, ROOT)
             return list_audience(session, tree, body)
+
+    @internal(LIST_DEBTORS, "membership:mail")
+    def internal_list_debtors(self, body: AudienceRequest) -> DebtorPage:
+        """List the ids of the members who may be reminded of the fee."""
+        with self.database.read_only() as session:
+            return list_debtors(session, self.authorise_unit(session, ROOT), body)
 
     @internal(COUNT_AUDIENCE, "membership:mail")
     def internal_count_audience(self, body: AudienceRequest) -> AudienceCounts:

@@ -35,6 +35,7 @@ from infra.domain.correspondence.sign_in import (
 )
 from infra.errors import NotFound
 from infra.validation.fields import Version
+from services.membership.joining.applications.settings import get_fee
 from services.membership.joining.personal_links import create_invitation_token
 from services.membership.joining.prospects.mail_list import withdraw_consent
 from services.membership.joining.prospects.models import Prospect
@@ -50,6 +51,7 @@ from services.membership.member_details.contact_flags import (
     mail_opt_out_times,
     remove_bounces_of_address,
 )
+from services.membership.member_details.fee_status import is_asked_to_pay
 from services.membership.member_details.formats import normalise_email
 from services.membership.member_details.member import Member
 from services.membership.member_details.vault import Vault
@@ -140,6 +142,8 @@ def get_recipients(
     households = _find_households(session, people.values())
     texts = {each: arm.mail_text for each, arm in arms_of(session, people).items()}
     opt_outs = mail_opt_out_times(session, [each.id for each in people.values()])
+    asked = select(Member.id).where(Member.id.in_(people), is_asked_to_pay())
+    fees = dict.fromkeys(session.scalars(asked), get_fee(session))
     recipients, unreachable = [], []
     for person_id in dict.fromkeys(request.person_ids):
         outcome = _reach(vault, person_id, people.get(person_id), request.despite_bounce)
@@ -149,6 +153,7 @@ def get_recipients(
             others = [each for each in household if each != person.id]
             text = texts.get(person.id)
             outcome = replace(outcome, opted_out_at=opt_outs.get(person.id))
+            outcome = replace(outcome, fee=fees.get(person.id, outcome.fee))
             recipients.append(replace(outcome, housemate_ids=others, welcome_text=text))
         else:
             unreachable.append(Unreachable(person_id=person_id, obstacle=outcome))
@@ -284,6 +289,7 @@ def read_notice(
         first_name=first_name(personal.get("name", "")),
         email=email,
         address_id=notice.id,
+        fee=get_fee(session),
         language=known_language(personal.get("language")),
     )
     return NoticeLetter(

@@ -32,10 +32,12 @@ from infra.ids import new_id
 from infra.validation.fields import Count, NewId, UnitCode
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
+from services.membership.member_details.confirmation import confirm_member
 from services.membership.member_details.fee_status import (
     departure_day,
     fees_recorded_on,
     has_lapsed,
+    has_payment,
     last_paid_day,
 )
 from services.membership.member_details.identities import lock_identities
@@ -158,7 +160,7 @@ def _count_to_end(session: Session, condition: ColumnElement[bool]) -> Counter[i
 def preview_lapses(session: Session, tree: Tree, unit: str) -> LapsesPreview:
     """Describe what ending the lapsed memberships in the unit and below it would do."""
     years = _count_to_end(session, _may_end(tree, unit))
-    never_paid = _count_to_end(session, _may_end(tree, unit) & Member.paid_until.is_(None))
+    never_paid = _count_to_end(session, _may_end(tree, unit) & ~has_payment())
     fees, recorded_on = count_fees(session, tree, unit, ()), fees_recorded_on(session, tree, unit)
     endings = select(LapseEnding).filter_by(unit=unit).order_by(LapseEnding.started_at.desc())
     is_mailed = HAS_ADDRESS & ~is_old_lapse(departure_day(last_paid_day(), Member.moved_on))
@@ -297,6 +299,22 @@ def _restore(
             member.leaves_on, member.leaving_reason = row.leaves_on, row.leaving_reason
             ending.restored += 1
         session.delete(row)
+
+
+def reinstate(session: Session, tree: Tree, member: Member) -> None:
+    """Void the departure of a locked member who has paid after all. A repeat changes nothing."""
+    if member.status == "member":
+        return
+    if not (member.awaits_reinstatement and (left_on := member.left_on)):
+        raise Conflict(
+            "not_awaiting_reinstatement",
+            "The membership must have ended as unpaid, and a payment must cover today. "
+            "Record the payment, or ask the person to join again.",
+        )
+    void_departure(session, tree, member, left_on, must_reach=lambda _: None)
+    confirm_member(session, member)
+    if (row := session.get(EndedLapse, member.id)) and row.left_on == left_on:
+        member.leaves_on, member.leaving_reason = row.leaves_on, row.leaving_reason
 
 
 def delete_old_endings(session: Session) -> None:

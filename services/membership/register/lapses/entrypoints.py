@@ -10,9 +10,11 @@ from infra.validation.query_strings import UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.dependencies import EntrypointsBase
 from services.membership.member_details.identities import lock_identities
+from services.membership.member_details.member import Member
 from services.membership.register.lapses import endings
 from services.membership.register.lapses.counts import publish_lapses
 from services.membership.register.lapses.endings import EndingResponse, LapseEnding
+from services.membership.register.lists.fees import FEES_SCOPE, Fee
 from services.membership.register.own_pages.details import EmptyRequest
 
 PAUSE_SECONDS = 0.05
@@ -52,6 +54,12 @@ class LapseEntrypoints(EntrypointsBase):
         ending = self.get_reachable(session, LapseEnding, ending_id, lock=True)
         endings.undo_ending(session, ending)
         return from_attributes(EndingResponse, ending)
+
+    @route("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE, guard="lasting")
+    def reinstate(self, session: Session, tree: Tree, member: Member, body: EmptyRequest) -> Fee:
+        """Void the departure of somebody who was ended as unpaid, and whose fee covers today."""
+        endings.reinstate(session, tree, member)
+        return Fee(paid_until=member.paid_until)
 
     @job(2)
     def advance_lapse_endings(self) -> bool:

@@ -241,7 +241,7 @@ class ListEntrypoints(EntrypointsBase):
         hits = search_members(session, tree, vault, unit, SearchRequest(**vars(body)))
         view = self.member_view(session, headers.purpose, FEES_SCOPE)
         view.log([each.id for each in hits], "search")
-        return Page([from_attributes(fees.FoundFee, each) for each in hits], None)
+        return Page([fees.describe_fee(each) for each in hits], None)
 
     @route("GET", "/fees/counts", FEES_SCOPE)
     def get_fee_counts(self, session: Session, tree: Tree, query: UnitQuery) -> fees.FeeCounts:
@@ -302,14 +302,25 @@ class ListEntrypoints(EntrypointsBase):
         session: Session,
         vault: Vault,
         member: Member,
-        body: fees.Fee,
+        body: fees.FeeRequest,
         headers: RequiredPurpose,
-    ) -> fees.Fee:
-        """Record a member's payment, which also marks them as verified. The change is logged."""
+    ) -> fees.FoundFee:
+        """Record a member's payment, which also marks them as verified. The change is logged.
+
+        The response has the stored fee, which an earlier day lowers only if you send `revision`.
+        """
         before = member.paid_until
         fees.set_fee(session, vault, member, body)
         if member.paid_until != before:
             self.member_view(session, headers.purpose, FEES_SCOPE).log([member.id], "patch")
+        return fees.describe_fee(member)
+
+    @route("PUT", "/members/<uuid:member_id>/fee-exemption", FEES_SCOPE, guard="lasting")
+    def set_fee_exemption(
+        self, session: Session, member: Member, body: fees.Exemption
+    ) -> fees.Exemption:
+        """Set whether a member owes no fee, such as an honorary or life member."""
+        fees.set_exemption(member, body)
         return body
 
     def _log_listed(self, ids: Iterable[UUID], purpose: str, what: str) -> None:

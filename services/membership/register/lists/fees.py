@@ -7,10 +7,9 @@ from typing import Annotated, Literal
 from uuid import UUID
 
 from marshmallow import ValidationError
-from sqlalchemy import ColumnElement, func, select, true
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from infra import clock
 from infra.database.paging import Page
 from infra.database.queries import is_within
 from infra.domain.tree import Tree
@@ -20,10 +19,20 @@ from infra.validation.partial_dates import PartialDate
 from infra.validation.query_strings import UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.audit_log import record
-from services.membership.member_details.fee_status import has_joined_here, has_lapsed
+from services.membership.member_details.fee_status import (
+    has_lapsed,
+    has_paid,
+    has_payment,
+    owes_fee,
+)
 from services.membership.member_details.formats import PersonalNumber
 from services.membership.member_details.member import HOME_KINDS, Member
-from services.membership.member_details.schemas import MemberPatch
+from services.membership.member_details.schemas import (
+    Revised,
+    RevisedMemberPatch,
+    check_revision,
+    revision_of,
+)
 from services.membership.member_details.vault import Vault
 from services.membership.register.fee_system.outgoing import count_lacking
 from services.membership.register.lists.named_lists import MemberListQuery, page_of_ids
@@ -32,7 +41,18 @@ from services.membership.register.updates import update_member
 
 FEES_SCOPE = "membership:fees"
 
-FeeList = Literal["unpaid", "lapsed", "lapsed_officers", "never_paid", "unknown", "paid", "missing"]
+FeeList = Literal[
+    "unpaid",
+    "lapsed",
+    "lapsed_officers",
+    "never_paid",
+    "unknown",
+    "paid",
+    "exempt",
+    "missing",
+    "to_reinstate",
+    "ended",
+]
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -46,7 +66,9 @@ class FeeCounts:
     """The number of members in each state of paying the membership fee.
 
     `unpaid` members have a fee that has expired, and `never_paid` members have no payment.
-    `unknown` members were imported without fee data. `missing` members were absent from the latest
+    Both owe the fee. `unknown` members were imported without fee data, or their unit records none.
+    `ended` memberships were ended as unpaid, as were those `to_reinstate`, which are now paid for.
+    `missing` members were absent from the latest
     complete import. `lacking` members have data that the party's external fee system still lacks.
 
     `lapsed` members have not paid within the programme's lapse period, and are also counted as
@@ -59,6 +81,9 @@ class FeeCounts:
     never_paid: int
     unknown: int
     paid: int
+    exempt: int
+    ended: int
+    to_reinstate: int
     missing: int
     lacking: int
 
@@ -67,6 +92,16 @@ class FeeCounts:
 class Fee:
     paid_until: date | None
     """The last day that a member has paid the fee for, or null if no payment is recorded."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeeRequest(Fee, Revised):
+    """A payment. With `revision` it is a correction, which can also lower or remove the fee."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Exemption:
+    is_fee_exempt: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -89,11 +124,15 @@ class FoundFee(Fee):
     """The member's id."""
     status: Annotated[str, Word("member", "left")]
     """Whether the person is a member or has left."""
+    awaits_reinstatement: bool
+    """Whether the membership was ended as unpaid, although a payment now covers today."""
+    revision: str
+    """Send this back only to correct the fee."""
 
 
 @dataclass(frozen=True, kw_only=True)
-class ListedFee(Fee):
-    id: UUID
+class ListedFee(FoundFee):
+    is_fee_exempt: bool
     name: str
     unit: UnitCode
     joined_on: PartialDate | None
@@ -101,34 +140,46 @@ class ListedFee(Fee):
     missing_since: date | None
 
 
+def describe_fee(member: Member) -> FoundFee:
+    return from_attributes(FoundFee, member, revision=revision_of(member))
+
+
 def _lists() -> dict[str, ColumnElement[bool]]:
-    today = clock.today()
-    is_known = has_joined_here() | Member.filed_on.is_not(None)
+    is_current = Member.is_current()
+    is_liable = is_current & ~Member.is_fee_exempt
     return {
-        "unpaid": Member.has_expired_fee(),
+        "unpaid": has_payment() & owes_fee(),
         "lapsed": has_lapsed(),
         "lapsed_officers": has_lapsed() & NEEDS_CHAIR_TO_END,
-        "never_paid": Member.paid_until.is_(None) & is_known,
-        "unknown": Member.paid_until.is_(None) & ~is_known,
-        "paid": Member.paid_until >= today,
-        "missing": Member.missing_since.is_not(None),
+        "never_paid": ~has_payment() & owes_fee(),
+        "unknown": is_liable & ~has_paid() & ~owes_fee(),
+        "paid": is_liable & has_paid(),
+        "exempt": is_current & Member.is_fee_exempt,
+        "to_reinstate": ~is_current & has_paid(),
+        "ended": ~is_current & ~has_paid(),
+        "missing": is_current & Member.missing_since.is_not(None),
     }
 
 
-def _owes_fees(tree: Tree, unit: str) -> ColumnElement[bool]:
-    return is_within(Member.unit, tree, unit) & Member.is_current() & ~Member.has_code_name
+def _is_listed(tree: Tree, unit: str) -> ColumnElement[bool]:
+    is_relevant = Member.is_current() | (
+        (Member.status == "left") & (Member.departure_reason == "unpaid")
+    )
+    return is_within(Member.unit, tree, unit) & is_relevant & ~Member.has_code_name
 
 
 def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> FeeCounts:
     counts = (func.count().filter(each).label(name) for name, each in _lists().items())
-    query = select(*counts).select_from(Member).where(_owes_fees(tree, unit))
+    query = select(*counts).select_from(Member).where(_is_listed(tree, unit))
     lacking = count_lacking(session, tree, unit, scopes)
     return from_attributes(FeeCounts, session.execute(query).one(), lacking=lacking)
 
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:
     """List members and their fees: by name for a local unit, otherwise newest member first."""
-    is_listed = _owes_fees(tree, query.unit) & _lists().get(query.fee_list or "", true())
+    is_listed = _is_listed(tree, query.unit) & _lists().get(
+        query.fee_list or "", Member.is_current()
+    )
     if query.member_id:
         is_listed &= Member.id == query.member_id
     paging = MemberListQuery(
@@ -147,6 +198,7 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
         from_attributes(
             ListedFee,
             member,
+            revision=revision_of(member),
             joined_on=member.joined,
             name=vault.decrypt(member.personal).get("name") or "",
             is_confirmed=member.confirmed_at is not None,
@@ -155,13 +207,21 @@ def _describe(session: Session, vault: Vault, ids: Sequence[UUID]) -> list[Liste
     ]
 
 
-def set_fee(session: Session, vault: Vault, member: Member, fee: Fee) -> None:
-    """Record a fee payment, which also confirms a member who joined online. Lock them first."""
+def set_exemption(member: Member, exemption: Exemption) -> None:
     if member.status != "member":
+        raise Conflict("not_current_member", "Only a current member can be exempt from the fee.")
+    member.check_no_code_name()
+    member.is_fee_exempt = exemption.is_fee_exempt
+
+
+def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> None:
+    """Record a fee payment, which also confirms a member who joined online. Lock them first."""
+    if member.status != "member" and member.reason != "unpaid":
         raise Conflict(
             "not_current_member", "The membership has ended. The person must join again first."
         )
+    check_revision(member, fee.revision)
     was_confirmed = member.confirmed_at is not None
-    update_member(session, member, MemberPatch(paid_until=fee.paid_until), vault)
+    update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
     if member.confirmed_at is not None and not was_confirmed:
         record(session, "member_confirmed", member.unit, [member.id])

@@ -28,6 +28,7 @@ from infra.validation.query_strings import Paging, UnitQuery
 from infra.validation.schema import from_attributes
 from services.membership.member_details.contact_flags import has_bounced, refuses_calls
 from services.membership.member_details.events import DEPARTURE_REASONS
+from services.membership.member_details.fee_status import owes_fee
 from services.membership.member_details.member import HOME_KINDS, Member
 from services.membership.member_details.vault import Vault
 from services.membership.member_details.vocabulary import InterestQuery, VocabularyText, has_word
@@ -100,7 +101,7 @@ class MemberListCounts:
 
     `new` members joined in the last six months. `never_came` members have attended no activity;
     this omits those imported over six months after joining, whose past is unknown. `unpaid` members
-    have a recorded fee that has expired. `wants_task` members agreed to be asked about voluntary
+    owe a renewal or their first fee. `wants_task` members agreed to be asked about voluntary
     tasks, and `has_task` members hold any role now. Only `left` has former members.
     """
 
@@ -157,7 +158,7 @@ def lists_of_current_members() -> dict[str, ColumnElement[bool]]:
         & (Member.joined_on >= clock.add_months(today, -NEW_MEMBER_MONTHS)),
         "never_came": ~has_unknown_past()
         & ~exists().where(Journey.member_id == Member.id, Journey.first_activity_on.is_not(None)),
-        "unpaid": Member.has_expired_fee(),
+        "unpaid": owes_fee(),
         "wants_task": Member.id.in_(select(TaskConsent.member_id).where(TaskConsent.tasks)),
         "has_task": Member.id.in_(
             select(HeldRole.member_id).where(HeldRole.ended_on.is_(None), ~HeldRole.voided)
@@ -293,7 +294,7 @@ def describe_members(
 
 
 def _next_step() -> Case[str | None]:
-    """Build SQL for a member's next step: paying an expired fee, or else an onboarding step."""
+    """Build SQL for a member's next step: paying the fee, or else an onboarding step."""
     owed = {
         "welcome_call": ((Member.joined_precision == "day") & ~has_talked(), "welcome_call"),
         "digital_introduction": (Journey.introduction_completed_on.is_(None), "introduction"),

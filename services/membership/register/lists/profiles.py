@@ -114,6 +114,7 @@ class MemberProfile:
     recruiter: RelatedMember | None
     reason: Annotated[str | None, Word(*DEPARTURE_REASONS)]
     paid_until: date | None
+    is_fee_exempt: bool
     mail_opt_out_on: date | None
     to_call: PersonToCall | None
     personal: PersonalResponse | None
@@ -158,6 +159,7 @@ def describe_member_profile(
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
         reason=(member.reason or member.leaving_reason) if has_contacts else None,
+        is_fee_exempt=has_contacts and member.is_fee_exempt,
         paid_until=member.paid_until if has_contacts else None,
         mail_opt_out_on=opt_out.astimezone(TIME_ZONE).date()
         if opt_out and may_see_opt_out

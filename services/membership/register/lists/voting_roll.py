@@ -42,6 +42,7 @@ class Voter:
     unit: UnitCode
     has_paid: bool | None
     paid_until: date | None
+    is_fee_exempt: bool
     is_confirmed: bool
 
 
@@ -90,6 +91,7 @@ def read_roll(
                 unit=row.home,
                 has_paid=row.paid_until and row.paid_until >= day,
                 paid_until=row.paid_until,
+                is_fee_exempt=row.is_fee_exempt,
                 is_confirmed=row.confirmed_at is not None,
             )
             voters.append((name_key(voter.name), voter.id, voter))
@@ -97,9 +99,9 @@ def read_roll(
     return VotingRoll(day=day, voters=ordered, unnamed=len(members) - len(named))
 
 
-def _latest_memberships(day: date) -> Select[UUID, str, Any]:
+def _latest_memberships(day: date) -> Select[UUID, str, Any, bool]:
     # A departure whose day has passed, but which waits for a chair, has not taken effect.
-    """Select (member id, unit on `day`, paid until) for latest memberships that cover `day`."""
+    """Select (member id, unit on `day`, paid until, exempt) for latest memberships on `day`."""
     ends_on = func.coalesce(
         Member.left_on, case(((Member.leaves_on > clock.today()) & ~IS_PAUSED, Member.leaves_on))
     )
@@ -107,18 +109,20 @@ def _latest_memberships(day: date) -> Select[UUID, str, Any]:
         (Member.moved_on > day, _unit_left_after(day, Transfer.member_id == Member.id))
     )
     unit_on_day = func.coalesce(moved_from, Member.unit).label("home")
-    return select(Member.id, unit_on_day, Member.paid_until).where(
-        Member.joined_on <= day, or_(ends_on.is_(None), ends_on > day)
+    was_backdated = Member.left_on.is_not(None) & (Member.unlisted_on > day)
+    return select(Member.id, unit_on_day, Member.paid_until, Member.is_fee_exempt).where(
+        Member.joined_on <= day, or_(ends_on.is_(None), ends_on > day, was_backdated)
     )
 
 
-def _earlier_memberships(day: date) -> Select[UUID, str, Any]:
+def _earlier_memberships(day: date) -> Select[UUID, str, Any, bool]:
     """Select the memberships of people who have since rejoined. Their fees are no longer known."""
     past = PastMembership
     is_members_transfer = (Transfer.member_id == past.member_id) & (Transfer.on <= past.left_on)
     unit_on_day = func.coalesce(_unit_left_after(day, is_members_transfer), past.left_unit)
-    return select(past.member_id, unit_on_day, null()).where(
-        past.joined_on <= day, past.left_on > day
+    was_backdated = (past.unlisted_on > day) & (Member.joined_on > day)
+    return select(past.member_id, unit_on_day, null(), past.is_fee_exempt).where(
+        past.member_id == Member.id, past.joined_on <= day, (past.left_on > day) | was_backdated
     )
 
 

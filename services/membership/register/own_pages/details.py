@@ -7,6 +7,7 @@ from datetime import date, datetime
 from typing import Annotated
 from uuid import UUID
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from infra import context
@@ -16,6 +17,7 @@ from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
 from services.membership.member_details.contact_flags import is_flagged
+from services.membership.member_details.fee_status import is_asked_to_pay
 from services.membership.member_details.formats import (
     Country,
     Gender,
@@ -62,6 +64,7 @@ class MeResponse:
     joined_on: PartialDate | None
     confirmed_at: datetime | None
     paid_until: date | None
+    is_asked_to_pay: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -129,6 +132,9 @@ def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) ->
         competences=member.competences,
         confirmed_at=member.confirmed_at,
         paid_until=member.paid_until,
+        is_asked_to_pay=bool(
+            session.scalar(select(is_asked_to_pay()).where(Member.id == member.id))
+        ),
         unit=member.unit,
         unit_name=tree.check_known(member.unit).name,
         joined_on=member.joined,

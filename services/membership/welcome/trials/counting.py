@@ -11,9 +11,8 @@ from infra import clock
 from infra.chunks import in_chunks
 from services.membership.member_details.contact_flags import has_bounced
 from services.membership.member_details.fee_status import (
-    has_not_paid_for,
+    is_overdue,
     last_paid_day,
-    overdue_before,
 )
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.roles.models import HeldRole
@@ -121,7 +120,7 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
     completion = (done.member_id, done.completed_on, done.count > 0)
     is_running = RandomAssignment.last_day >= clock.today()
     is_paid = Member.paid_until.is_not(None) & (Member.paid_until >= RandomAssignment.enrolled_on)
-    # Rejoining clears `paid_until`, but the earlier payment still counts.
+    # Earlier versions cleared `paid_until` on rejoining, but the earlier payment still counts.
     has_rejoined = Member.previous_left_on.is_not(None) & (
         Member.previous_left_on >= RandomAssignment.enrolled_on
     )
@@ -132,9 +131,8 @@ def _has_outcome(outcome: str) -> ColumnElement[bool]:
     was_member = exists().where(PastMembership.member_id == Member.id, _covers(PastMembership))
     # A result is final, so it cannot wait for the lapse period or for an officer to end the
     # membership. An overdue fee therefore counts as the departure that it will become.
-    is_overdue = has_not_paid_for(overdue_before())
     stopped_paying = func.coalesce(
-        is_overdue & (last_paid_day() <= RandomAssignment.last_day), False
+        is_overdue() & (last_paid_day() <= RandomAssignment.last_day), False
     )
     return {
         "did_introduction": _in_time(*completion, done.kind == "digital_introduction"),

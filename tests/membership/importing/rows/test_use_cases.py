@@ -220,7 +220,7 @@ def test_same_move_twice_on_one_day_is_left_out(register: Register) -> None:
 @pytest.mark.parametrize("row", [person(), {"member_number": "7003", "paid_until": "2030-12-31"}])
 def test_outdated_row_does_not_reactivate_former_member(register: Register, row: Row) -> None:
     member = register.add(person())
-    register.store(person(**DEPARTURE))
+    register.store(person(**DEPARTURE | {"reason": "own_request"}))
 
     assert "left on 2024-12-01" in register.errors(row)["left_on"][0]
     assert register.read(member, "status") == ("left",)

@@ -20,8 +20,9 @@ def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) 
     found = membership.with_purpose("/fees/search", number, token)
     elsewhere = membership.with_purpose("/fees/search", number, membership.token(scopes, "1281"))
 
-    assert paid.json() == fee
-    assert found.json()["items"] == [{"id": member_id, "status": "member", **fee}]
+    fee |= {"id": member_id, "status": "member", "revision": paid.json()["revision"]}
+    assert paid.json() == {**fee, "awaits_reinstatement": False}
+    assert found.json()["items"] == [paid.json()]
     assert elsewhere.json()["items"] == []
     assert membership.readers(member_id) == [("fees", "patch"), ("fees", "search")]
     for path in ("/fees", "/fee-system/changes.xlsx", f"/members/{member_id}"):

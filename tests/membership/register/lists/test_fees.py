@@ -10,6 +10,7 @@ from infra.domain.organisation.units import load_tree
 from infra.errors import Conflict
 from services.membership.member_details.audit_log import AuditEntry
 from services.membership.member_details.member import Member
+from services.membership.member_details.schemas import revision_of
 from services.membership.member_details.vault import Vault
 from services.membership.register.lists import fees
 from tests.membership.concurrency import locked
@@ -25,9 +26,9 @@ def do(database: Database, vault: Vault) -> Changes:
 
 def pay(do: Changes, member_id: UUID, day: date | None) -> None:
     with do.database.transaction() as session:
-        fees.set_fee(
-            session, do.vault, locked(session, Member, member_id), fees.Fee(paid_until=day)
-        )
+        member = locked(session, Member, member_id)
+        fee = fees.FeeRequest(paid_until=day, revision=revision_of(member))
+        fees.set_fee(session, do.vault, member, fee)
 
 
 def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None:
@@ -56,6 +57,9 @@ def test_fee_lists_have_the_current_members_that_they_count(do: Changes) -> None
             never_paid=1,
             unknown=1,
             paid=1,
+            exempt=0,
+            ended=0,
+            to_reinstate=0,
             missing=1,
             lacking=5,
         )

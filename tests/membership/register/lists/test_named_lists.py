@@ -65,7 +65,8 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
     database, today = any_database, clock.today()
     new = seed_member(database, vault, joined_on=today, paid_until=today, interests=["vård"])
     unpaid = seed_member(database, vault, paid_until=today - timedelta(days=1), email=None)
-    came, willing, busy, former = (seed_member(database, vault) for _ in range(4))
+    came = seed_member(database, vault, source="import")
+    willing, busy, former = (seed_member(database, vault) for _ in range(3))
     seed_member(database, vault, unit="1281")
     leave(database, former, today)
     with database.transaction() as session:
@@ -79,7 +80,7 @@ def test_lists_counts_and_audiences_agree(any_database: Database, vault: Vault) 
         "all": {new, unpaid, came, willing, busy},
         "new": {new},
         "never_came": {new, unpaid, willing, busy},
-        "unpaid": {unpaid},
+        "unpaid": {unpaid, willing, busy},
         "wants_task": {willing},
         "has_task": {busy},
         "unconfirmed": set(),

@@ -35,7 +35,9 @@ def roll(database: Database, vault: Vault, offset: int, reach: str = "SE") -> Vo
         return read_roll(session, tree, vault, query, lambda unit: tree.within(unit, reach))
 
 
-def test_roll_has_the_members_of_its_day(database: Database, vault: Vault) -> None:
+def test_roll_has_the_members_of_its_day(
+    database: Database, vault: Vault, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def member(name: str, **changes: Any) -> UUID:
         return seed_member(database, vault, name=name, **changes)
 
@@ -44,12 +46,14 @@ def test_roll_has_the_members_of_its_day(database: Database, vault: Vault) -> No
         return [each.name for each in result.voters], result.unnamed
 
     member("Joined", joined_on=day(-5))
-    leave(database, member("Left"), day(-5))
     transfer(database, member("In", unit="1281"), "1280", day(-5))
     transfer(database, member("Out"), "1281", day(-5))
     erased, rejoined, leaving = member("Erased"), member("Rejoined"), member("Scheduled")
-    for each in (erased, rejoined):
-        leave(database, each, day(-5))
+    left, left_on = member("Left"), day(-5)
+    with monkeypatch.context() as patch:
+        patch.setattr(clock, "today", lambda: left_on)
+        for each in (left, erased, rejoined):
+            leave(database, each, left_on)
     Changes(database, vault).erase(erased)
     Changes(database, vault).merge(member("Duplicate"), leaving)
     with database.transaction() as session:
@@ -62,6 +66,25 @@ def test_roll_has_the_members_of_its_day(database: Database, vault: Vault) -> No
     assert names(-5) == (["In", "Joined", "Scheduled"], 0)
     assert names(4) == (["In", "Joined", "Rejoined", "Scheduled"], 0)
     assert names(5) == (["In", "Joined", "Rejoined"], 0)
+
+
+def test_backdated_departure_changes_no_past_roll(any_database: Database, vault: Vault) -> None:
+    database = any_database
+    seed_member(database, vault, name="Imported", left_on=day(-50), reason="unpaid")
+    for name in ("Ended", "Returned"):
+        member_id = seed_member(database, vault, name=name)
+        with database.transaction() as session:
+            locked(session, Member, member_id).is_fee_exempt = name == "Returned"
+        leave(database, member_id, day(-50))
+    with database.transaction() as session:
+        again = RejoinRequest(unit="1280", joined_on=day(0), source="digital")
+        rejoin_member(session, load_tree(session), locked(session, Member, member_id), again)
+
+    def marks(offset: int) -> dict[str, bool]:
+        return {each.name: each.is_fee_exempt for each in roll(database, vault, offset).voters}
+
+    assert marks(-9) == {"Ended": False, "Returned": True}
+    assert marks(0) == {"Returned": False}
 
 
 def test_roll_marks_whose_fee_covers_its_day(database: Database, vault: Vault) -> None:

@@ -1,4 +1,4 @@
-/** The number beside "Fees" in the menu: the members whose fee has run out. */
+/** The number beside "Fees" in the menu: those who owe the fee or await reinstatement. */
 
 /** @import { Unit } from "../../../types.js" */
 import { get } from "../../../api/client.js";
@@ -7,4 +7,7 @@ import { shareRequest } from "../../../parts/loading.js";
 export const readCounts = shareRequest((unit) => get("/membership/fees/counts", { query: { unit: unit.code } }));
 
 /** @param {Unit} unit */
-export const count = async (unit) => (await readCounts(unit)).unpaid;
+export async function count(unit) {
+  const { unpaid, never_paid, to_reinstate } = await readCounts(unit);
+  return unpaid + never_paid + to_reinstate;
+}

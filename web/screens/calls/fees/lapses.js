@@ -10,6 +10,7 @@ import { button } from "../../../parts/layout.js";
 import { load, loadOnce, part, reloadAll } from "../../../parts/loading.js";
 import { askAndAct } from "../../../parts/notice.js";
 import { poll } from "../../../subjects/goals/live_board.js";
+import { previewReminder } from "../../../subjects/mail/fee_reminder.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay, formatNumber } from "../../../texts/formats.js";
 import { storedText } from "../../../texts/stored/index.js";
@@ -41,6 +42,16 @@ function skipped(unit, list, count) {
     });
 }
 
+/** Loads when the lapsed members were last reminded, and returns the function that says so. @param {Unit} unit */
+function lastReminder(unit) {
+  const reminders = loadOnce(() => previewReminder(unit));
+  return () =>
+    part(reminders, ({ lapsed_reminded_on: day, lapsed_unreminded: count }) => {
+      const warning = html`<p class="ds-alert" data-color="warning">${t("lapses.unreminded", { count })}</p>`;
+      return html`${day ? html`<p>${t("lapses.reminded", { day: formatDay(day) })}</p>` : nothing}${count ? warning : nothing}`;
+    });
+}
+
 /** @param {Preview} preview */
 function describe({ to_end, mailed, never_paid, years, are_fees_stale, fees_recorded_on: day }) {
   const stale = day ? t("lapses.stale", { day: formatDay(day) }) : t("lapses.none_recorded");
@@ -57,7 +68,7 @@ function describe({ to_end, mailed, never_paid, years, are_fees_stale, fees_reco
  * @param {() => Preview} latest It is read again if more have lapsed meanwhile.
  */
 function openEnding(unit, first, latest) {
-  const id = newId();
+  const [id, reminded] = [newId(), lastReminder(unit)];
   const [officers, unknown] = [
     skipped(unit, "lapsed_officers", first.officers),
     skipped(unit, "unknown", first.unknown),
@@ -65,7 +76,8 @@ function openEnding(unit, first, latest) {
   return openForm({
     title: t("lapses.ask"),
     submit: t("lapses.submit"),
-    fields: () => html`${describe(latest())}${officers()}${unknown()}<p class="soft">${t("lapses.can_undo")}</p>`,
+    fields: () =>
+      html`${describe(latest())}${reminded()}${officers()}${unknown()}<p class="soft">${t("lapses.can_undo")}</p>`,
     save: async () => {
       await post("/membership/lapses/endings", { body: { id, unit: unit.code, count: latest().to_end || 1 } });
     },

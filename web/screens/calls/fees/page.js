@@ -2,9 +2,10 @@
 
 /** @import { Screen } from "../../../types.js" */
 /** @import { Column } from "../../../parts/table.js" */
-import { get, put } from "../../../api/client.js";
+import { get, post, put } from "../../../api/client.js";
 import { hasScope } from "../../../api/session.js";
 import { addressOf, addressWith } from "../../../parts/address.js";
+import { redraw } from "../../../parts/drawing.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { button, card, empty, page, tag } from "../../../parts/layout.js";
@@ -13,6 +14,7 @@ import { listMenu } from "../../../parts/menus.js";
 import { act } from "../../../parts/notice.js";
 import { pickByName } from "../../../parts/pickers.js";
 import { Table } from "../../../parts/table.js";
+import { openReminder } from "../../../subjects/mail/fee_reminder.js";
 import { dayCell, withUnit } from "../../../subjects/roles/cells.js";
 import { t } from "../../../texts/app/index.js";
 import { addDays, firstDay, formatDay, today } from "../../../texts/formats.js";
@@ -26,14 +28,17 @@ import { lapsesBar } from "./lapses.js";
 
 const LISTS = /** @type {const} */ ([
   "unpaid",
+  "to_reinstate",
   "lapsed",
   "lapsed_officers",
   "never_paid",
   "missing",
   "unknown",
   "paid",
+  "exempt",
+  "ended",
 ]);
-const HIDDEN_IF_EMPTY = ["lapsed", "lapsed_officers", "unknown"];
+const HIDDEN_IF_EMPTY = ["lapsed", "lapsed_officers", "unknown", "to_reinstate", "exempt", "ended"];
 const purpose = storedText("purpose.fees");
 
 /** A payment in the last two months of a year is usually for the next. */
@@ -43,13 +48,32 @@ let paidUntil = `${addDays(today(), 61).slice(0, 4)}-12-31`;
  * @param {Fee} member
  * @param {string | null} day
  */
-async function save({ id, name, paid_until: before }, day) {
-  /** @param {string | null} paid_until */
-  const set = (paid_until) =>
-    put("/membership/members/{member_id}/fee", { path: { member_id: id }, body: { paid_until }, purpose });
-  await set(day);
+async function save({ id, name, paid_until: before, revision }, day) {
+  /** The revision lets an earlier day, or an undo, lower the fee. @param {Membership["FeeRequest"]} body */
+  const set = (body) => put("/membership/members/{member_id}/fee", { path: { member_id: id }, body, purpose });
+  const saved = await set({ paid_until: day, revision });
   const done = day ? t("fees.recorded", { name, day: formatDay(day) }) : t("fees.removed", { name });
-  return { done, undo: () => set(before), rowId: id };
+  const undo = () => set({ paid_until: before, revision: saved.revision });
+  return { done: saved.awaits_reinstatement ? t("fees.awaits", { name }) : done, undo, rowId: id };
+}
+
+/**
+ * @param {Fee} member
+ * @param {boolean} isExempt
+ */
+async function saveExemption({ id, name }, isExempt) {
+  /** @param {boolean} is_fee_exempt */
+  const set = (is_fee_exempt) =>
+    put("/membership/members/{member_id}/fee-exemption", { path: { member_id: id }, body: { is_fee_exempt } });
+  await set(isExempt);
+  const done = t(isExempt ? "fees.exempted" : "fees.exemption_ended", { name });
+  return { done, undo: () => set(!isExempt), rowId: id };
+}
+
+/** @param {Fee} member */
+async function reinstate({ id, name }) {
+  await post("/membership/members/{member_id}/reinstate", { path: { member_id: id }, body: {} });
+  return { done: t("fees.reinstated", { name }), rowId: id };
 }
 
 /**
@@ -60,13 +84,23 @@ function openFee(member, value) {
   const { name, paid_until: before } = member;
   const min = firstDay(member.joined_on);
   const field = { type: "date", value, min, isOptional: Boolean(before), invalid: t("person.paid_invalid") };
+  const wasExempt = member.is_fee_exempt;
+  let isExempt = wasExempt;
+  /** @param {boolean} isTicked */
+  function onChange(isTicked) {
+    isExempt = isTicked;
+    redraw();
+  }
+  // The form saves either a payment or an exemption, so that exempting never records the suggested day.
+  const isPayment = () => member.status === "left" || !(wasExempt || isExempt);
+  const warning = member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`;
   return openForm({
     title: name,
     fields: (f) => html`
       <p>${before ? t("fees.now", { day: formatDay(before) }) : t("fees.now_unknown")}</p>
-      ${f.input("paid_until", t("person.paid_until"), field)}
-      ${member.is_confirmed ? nothing : html`<p class="ds-alert" data-color="info">${t("fees.confirms")}</p>`}`,
-    save: (values) => save(member, values.text("paid_until") || null),
+      ${isPayment() ? html`${f.input("paid_until", t("person.paid_until"), field)}${warning}` : nothing}
+      ${member.status === "left" ? nothing : f.checkbox("is_fee_exempt", t("fees.exempt"), { value: wasExempt, onChange })}`,
+    save: (values) => (isPayment() ? save(member, values.text("paid_until") || null) : saveExemption(member, isExempt)),
   });
 }
 
@@ -110,13 +144,16 @@ function columnsOf(name, unit, mayEnd) {
       unit,
     );
   /** @param {Fee} each */
-  const action = (each) =>
-    name === "paid"
-      ? button(t("tasks.change"), () => openFee(each, each.paid_until), { variant: "tertiary", about: each.name })
-      : button(t("fees.mark_paid"), () => recordPayment(each), { about: each.name });
+  function action(each) {
+    const about = each.name;
+    if (name === "to_reinstate") return button(t("fees.reinstate"), () => act(() => reinstate(each)), { about });
+    return name === "paid" || name === "exempt"
+      ? button(t("tasks.change"), () => openFee(each, each.paid_until), { variant: "tertiary", about })
+      : button(t("fees.mark_paid"), () => recordPayment(each), { about });
+  }
   return [
     { label: t("roles.who"), cell: nameCell },
-    name === "unknown" || name === "never_paid"
+    name === "unknown" || name === "never_paid" || name === "exempt"
       ? { label: t("fees.joined"), cell: (each) => dayCell(each.joined_on) ?? t("person.unknown") }
       : { label: t("fees.paid_until"), cell: (each) => dayCell(each.paid_until) ?? t("fees.list.never_paid") },
     name === "missing"
@@ -174,7 +211,8 @@ export default function fees({ session, unit, query }) {
     }));
   const tools = () => {
     const items = rows.value?.items ?? [];
-    if (!items.length || name === "paid") return nothing;
+    if (!items.length || name === "paid" || name === "exempt") return nothing;
+    if (name === "to_reinstate") return html`<p class="soft">${t("fees.to_reinstate_about")}</p>`;
     const ticked = items.filter(({ id }) => table.selected.has(id));
     if (name === "missing") return missingBar(ticked, mayEnd ? table.selected : null);
     const count = programme.fees.grace_days;
@@ -186,7 +224,11 @@ export default function fees({ session, unit, query }) {
     ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;
   // A treasurer has only this tab, and the menu calls it by its own name.
   const title = t(hasScope(session.scopes, "membership:welcome") ? "calls.title" : "fees.title");
-  const content = () => html`${listMenu(t("frame.list"), entries())}${lapses()}${tools()}
+  const remind = ["unpaid", "never_paid", "lapsed"].includes(name)
+    ? button(t("fee_reminder.title"), () => openReminder(unit), { icon: "mail" })
+    : nothing;
+  const content = () => html`<div class="buttons">${listMenu(t("frame.list"), entries())}${remind}</div>
+    ${lapses()}${tools()}
     ${part(rows, ({ items, more }) => table.view(items, { more, total: counts.value?.[name] }))}`;
   return () => {
     const count = counts.value?.lacking;

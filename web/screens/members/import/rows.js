@@ -33,9 +33,10 @@ const personCell = (row) =>
 function detailsCell({ status, values, fields, roles, advice }, field) {
   /** @type {Record<string, string>} */
   const cells = { ...values, roles: roles.join("; ") || (field === "roles" ? (values.roles ?? "") : "") };
+  if (cells.street && cells.house_number) cells.street += ` ${cells.house_number}`;
   const usual = status === "created" || status === "unchanged" ? MAIN_FIELDS.filter((each) => cells[each]) : fields;
   const shown = field ? [field] : usual.filter((each) => each !== "body");
-  const pairs = shown.map((each) => `${fieldName(each)}: ${cells[each] || "–"}`);
+  const pairs = shown.map((each) => fieldName(each) + (each === "is_fee_exempt" ? "" : `: ${cells[each] || "–"}`));
   return html`<span class="anywhere">${pairs.join(" · ")}</span>${advice && html`<small class="detail">${advice}</small>`}`;
 }
 

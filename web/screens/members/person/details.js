@@ -63,7 +63,8 @@ function personalFacts({ language, ...personal }) {
 }
 
 /** @param {Member} member */
-function fee({ paid_until: day, status }) {
+function fee({ paid_until: day, status, is_fee_exempt }) {
+  if (is_fee_exempt && status === "member") return t("fees.list.exempt");
   if (!day) return null;
   const hasLapsed = day < today() && status === "member";
   const values = { day: formatDay(day) };

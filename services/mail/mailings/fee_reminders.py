@@ -1,0 +1,97 @@
+"""Previews and builds a reminder of the fee. Its sender chooses neither text nor recipients."""
+
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Annotated
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import Database
+from infra.database.idempotent_create import digest_of
+from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
+from infra.domain.correspondence.recipients import AudienceRequest, DebtorPage
+from infra.ids import new_id
+from infra.validation.fields import MAX_LINE_LENGTH, NewId, Text, UnitCode
+from services.mail.choices.preferences import unsubscribed
+from services.mail.lookups import Lookups
+from services.mail.messages.deliveries import Delivery
+from services.mail.messages.kinds import KINDS
+from services.mail.messages.models import Message, new_message
+from services.mail.sending.reminder_limit import INTERVAL, last_reminded
+from services.mail.texts.templates import render, template_for
+
+
+@dataclass(frozen=True, kw_only=True)
+class FeeReminderRequest:
+    id: NewId = field(default_factory=new_id)
+    unit: UnitCode
+
+
+@dataclass(kw_only=True)
+class FeeReminderPreview:
+    """What a reminder would say, and what it would do for the members whose fee is overdue.
+
+    `recipients` would get an e-mail, and `letters` a letter. It skips the `unsubscribed`, those
+    `reminded` within 30 days, and the `stale`, whose branch has recorded no fee for 45 days.
+    `is_due` is true if somebody awaits their first reminder, or the one before they lapse.
+
+    Of the lapsed members whose memberships can be ended, `lapsed_unreminded` have been sent no
+    e-mail reminder, and the latest one to any of the others was sent on `lapsed_reminded_on`.
+    """
+
+    subject: Annotated[str, Text(high=10_000)]
+    text: Annotated[str, Text(high=100_000)]
+    recipients: int = 0
+    letters: int = 0
+    unsubscribed: int = 0
+    reminded: int = 0
+    stale: int = 0
+    is_due: bool = False
+    lapsed_unreminded: int = 0
+    lapsed_reminded_on: date | None = None
+
+
+def preview_reminder(
+    database: Database, lookups: Lookups, unit: str, unit_name: str = ""
+) -> FeeReminderPreview:
+    pages = [lookups.debtor_page(AudienceRequest(units=[unit]))]
+    while after := pages[-1].next:
+        pages.append(lookups.debtor_page(AudienceRequest(units=[unit], after=after)))
+    with database.read_only() as session:
+        template = template_for(session, "fee_reminder", DEFAULT_LANGUAGE)
+        subject, text = render(template, vars(pages[0].fee) | {"unit": unit_name})
+        preview = FeeReminderPreview(subject=subject, text=text)
+        for page in pages:
+            _count_page(session, preview, page)
+        just_ordered = select(Message.id).filter_by(kind="fee_reminder", is_prepared=False)
+        preview.is_due &= session.scalar(just_ordered.filter_by(unit=unit)) is None
+    return preview
+
+
+def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:
+    last, reachable = last_reminded(session, page.ids), set(page.reachable)
+    opted_out = unsubscribed(session, KINDS["fee_reminder"].choice, reachable)
+    preview.stale += page.stale
+    for member_id in page.ids:
+        if (at := last.get(member_id)) and at + INTERVAL > clock.now():
+            preview.reminded += 1
+        elif member_id in opted_out:
+            preview.unsubscribed += 1
+        else:
+            preview.recipients += member_id in reachable
+            preview.letters += member_id not in reachable
+            preview.is_due |= at is None or clock.day_of(at) < page.due_on[str(member_id)]
+    mailed = last_reminded(session, page.to_end, Delivery.state == "sent")
+    preview.lapsed_unreminded += len(page.to_end) - len(mailed)
+    for day in map(clock.day_of, mailed.values()):
+        preview.lapsed_reminded_on = max(day, preview.lapsed_reminded_on or day)
+
+
+def new_reminder(request: FeeReminderRequest, preview: FeeReminderPreview) -> Message:
+    """Build the message. Its text is for letters, since each e-mail is rendered when it is sent."""
+    message = new_message(kind="fee_reminder", digest=digest_of(vars(request)), **vars(request))
+    message.subject, message.text = preview.subject[:MAX_LINE_LENGTH], preview.text
+    message.audience = {"units": [request.unit], "member_list": "unpaid", "is_to_debtors": True}
+    return message

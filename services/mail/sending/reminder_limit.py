@@ -1,0 +1,46 @@
+"""Lets a member get one reminder of the fee in 30 days, by e-mail or letter, whoever sends it."""
+
+from collections.abc import Collection
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.database import AdvisoryLock, advisory_lock
+from infra.domain.organisation.merges import follow_merges, with_duplicates
+from services.mail.choices.preferences import MergedPerson
+from services.mail.messages.deliveries import ADDRESS_FAULTS, BEGUN, Delivery, settle_waiting
+from services.mail.messages.models import Message
+
+INTERVAL = timedelta(days=30)
+MAY_HAVE_LEFT = Delivery.state.in_(("sent", *BEGUN)) | Delivery.reason.in_(ADDRESS_FAULTS)
+IS_ORDERED = MAY_HAVE_LEFT | (Delivery.state == "waiting")
+
+
+def last_reminded(
+    session: Session, ids: Collection[UUID], counts: ColumnElement[bool] = IS_ORDERED
+) -> dict[UUID, datetime]:
+    """Return the time of each member's last reminder, including those to merged duplicates."""
+    ends = follow_merges(session, MergedPerson, with_duplicates(session, MergedPerson, ids))
+    at = func.coalesce(Delivery.sent_at, Delivery.due_at)
+    query = select(Delivery.person_id, at).join(Message).where(Message.kind == "fee_reminder")
+    rows = session.execute(query.where(Delivery.person_id.in_(ends), counts).order_by(at))
+    return {ends[person_id].last_id: time for person_id, time in rows if person_id}
+
+
+def lock_reminded(
+    session: Session, ids: Collection[UUID], counts: ColumnElement[bool] = IS_ORDERED
+) -> set[UUID]:
+    """Return those who were reminded too recently. Other senders wait for this transaction."""
+    advisory_lock(session, AdvisoryLock.FEE_REMINDERS)
+    times = last_reminded(session, ids, counts)
+    return {each for each, at in times.items() if at + INTERVAL > clock.now()}
+
+
+def claim_reminder(session: Session, delivery_id: UUID, member_id: UUID) -> bool:
+    """Return whether to send the reminder. If so, call `deliveries.begin` in this transaction."""
+    if reminded := lock_reminded(session, [member_id], MAY_HAVE_LEFT):
+        settle_waiting(session, Delivery.id == delivery_id, "suppressed", "reminded")
+    return not reminded

@@ -1,0 +1,46 @@
+"""Lists the members who may be reminded of the fee, without decrypting anything."""
+
+from datetime import date, timedelta
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.correspondence.recipients import AudienceRequest, DebtorPage
+from infra.domain.programme.current import PROGRAMME
+from infra.domain.tree import Tree
+from services.membership.joining.applications.settings import get_fee
+from services.membership.member_details import fee_status
+from services.membership.member_details.member import Member
+from services.membership.register.correspondence.audience import list_audience
+from services.membership.register.scheduled_departures import NEEDS_CHAIR_TO_END
+
+RECENT_FEES = timedelta(days=45)
+LAST_NOTICE = timedelta(days=60)
+"""A second reminder is due this long before the membership lapses."""
+
+
+def list_debtors(session: Session, tree: Tree, request: AudienceRequest) -> DebtorPage:
+    is_overdue = fee_status.is_overdue()
+    page = list_audience(session, tree, request, is_overdue)
+    may_end = fee_status.has_lapsed() & ~NEEDS_CHAIR_TO_END
+    query = select(Member.id, Member.unit, fee_status.last_paid_day(), may_end).where(is_overdue)
+    rows = session.execute(query.where(Member.id.in_(page.ids))).all()
+    recording = session.scalars(fee_status.units_with_fees(clock.today() - RECENT_FEES))
+    recent = {code for unit in recording for code in tree.branch_units(unit)}
+    due_on = {str(each): _due_on(day) for each, unit, day, _ in rows if unit in recent}
+    return DebtorPage(
+        reachable=[each for each in page.reachable if str(each) in due_on],
+        no_address=[each for each in page.no_address if str(each) in due_on],
+        bounced_before=[each for each in page.bounced_before if str(each) in due_on],
+        next=page.next,
+        due_on=due_on,
+        stale=len(rows) - len(due_on),
+        to_end=[each for each, _, _, is_to_end in rows if is_to_end],
+        fee=get_fee(session),
+    )
+
+
+def _due_on(last_paid: date) -> date:
+    second = clock.add_months(last_paid, PROGRAMME.fees.lapse_months) - LAST_NOTICE
+    return second if second <= clock.today() else last_paid + timedelta(PROGRAMME.fees.grace_days)

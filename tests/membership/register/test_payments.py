@@ -1,0 +1,184 @@
+"""Tests that no payment is lost, who owes the fee, and the way back for those who pay late."""
+
+from contextlib import suppress
+from datetime import date, timedelta
+from itertools import count
+from uuid import UUID
+
+import pytest
+from hypothesis import HealthCheck, example, given, settings
+from hypothesis import strategies as st
+from sqlalchemy import select
+
+from infra import clock
+from infra.database import Database
+from infra.domain.organisation.units import load_tree
+from infra.errors import Conflict, Invalid
+from infra.security.caller import Caller
+from services.membership.member_details.member import Member
+from services.membership.member_details.vault import Vault
+from services.membership.register.lapses.endings import reinstate
+from services.membership.register.lists import fees
+from services.membership.register.lists.named_lists import is_on_list
+from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.welcome.call_lists import list_statement
+from tests.membership.concurrency import locked
+from tests.membership.factories.changes import LEFT, Changes
+from tests.membership.factories.fee_files import listed, preview_rows
+from tests.membership.factories.members import leave, stored_member
+from tests.membership.factories.uploads import OPERATOR
+from tests.support.example_counts import examples
+
+pytestmark = pytest.mark.slow
+
+DAYS = OLD, PAID, NEXT = [date(clock.today().year + n, 12, 31) for n in (-1, 0, 1)]
+TREASURER = Caller("treasurer", frozenset({"membership:fees", "membership:names"}), "1280", 0)
+WAYS = ("put", "patch", "fee file", "member file")
+CHANGES = ("unpaid", "own_request", "rejoin", "reinstate", "merge")
+
+
+class Fees(Changes):
+    def pay(self, way: str, member_id: UUID, day: date) -> bool:
+        """Send a payment, and return whether it was accepted."""
+        if way == "patch":
+            self.edit(member_id, paid_until=day)
+        elif way == "put":
+            with self.database.transaction() as session:
+                member = locked(session, Member, member_id)
+                fees.set_fee(session, self.vault, member, fees.FeeRequest(paid_until=day))
+        else:
+            caller = TREASURER if way == "fee file" else OPERATOR
+            upload = preview_rows(self, [{"id": member_id, "paid_until": day}], caller)
+            return not (upload.state.counts.rejected or upload.apply().state.counts.rejected)
+        return True
+
+    def reinstate(self, member_id: UUID) -> None:
+        self._run_on(reinstate, member_id)
+
+    def return_on(self, member_id: UUID, day: date) -> None:
+        request = RejoinRequest(unit="1280", joined_on=day, source="digital")
+        self._run_on(rejoin_member, member_id, request)
+
+    def exempt(self, member_id: UUID) -> None:
+        with self.database.transaction() as session:
+            member = locked(session, Member, member_id)
+            fees.set_exemption(member, fees.Exemption(is_fee_exempt=True))
+
+    def read(self, member_id: UUID) -> Member:
+        return stored_member(self.database, member_id)
+
+
+@pytest.fixture
+def do(database: Database, vault: Vault) -> Fees:
+    return Fees(database, vault)
+
+
+STEP = st.tuples(st.sampled_from(WAYS + CHANGES), st.integers(0, 2), st.sampled_from(DAYS))
+
+
+@settings(max_examples=examples(80), suppress_health_check=[HealthCheck.function_scoped_fixture])
+@given(steps=st.lists(STEP, min_size=8, max_size=20))
+@example(steps=[("put", 0, NEXT), *((way, 0, OLD) for way in (*WAYS, "unpaid", "rejoin", "merge"))])
+def test_latest_accepted_payment_stays(do: Fees, steps: list[tuple[str, int, date]]) -> None:
+    accepted: dict[UUID, list[date]] = {do.join(): [] for _ in range(3)}
+    calendar = (LEFT + timedelta(days=n) for n in count())
+    for step, n, day in steps:
+        member, other = (list(accepted)[each % len(accepted)] for each in (n, n + 1))
+        with suppress(Conflict):
+            if step in WAYS:
+                if do.pay(step, member, day):
+                    accepted[member].append(day)
+            elif step == "rejoin":
+                do.return_on(member, next(calendar))
+            elif step == "reinstate":
+                do.reinstate(member)
+            elif step != "merge":
+                leave(do.database, member, next(calendar), step)
+            elif member != other:
+                do.merge(member, other)
+                accepted[other] += accepted.pop(member)
+        for each, days in accepted.items():
+            assert do.read(each).paid_until == max(days, default=None)
+
+
+def test_only_a_correction_lowers_or_removes_a_payment(do: Fees) -> None:
+    member = do.join(paid_until=NEXT)
+    with pytest.raises(Invalid):
+        do.edit(member, paid_until=None)
+    for day in (PAID, None):
+        do.correct_fee(member, day)
+        assert do.read(member).paid_until == day
+
+
+@pytest.mark.parametrize("day", [PAID, NEXT])
+@pytest.mark.parametrize("way", WAYS)
+def test_undoing_a_merge_keeps_a_payment_made_meanwhile(do: Fees, way: str, day: date) -> None:
+    target, first, second = (do.join(paid_until=each) for each in (OLD, NEXT, NEXT))
+    do.merge(first, target)
+    do.merge(second, target)
+    assert do.pay(way, target, day)
+
+    do.void_merge(second)
+    do.void_merge(first)
+
+    assert [do.read(each).paid_until for each in (target, first, second)] == [day, NEXT, NEXT]
+
+
+def test_undoing_a_merge_keeps_the_payment_of_another_duplicate(do: Fees) -> None:
+    target, first, second = (do.join(paid_until=each) for each in (OLD, NEXT, PAID))
+    do.merge(first, target)
+    do.merge(second, target)
+
+    do.void_merge(first)
+
+    assert do.read(target).paid_until == PAID
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_late_payer_awaits_reinstatement(do: Fees, way: str) -> None:
+    member = do.join(name="Sune Sen")
+    leave(do.database, member, LEFT, "unpaid")
+    with pytest.raises(Conflict):
+        do.reinstate(member)
+
+    assert do.pay(way, member, PAID)
+    assert listed(do, "to_reinstate") == ["Sune Sen"]
+    do.reinstate(member)
+
+    assert (listed(do, "paid"), do.read(member).previous_left_on) == (["Sune Sen"], None)
+
+
+@pytest.mark.parametrize("reason", ["own_request", "death", "exclusion"])
+def test_payment_reinstates_nobody_who_left_for_another_reason(do: Fees, reason: str) -> None:
+    member = do.join(paid_until=PAID)
+    leave(do.database, member, LEFT, reason)
+
+    with pytest.raises(Conflict):
+        do.reinstate(member)
+
+
+def test_lists_and_calls_agree_on_who_owes(any_database: Database, vault: Vault) -> None:
+    do = Fees(any_database, vault)
+    do.join(name="Pia", paid_until=PAID)
+    debtor = do.join(name="Nils")
+    do.exempt(do.join(name="Hedda"))
+    do.exempt(do.join(name="Liv", unit="1281"))
+    do.join(name="Ulla", unit="1281")
+
+    with any_database.read_only() as session:
+        calls = session.execute(list_statement(load_tree(session), "SE", "fees"))
+        assert [each.id for each in calls] == [debtor]
+        assert session.scalars(select(Member.id).where(is_on_list("unpaid"))).all() == [debtor]
+    assert listed(do, "never_paid") == listed(do, "lapsed") == ["Nils"]
+    assert (listed(do, "exempt"), listed(do, "unknown")) == (["Hedda", "Liv"], ["Ulla"])
+
+
+def test_merge_keeps_only_a_current_exemption(do: Fees) -> None:
+    target, former, current = (do.join() for _ in range(3))
+    do.exempt(former)
+    do.exempt(current)
+    do.leave(former)
+
+    for duplicate, is_exempt in ((former, False), (current, True)):
+        do.merge(duplicate, target)
+        assert do.read(target).is_fee_exempt == is_exempt

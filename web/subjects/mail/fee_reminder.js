@@ -1,0 +1,41 @@
+/** The reminder of the fee: what it says, who gets it, and the button that sends it. */
+
+/** @import { Unit } from "../../types.js" */
+import { get, post } from "../../api/client.js";
+import { newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
+import { openForm } from "../../parts/form.js";
+import { html, nothing } from "../../parts/html.js";
+import { act } from "../../parts/notice.js";
+import { t } from "../../texts/app/index.js";
+import { programme } from "../../texts/programme.js";
+
+const NOT_MAILED = /** @type {const} */ (["letters", "reminded", "unsubscribed", "stale"]);
+
+/** @param {Unit} unit */
+export const previewReminder = (unit) => get("/mail/fee-reminders/preview", { query: { unit: unit.code } });
+
+/** @param {Mail["FeeReminderPreview"]} preview */
+const describe = (preview) => html`
+  <p><b>${t("mailings.will_get", { count: preview.recipients })}</b></p>
+  <p class="soft">${t("fee_reminder.about", { count: programme.fees.grace_days })}</p>
+  ${NOT_MAILED.map((name) => (preview[name] ? html`<p>${t(`fee_reminder.${name}`, { count: preview[name] })}</p>` : nothing))}`;
+
+/** @param {Unit} unit */
+export const openReminder = (unit) =>
+  act(async () => {
+    const [id, title, preview] = [newId(), t("fee_reminder.title"), await previewReminder(unit)];
+    if (!preview.recipients && !preview.letters) {
+      openDialog(title, () => describe(preview));
+      return;
+    }
+    openForm({
+      title,
+      submit: t("fee_reminder.send"),
+      fields: () => html`${describe(preview)}<div class="letter"><b>${preview.subject}</b><br>${preview.text}</div>`,
+      save: async () => {
+        await post("/mail/fee-reminders", { body: { id, unit: unit.code } });
+        return { done: t(preview.letters ? "fee_reminder.done_letters" : "fee_reminder.done") };
+      },
+    });
+  });

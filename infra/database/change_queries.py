@@ -33,9 +33,10 @@ class UnitChangeLogQuery(UnitQuery, ChangeLogQuery):
 
 
 @dataclass(frozen=True, kw_only=True)
-class ChangesRequest(UnitChangeLogQuery):
-    """The same query in an internal call, whose values are JSON."""
+class ChangesRequest(ChangeLogQuery):
+    """The same query in an internal call, whose values are JSON and whose unit has no default."""
 
+    unit: str
     limit: int = 100
     routine: bool = False
 

@@ -51,12 +51,10 @@ PLUMBING = {
 INSTANT = re.compile(r"\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}(\.\d+)?(\+00)?")
 """Matches timestamps, which comparisons ignore because a replay may update them."""
 
-REWRITES = re.compile(
-    "(change|replay)_webhook|(read|preview)_import|(replace|reset)_mail_template|take_down_message"
-)
+REWRITES = re.compile("(change|replay)_webhook|(read|preview)_import|(replace|reset)_mail_template")
 """Matches the change log's entries for requests that write, and so are recorded, each time.
 
-They restart a delivery or a reading, undo each other, or clear files without loading them.
+They restart a delivery or a reading, or undo each other.
 """
 
 TIMED = {"obligation", "consultation", "consultation_unit"}

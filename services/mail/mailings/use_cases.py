@@ -90,7 +90,9 @@ def create_message(session: Session, tree: Tree, message: Message) -> tuple[Mess
 def take_down_message(session: Session, message: Message) -> None:
     """Stop a locked message and overwrite its contents. Its deliveries are still counted."""
     stop_message(session, message)
-    message.subject, message.text, message.files, message.encoded_files = REMOVED, None, None, None
+    message.subject, message.text = REMOVED, None
+    if message.files:
+        message.files, message.encoded_files = None, None
 
 
 def hand_over(session: Session, merge: UnitMergeData) -> None:

@@ -31,7 +31,6 @@ EXCEPTIONS = {
         "send_fee_reminder "
         "set_petition_picture set_target set_target_parts set_unit_picture start_trial "
         "stop_message stop_trial unpublish_annual_plan void_device_reports withdraw_consultation "
-        "reinstate set_fee_exemption "
         "withdraw_target write_petition_outcome write_petition_update "
     ),
     "routine": (

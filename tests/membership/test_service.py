@@ -173,7 +173,6 @@ def test_member_can_join_transfer_and_leave(membership: Client) -> None:
         "previous_left_on": None,
         "paid_until": None,
         "is_fee_exempt": False,
-        "awaits_reinstatement": False,
         "interests": ["skola"],
         "competences": [],
         "merged_into": None,

@@ -179,6 +179,7 @@ def test_registrar_approves_one_applicant_and_declines_another(
     sign_in(page, embedded, unit="SE")
     page.goto("/settings?tab=joining")
     page.get_by_label("När en registeransvarig har godkänt").check()
+    page.get_by_label("Betalsida").fill("https://pay.example/")
     page.get_by_role("button", name="Spara").click()
     expect(page.get_by_role("button", name="Ångra")).to_be_visible()
     check(page)
@@ -190,6 +191,7 @@ def test_registrar_approves_one_applicant_and_declines_another(
         send_details(visitor, name, address)
         enter_code(visitor, joining_code_sent_to(embedded, address))
         expect(visitor.locator("h1")).to_have_text("Tack för din ansökan!")
+        expect(visitor.get_by_role("link", name="Betala avgiften")).to_be_visible()
     assert goal(embedded, TORSBY)["value"] == 0
 
     page.goto(f"/applications?unit={TORSBY}")

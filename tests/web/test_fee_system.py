@@ -24,7 +24,7 @@ NAMES = ("Ada Alm", "Bo Björk", "Cia Ceder", "Dan Ek", "Eva En", "Finn Fur", "G
 def preview(page: Page, file: Path, rows: list[str]) -> None:
     file.write_text("\n".join(["Medlemsnr;Namn;Betalt år;E-post", *rows]), "utf-8")
     page.goto("/fees")
-    page.get_by_role("link", name="Läs in månadens medlemsfil").click()
+    page.get_by_role("link", name="Läs in avgifter").click()
     upload(page, file)
     click(page, "Granska resultatet")
 

@@ -20,7 +20,8 @@ from services.mail.messages.deliveries import Delivery
 from services.mail.messages.kinds import KINDS
 from services.mail.messages.models import Message, new_message
 from services.mail.sending.reminder_limit import INTERVAL, last_reminded
-from services.mail.texts.templates import render, template_for
+from services.mail.texts.templates import render, template_for, with_payment_link
+from services.mail.this_week.rules import Thing
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,12 +63,23 @@ def preview_reminder(
     with database.read_only() as session:
         template = template_for(session, "fee_reminder", DEFAULT_LANGUAGE)
         subject, text = render(template, vars(pages[0].fee) | {"unit": unit_name})
+        text = with_payment_link(text, pages[0].fee.payment_link, DEFAULT_LANGUAGE)
         preview = FeeReminderPreview(subject=subject, text=text)
         for page in pages:
             _count_page(session, preview, page)
-        just_ordered = select(Message.id).filter_by(kind="fee_reminder", is_prepared=False)
-        preview.is_due &= session.scalar(just_ordered.filter_by(unit=unit)) is None
     return preview
+
+
+def suggest_reminder(database: Database, lookups: Lookups, unit: str) -> list[Thing]:
+    """Suggest a reminder if one is due on the first page of debtors. With more, give no count."""
+    page = lookups.debtor_page(AudienceRequest(units=[unit]))
+    preview = FeeReminderPreview(subject="", text="")
+    just_ordered = select(Message.id).filter_by(kind="fee_reminder", is_prepared=False, unit=unit)
+    with database.read_only() as session:
+        if not session.scalar(just_ordered):
+            _count_page(session, preview, page)
+    count = 0 if page.next else preview.recipients + preview.letters
+    return [Thing(kind="remind_of_fee", count=count)] if preview.is_due else []
 
 
 def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:

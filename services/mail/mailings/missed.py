@@ -29,6 +29,7 @@ from services.mail.messages.deliveries import (
 )
 from services.mail.messages.kinds import KINDS, QUESTIONS
 from services.mail.messages.models import Message, restored_at
+from services.mail.sending.reminder_limit import lock_reminded
 from services.mail.sending.screening import EXPIRED, outcome_for_all
 from services.mail.texts.contents import is_outdated, skip_cancelled_date
 from services.mail.texts.phrases import PHRASES
@@ -99,6 +100,8 @@ def resend(database: Database, lookups: Lookups, message: Message) -> int:
         ids = []
         for chunk in in_chunks(reachable, MAX_IDS):
             willing = {*chunk} - unsubscribed(session, KINDS[message.kind].choice, chunk)
+            if message.kind == "fee_reminder":
+                willing -= lock_reminded(session, chunk)
             # A new delivery has a new return address, so a late bounce notice cannot affect it.
             replaced = delete(Delivery).where(is_missed, Delivery.person_id.in_(willing))
             ids += filter(None, session.scalars(replaced.returning(Delivery.person_id)))

@@ -26,7 +26,7 @@ from services.mail.messages.kinds import KINDS
 from services.mail.sending.smtp import Envelope
 from services.mail.texts.contents import Content
 from services.mail.texts.phrases import PHRASES
-from services.mail.texts.templates import Wording, render
+from services.mail.texts.templates import Wording, render, with_payment_link
 
 
 class CachingHeaderRegistry(HeaderRegistry):
@@ -107,10 +107,8 @@ class Composer:
             # A trial's paragraph follows the greeting, so that no template can leave it out.
             greeting, _, rest = text.partition("\n\n")
             text = f"{greeting}\n\n{OWN_WORDS}\n\n{rest}".strip()
-        link = content.values.get("payment_link", "")
-        if self.kind in ("welcome", "fee_reminder") and link not in text:
-            # The party's own template may lack the link.
-            text += f"\n\n{CATALOGUES[self.language]['public_pages']['join.pay']}:\n{link}"
+        if self.kind in ("welcome", "fee_reminder"):
+            text = with_payment_link(text, content.values.get("payment_link", ""), self.language)
         if OWN_WORDS in subject:
             subject = subject.replace(OWN_WORDS, " ".join(words.plain.split()))
         email = EmailMessage(POLICY if address.isascii() else UTF8_POLICY)

@@ -260,3 +260,9 @@ def _refuse(faults: dict[str, Fault]) -> None:
 def _check_replaceable(kind: str) -> None:
     if kind not in REPLACEABLE:
         raise NotFound(f"There is no such template to replace. Use {', '.join(REPLACEABLE)}.")
+
+
+def with_payment_link(text: str, link: str, language: Language) -> str:
+    """Add the link to a rendered text, if the party's own template has left it out."""
+    label = CATALOGUES[language]["public_pages"]["join.pay"]
+    return text if link in text else f"{text}\n\n{label}:\n{link}"

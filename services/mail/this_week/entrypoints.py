@@ -2,9 +2,9 @@ from infra.domain.tree import Tree
 from infra.http import route
 from infra.validation.query_strings import UnitQuery
 from services.mail.dependencies import MailBase
-from services.mail.mailings.fee_reminders import preview_reminder
+from services.mail.mailings.fee_reminders import suggest_reminder
 from services.mail.this_week.queries import adapt_week, offers_fee_reminder, read_undone, read_week
-from services.mail.this_week.rules import Thing, UndoneResponse, WeekResponse
+from services.mail.this_week.rules import UndoneResponse, WeekResponse
 
 
 class WeekEntrypoints(MailBase):
@@ -15,10 +15,7 @@ class WeekEntrypoints(MailBase):
         week = read_week(self.lookups(), tree, query.unit, roles)
         kind = tree.check_known(query.unit).kind
         if "membership" not in week.missing and offers_fee_reminder(kind, roles):
-            reminder = preview_reminder(self.database, self.lookups(), query.unit)
-            if reminder.is_due:
-                count = reminder.recipients + reminder.letters
-                week.things.append(Thing(kind="remind_of_fee", count=count))
+            week.things.extend(suggest_reminder(self.database, self.lookups(), query.unit))
         return adapt_week(week, kind, roles)
 
     @route("GET", "/week/undone", "membership:read")

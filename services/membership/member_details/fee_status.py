@@ -39,7 +39,7 @@ def record_payment(
             check_not_before("paid_until", paid_until, member.joined_on, "the member joined")
         member.paid_until, member.fee_recorded_on = paid_until, paid_until and clock.today()
     if paid_until:
-        member.note_payment(paid_until)
+        member.own_paid_until = member.own_paid_until and max(member.own_paid_until, paid_until)
         confirm_member(session, member)
 
 

@@ -98,8 +98,7 @@ class Member(Joining, Base):
 
     `fee_recorded_on` is the day on which the member's latest payment was recorded.
     `once_paid_until` is the latest `paid_until` that was afterwards lowered or removed.
-    `own_paid_until` is the latest day paid for since a duplicate was merged into this record.
-    It is `date.min` until such a payment arrives.
+    `own_paid_until` is set by a merge: the last day paid for without duplicates, or `date.min`.
     `is_fee_exempt` marks an honorary, life or exempt member, for the latest membership only.
 
     `confirmed_at` is None until the party has verified a member who joined through the public form.
@@ -178,10 +177,10 @@ class Member(Joining, Base):
         """SQL condition: the person is a current member. It avoids SQLite's slow status index."""
         return cls.status.not_in([status for status in STATUSES if status != "member"])
 
-    def note_payment(self, paid_until: date) -> None:
-        """Remember a payment that a merged duplicate's fee may hide until the merge is undone."""
-        if self.own_paid_until:
-            self.own_paid_until = max(self.own_paid_until, paid_until)
+    @property
+    def may_pay(self) -> bool:
+        """Whether the person is a member, or their membership was ended as unpaid."""
+        return self.status == "member" or (self.status, self.reason) == ("left", "unpaid")
 
     @property
     def awaits_reinstatement(self) -> bool:
@@ -231,6 +230,8 @@ class Member(Joining, Base):
                     "The member left on another day or for another reason. Send a correction.",
                 )
             return False
+        if self.is_fee_exempt and reason == "unpaid":
+            raise invalid("reason", "The member owes no fee. Use another reason.")
         self.check_departure_day(left_on)
         self.status, self.left_on, self.departure_reason = "left", left_on, reason
         self.unlisted_on = clock.today()

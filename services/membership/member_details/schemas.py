@@ -174,8 +174,6 @@ class MemberResponse:
     """The last day that the membership fee covers."""
     is_fee_exempt: bool
     """Whether the latest membership is free of charge, as for an honorary or life member."""
-    awaits_reinstatement: bool
-    """Whether the membership was ended as unpaid, although a payment now covers today."""
     interests: list[Annotated[str, Text(high=50)]]
     """Interests from `GET /vocabulary`."""
     competences: list[Annotated[str, Text(high=50)]]
@@ -184,6 +182,12 @@ class MemberResponse:
     """The id of the member who remains, if this one was merged as a duplicate."""
     revision: str
     """Changes with every edit of the member. Send it with your edit to detect conflicts."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ChangedMemberResponse(MemberResponse):
+    awaits_reinstatement: bool
+    """Whether you sent a payment for a membership ended as unpaid, whose fee now covers today."""
 
 
 announce_changes(

@@ -153,6 +153,7 @@ def void_rejoin(session: Session, member: Member) -> None:
     earlier, *before = session.scalars(past.order_by(PastMembership.number.desc())).all()
     today = clock.today()
     if not member.is_published(earlier.left_on) and earlier.left_on < today:
+        member.is_fee_exempt = False
         # Subscribers need a departure, and the earlier one has no event. It is voided below.
         end_membership(session, member, DepartureRequest(left_on=today, reason=earlier.reason))
     end_roles_and_mentorships(session, member.id, today)

@@ -32,6 +32,7 @@ from services.membership.member_details.permissions import (
 from services.membership.member_details.privacy_notice import current_version
 from services.membership.member_details.queries import get_own_member
 from services.membership.member_details.schemas import (
+    ChangedMemberResponse,
     MemberRequest,
     MemberResponse,
     Revised,
@@ -280,7 +281,7 @@ class RegisterEntrypoints(EntrypointsBase):
         member_id: UUID,
         body: RevisedMemberPatch,
         headers: OptionalPurpose,
-    ) -> MemberResponse:
+    ) -> ChangedMemberResponse:
         """Correct a member's details.
 
         Changing personal data needs the scope `membership:personal` and an `X-Purpose` header. A
@@ -302,7 +303,9 @@ class RegisterEntrypoints(EntrypointsBase):
         if purpose is not None:
             who = self.caller.subject
             log_access(session, who=who, members=[member_id], purpose=purpose, what="patch")
-        return describe_member(member)
+        # This reveals the reason for leaving, so only the sender of a payment learns it.
+        awaits = bool(body.paid_until) and member.awaits_reinstatement
+        return ChangedMemberResponse(**vars(describe_member(member)), awaits_reinstatement=awaits)
 
     @route("GET", "/members/<uuid:member_id>/address", "membership:appoint", writes=True)
     def get_member_address(self, session: Session, vault: Vault, member: Member) -> AddressResponse:

@@ -301,7 +301,7 @@ def _move_details(session: Session, vault: Vault, member: Member, target: Member
     update_identity_indexes(session, vault, target.id, personal, apart_from=member.id)
     target.personal = vault.encrypt(personal)
     member.is_fee_exempt &= member.status == "member"
-    target.own_paid_until = target.own_paid_until or date.min
+    target.own_paid_until = target.own_paid_until or target.paid_until or date.min
     for name, value in merged_values(mergeable_values(target), mergeable_values(member)).items():
         setattr(target, name, value)
     target.once_paid_until = latest(target.once_paid_until, member.once_paid_until)

@@ -216,7 +216,10 @@ def end_due_memberships(session: Session) -> int:
         author = not_none(session.get_one(DepartureOrder, member.id).who)
         action = Action("schedule_departure", author, None, is_person=bool(HEX_ID.match(author)))
         with recording(action), context.working_on(replace(context.current(), caller=author)):
-            end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
+            if member.is_fee_exempt and reason == "unpaid":
+                cancel_departure(session, member)
+            else:
+                end_membership(session, member, DepartureRequest(left_on=left_on, reason=reason))
             session.flush()
     return len(members)
 

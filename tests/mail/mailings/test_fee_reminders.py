@@ -10,7 +10,12 @@ import pytest
 from infra import clock
 from infra.domain.correspondence.recipients import Fee
 from services.mail.choices.preferences import MergedPerson
-from services.mail.mailings.fee_reminders import FeeReminderRequest, new_reminder, preview_reminder
+from services.mail.mailings.fee_reminders import (
+    FeeReminderRequest,
+    new_reminder,
+    preview_reminder,
+    suggest_reminder,
+)
 from services.mail.sending.preparation import prepare_messages
 from services.mail.texts.templates import TemplateRequest, replace_template
 from tests.mail.client import MailSystem
@@ -83,9 +88,15 @@ def test_reminder_is_suggested_once_for_each_due_day(
     order_reminder(office)
     office.send()
     travel(days=40)
-    assert not preview_reminder(office.database, office.others, "1280").is_due
+    assert not suggest_reminder(office.database, office.others, "1280")
     office.others.reminder_due_on = clock.today()
-    assert preview_reminder(office.database, office.others, "1280").is_due
+    assert suggest_reminder(office.database, office.others, "1280")[0].count == 1
+
+
+def test_suggestion_does_not_count_beyond_the_first_page(office: Office) -> None:
+    for _ in range(3):
+        office.person()
+    assert suggest_reminder(office.database, office.others, "1280")[0].count == 0
 
 
 def test_own_template_cannot_lose_the_link(office: Office, smtp: SmtpServer) -> None:
@@ -102,7 +113,7 @@ def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailS
     mail.join(unit, **paid)
     mail.join(unit)
     mail.post("membership", f"/members/{mail.join(unit).id}/opt-out", {"mail": True})
-    payer, _ = mail.join(unit, email=None), mail.join(unit, email=None)
+    payer, debtor = mail.join(unit, email=None), mail.join(unit, email=None)
     mail.settle()
     preview = mail.call("GET", "mail", f"/fee-reminders/preview?unit={unit}").json()
     assert [preview[name] for name in ("recipients", "letters", "unsubscribed")] == [1, 2, 1]
@@ -117,3 +128,8 @@ def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailS
     register = Client.of(mail.running["membership"])
     letters = register.send("GET", f"/letters/{first}", purpose=PURPOSE).json()
     assert len(letters["letters"] + letters["without_address"]) == 1
+
+    address = {"email": f"{uuid4().hex}@example.se"}
+    assert register.send("PATCH", f"/members/{debtor.id}", address, purpose=PURPOSE).ok
+    for each in (first, second):
+        assert mail.post("mail", f"/messages/{each}/resend", {})["recipients"] == 0

@@ -235,13 +235,17 @@ def test_file_for_another_year_needs_a_confirmation(do: Changes, paid_until: dat
     assert listed(do, "missing") == []
 
 
-def test_file_does_not_restore_a_payment_removed_by_hand(do: Changes) -> None:
+def test_file_asks_before_it_restores_a_payment_removed_by_hand(do: Changes) -> None:
     ada = add(do, 0)
     do.correct_fee(ada, LAST_YEAR)
 
-    import_rows(do, [row(0)])
-
-    assert read(do, ada, "paid_until") == [LAST_YEAR]
+    for answer, day in (("skip", LAST_YEAR), ("until", THIS_YEAR)):
+        upload = preview_rows(do, [row(0)])
+        question = upload.findings["corrected_fee"]
+        assert question.is_open
+        assert str(YEAR) in question.choices[1].consequence
+        upload.preview({"corrected_fee": answer}).apply()
+        assert read(do, ada, "paid_until") == [day]
 
 
 def test_treasurers_file_changes_only_fees_and_missing_numbers(do: Changes) -> None:

@@ -67,8 +67,7 @@ def test_omitted_new_field_does_not_change_join_digest() -> None:
 
 
 def test_responses_show_only_declared_fields() -> None:
-    # `awaits_reinstatement` is derived from `departure_reason` and `paid_until`.
-    assert field_names(MemberResponse) - set(COLUMNS) == {"awaits_reinstatement"}
+    assert field_names(MemberResponse) <= set(COLUMNS)
     assert field_names(ContactResponse) <= set(PERSONAL_FIELDS)
 
 

@@ -21,11 +21,15 @@ from services.membership.register.lapses.endings import reinstate
 from services.membership.register.lists import fees
 from services.membership.register.lists.named_lists import is_on_list
 from services.membership.register.memberships import RejoinRequest, rejoin_member
+from services.membership.register.scheduled_departures import (
+    end_due_memberships,
+    schedule_departure,
+)
 from services.membership.welcome.call_lists import list_statement
 from tests.membership.concurrency import locked
 from tests.membership.factories.changes import LEFT, Changes
 from tests.membership.factories.fee_files import listed, preview_rows
-from tests.membership.factories.members import leave, stored_member
+from tests.membership.factories.members import leave, published_events, stored_member
 from tests.membership.factories.uploads import OPERATOR
 from tests.support.example_counts import examples
 
@@ -182,3 +186,51 @@ def test_merge_keeps_only_a_current_exemption(do: Fees) -> None:
     for duplicate, is_exempt in ((former, False), (current, True)):
         do.merge(duplicate, target)
         assert do.read(target).is_fee_exempt == is_exempt
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_late_payment_for_a_past_year_is_kept_but_reinstates_nobody(do: Fees, way: str) -> None:
+    member = do.join(name="Sune Sen")
+    leave(do.database, member, LEFT, "unpaid")
+
+    assert do.pay(way, member, OLD)
+    assert do.pay(way, member, OLD)
+
+    assert (do.read(member).paid_until, listed(do, "ended")) == (OLD, ["Sune Sen"])
+
+
+def test_reinstating_is_published_as_a_correction(do: Fees) -> None:
+    """Mail welcomes no corrected joining, and metrics counts it in place of the voided one."""
+    member = do.join(paid_until=PAID)
+    leave(do.database, member, LEFT, "unpaid")
+
+    do.reinstate(member)
+
+    (_, first), _, (name, _), (_, again) = published_events(do.database)
+    assert "membership_voided" in name
+    assert (again["revision"], again["joined_on"]) == (1, first["joined_on"])
+    assert not again.get("previous_left_on")
+
+
+def test_old_file_changes_nothing_after_a_merge(do: Fees) -> None:
+    target = do.join(paid_until=PAID)
+    do.merge(do.join(), target)
+
+    for day in (OLD, PAID):
+        assert do.apply_row(target, paid_until=str(day)) == "exists"
+
+
+def test_nothing_ends_an_exempt_member_as_unpaid(do: Fees, monkeypatch: pytest.MonkeyPatch) -> None:
+    member, tomorrow = do.join(), clock.today() + timedelta(days=1)
+    with do.database.transaction() as session:
+        schedule_departure(session, locked(session, Member, member), tomorrow, "unpaid")
+    do.exempt(member)
+
+    with pytest.raises(Invalid):
+        leave(do.database, member, LEFT, "unpaid")
+    do.apply_row(member, left_on=str(LEFT), reason="unpaid")
+    monkeypatch.setattr(clock, "today", lambda: tomorrow)
+    with do.database.transaction() as session:
+        end_due_memberships(session)
+
+    assert (do.read(member).status, do.read(member).leaves_on) == ("member", None)

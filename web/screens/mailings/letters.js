@@ -79,7 +79,7 @@ function summary(mailing, { letters, without_address }, sideField) {
     html`<div class="stack">
       ${letters.length ? html`<p>${t("letters.how")}</p>${sideField}` : nothing}
       ${files ? html`<p>${t("letters.enclose", { files })}</p>` : nothing}
-      ${gone > 0 ? html`<p>${t("letters.gone", { count: gone })}</p>` : nothing}
+      ${gone > 0 ? html`<p>${t(mailing.kind === "fee_reminder" ? "fee_reminder.gone" : "letters.gone", { count: gone })}</p>` : nothing}
       ${without_address.length ? missing : nothing}
     </div>`,
   );

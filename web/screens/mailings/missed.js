@@ -63,7 +63,7 @@ async function resend({ id, kind }) {
     isUnsent = !count;
     return count ? { done: t("mailings.resend_done", { count }) } : undefined;
   });
-  if (isUnsent) reportFailure(t("mailings.resend_nobody"));
+  if (isUnsent) reportFailure(t(kind === "fee_reminder" ? "fee_reminder.nobody" : "mailings.resend_nobody"));
 }
 
 /** Each name that is read is logged, so the list does not follow a mailing that is being sent. */

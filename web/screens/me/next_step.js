@@ -15,16 +15,20 @@ import { loadTasks } from "./tasks.js";
  * @param {{icon: IconName, title: string, about: Content, note?: string}} words
  * @param {string} label
  * @param {Parameters<typeof button>[1]} action
+ * @param {boolean} isMain
  */
-const step = ({ icon, title, about, note }, label, action) => html`
+const drawStep = ({ icon, title, about, note }, label, action, isMain) => html`
   <div class="next-step">
     ${coverTile(title, icon, "large")}
     <div><p class="soft">${t("me.next_step")}</p><h2>${title}</h2><p class="soft">${about}</p></div>
   </div>
-  <div class="main-action">${button(label, action, { variant: "primary" })}</div>
+  <div class="main-action">${button(label, action, isMain ? { variant: "primary" } : {})}</div>
   ${note ? html`<p class="soft">${note}</p>` : nothing}`;
 
-export function nextStepCard() {
+/** @param {() => boolean} isMain Whether the step has the page's primary button. */
+export function nextStepCard(isMain) {
+  /** @type {(words: Parameters<typeof drawStep>[0], label: string, action: Parameters<typeof button>[1]) => Content} */
+  const step = (words, label, action) => drawStep(words, label, action, isMain());
   const introduction = programme.obligations.digital_introduction && loadIntroduction();
   const [course, tasks] = [loadNextCourse(), loadTasks()];
 

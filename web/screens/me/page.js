@@ -56,9 +56,10 @@ export default function home({ session }) {
     const { unit: code } = await get("/membership/me", {});
     return (await get("/membership/units/{code}/picture", { path: { code } })).picture;
   });
-  const payment = paymentCard();
+  const fee = load(() => get("/membership/joining/fee", {}));
+  const hasPayButton = () => own.value?.is_asked_to_pay && fee.value?.payment_url;
   /** @type {Card[]} */
-  const first = [() => payment(own.value), leadingCard(), nextStepCard()];
+  const first = [() => paymentCard(own.value, fee.value), leadingCard(), nextStepCard(() => !hasPayButton())];
   /** @type {Card[]} */
   const second = [comingCard(), closestContactCard(), recipientCard()];
   return () => {

@@ -17,7 +17,7 @@ export const previewReminder = (unit) => get("/mail/fee-reminders/preview", { qu
 
 /** @param {Mail["FeeReminderPreview"]} preview */
 const describe = (preview) => html`
-  <p><b>${t("mailings.will_get", { count: preview.recipients })}</b></p>
+  <p><b>${preview.recipients || preview.letters ? t("mailings.will_get", { count: preview.recipients }) : t("fee_reminder.nobody")}</b></p>
   <p class="soft">${t("fee_reminder.about", { count: programme.fees.grace_days })}</p>
   ${NOT_MAILED.map((name) => (preview[name] ? html`<p>${t(`fee_reminder.${name}`, { count: preview[name] })}</p>` : nothing))}`;
 

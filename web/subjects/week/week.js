@@ -53,6 +53,7 @@ export function titleOf(thing) {
   const { kind, count = 0, role, remedy } = thing;
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
+  if (kind === "remind_of_fee" && !count) return t("fee_reminder.title");
   return t(`week.${kind}`, { count, year: String(thing.year) });
 }
 

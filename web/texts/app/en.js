@@ -871,6 +871,8 @@ export default {
   "fee_reminder.about": "It goes to those whose fee has been unpaid for more than {count} days.",
   "fee_reminder.done": "The reminder is on its way.",
   "fee_reminder.done_letters": "The reminder is ready, but its letters must be printed under Mailings.",
+  "fee_reminder.gone": "Left out, for example because they have paid or moved: {count}.",
+  "fee_reminder.nobody": "Nobody can be reminded now.",
   "fee_reminder.letters":
     "{count} cannot be reached by e-mail. Ask whoever sends your mailings to print the letters, under Mailings.",
   "fee_reminder.outdated": "No longer needed a reminder",
@@ -943,7 +945,7 @@ export default {
     "The file has new members, changes and departures, with contact details. The {role.leadership} and the members see that you exported it.",
   "fees.system.has_names":
     "The file has the new members and changes that the fee system lacks, with names, numbers and fees. The {role.register} can also download contact details and departures. The {role.leadership} and the members see that you exported it.",
-  "fees.system.import": "Import this month’s member file",
+  "fees.system.import": "Import fees",
   "fees.system.lacks": {
     one: "Do you use a fee system? It lacks one new or changed member. Download the file under “More options”. This notice is shown until an imported file has the change.",
     other:
@@ -1588,7 +1590,7 @@ export default {
   "join.rule.fee_hint": "The form shows this before anybody joins. Say so also if it is free.",
   "join.rule.open": "Open the form",
   "join.rule.payment": "Payment page",
-  "join.rule.payment_hint": "The fee system's page, to which new members are led.",
+  "join.rule.payment_hint": "The page or payment link to which newcomers, and members who owe the fee, are led.",
   "join.rule.payment_invalid": "Enter a web address that begins with https://.",
   "join.rule.question": "When does somebody become a member?",
   "join.rule.title": "Joining on the web",

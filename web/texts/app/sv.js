@@ -857,6 +857,8 @@ export default {
   "fee_reminder.about": "Påminnelsen går till dem vars avgift har varit obetald i mer än {count} dagar.",
   "fee_reminder.done": "Påminnelsen är på väg.",
   "fee_reminder.done_letters": "Påminnelsen är klar, men breven behöver skrivas ut under Utskick.",
+  "fee_reminder.gone": "Får inget brev, till exempel för att de har betalat eller flyttat: {count}.",
+  "fee_reminder.nobody": "Ingen kan påminnas just nu.",
   "fee_reminder.letters":
     "{count} går inte att nå med mejl. Be den som sköter era utskick att skriva ut breven, under Utskick.",
   "fee_reminder.outdated": "Behövde inte längre påminnas",
@@ -930,7 +932,7 @@ export default {
     "Filen har nya medlemmar, ändringar och utträden, med kontaktuppgifter. Medlemmarna och den som är {role.leadership} ser att du har exporterat.",
   "fees.system.has_names":
     "Filen har de nya medlemmar och ändringar som avgiftssystemet inte har fått, med namn, nummer och avgifter. Den som är {role.register} kan även hämta kontaktuppgifter och utträden. Medlemmarna och den som är {role.leadership} ser att du har exporterat.",
-  "fees.system.import": "Läs in månadens medlemsfil",
+  "fees.system.import": "Läs in avgifter",
   "fees.system.lacks": {
     one: "Har ni ett avgiftssystem? Det saknar en ny eller ändrad medlem. Hämta filen under ”Fler val”. Texten står kvar tills en inläst fil har ändringen.",
     other:
@@ -1577,7 +1579,7 @@ export default {
   "join.rule.fee_hint": "Formuläret visar det här innan någon går med. Skriv det också om det är gratis.",
   "join.rule.open": "Öppna formuläret",
   "join.rule.payment": "Betalsida",
-  "join.rule.payment_hint": "Avgiftssystemets sida, dit nya medlemmar leds.",
+  "join.rule.payment_hint": "Sidan eller betalningslänken dit nya medlemmar och de som inte har betalat leds.",
   "join.rule.payment_invalid": "Skriv en adress som börjar med https://.",
   "join.rule.question": "När blir någon medlem?",
   "join.rule.title": "Gå med på webben",

@@ -153,7 +153,8 @@ class Cells:
 
     def note_debt(self, text: str, header: str) -> None:
         """Note an amount that is still owed, or a payment of nothing, even in a left-out column."""
-        if not WORDS["money"].fullmatch(text):
+        is_blank = not (text or self._has_fee_end) and WORDS["paid_header"].fullmatch(header)
+        if not (is_blank or WORDS["money"].fullmatch(text)):
             return
         # Systems differ in the sign that they give a debt.
         is_balance = WORDS["unpaid_header"].search(fold_header(header))
@@ -348,7 +349,7 @@ class Cells:
         A mark or a day of payment is ignored if an earlier cell has said when the period ends.
         """
         header_year, words, cell = _year_in(header), fold_header(header), text
-        is_amount = WORDS["money"].fullmatch(text)
+        is_amount = bool(WORDS["money"].fullmatch(text))
         is_debt = WORDS["unpaid_header"].search(words)
         if is_debt:
             is_denied = WORDS["fee_not_paid"].fullmatch(text)
@@ -362,6 +363,8 @@ class Cells:
         kind = _kind_of_fee_cell(text, header)
         if self._has_fee_end and kind is FeeCell.UNSPECIFIED:
             return
+        # Five digits are a spreadsheet's date, or an amount in cents.
+        is_amount |= kind is FeeCell.PAYMENT_FOR_YEAR and bool(re.fullmatch(r"\d{5}", text))
         # Unless the header names a year, 25 means the year 2025 and not an amount.
         if not header_year and _is_short_year(text):
             day = self._confirm_year(f"20{text}", date(2000 + int(text), 12, 31), header)
@@ -370,7 +373,7 @@ class Cells:
             question = Finding("paid_amount", "paid_until", cell, header, [SKIP, "paid"])
             if is_doubtful and self._ask(replace(question, is_open=True)) == SKIP:
                 return
-            self._has_amount |= bool(is_amount)
+            self._has_amount |= is_amount
             year = header_year or self._ask_for_year(cell)
             day = None if year == SKIP else date(int(year), 12, 31)
         else:

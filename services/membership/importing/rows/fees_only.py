@@ -6,6 +6,7 @@ does not reveal their membership. The exception is a late payment by somebody en
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from sqlalchemy import select
 from sqlalchemy.orm import undefer
@@ -16,7 +17,6 @@ from infra.ids import new_id
 from infra.validation.schema import UNSET
 from services.membership.importing.files.findings import Finding, Rejected
 from services.membership.importing.rows.schemas import RegisterRow
-from services.membership.importing.rows.stale_cells import has_paid_late
 from services.membership.importing.rows.use_cases import RegisterImport
 from services.membership.member_details.audit_log import record
 from services.membership.member_details.formats import fold_name, typed_words
@@ -82,7 +82,7 @@ class FeesImport(RegisterImport):
         return namesakes[0]
 
     def _store_fee(self, n: int, member: Member | None, row: RegisterRow) -> Outcome[Member]:
-        may_pay = member and (member.status == "member" or has_paid_late(member, row))
+        may_pay = member and member.may_pay and (row.paid_until or not member.left_on)
         if member is None or not may_pay or member.has_code_name:
             text = "No current member matches this row. Ask a registrar to import it."
             return Outcome(new_id(), problem=Rejected("no_current_member", "member_number", text))
@@ -100,7 +100,7 @@ class FeesImport(RegisterImport):
             new_number = UNSET
         was_confirmed = member.confirmed_at is not None
         fee = RegisterRow(id=member.id, paid_until=row.paid_until, member_number=new_number)
-        outcome = self._reconcile(n, member, fee)
+        outcome = self._reconcile(n, member, replace(fee, left_on=member.left_on))
         if not was_confirmed and member.confirmed_at is not None:
             record(self.session, "member_confirmed", member.unit, [member.id])
         return outcome

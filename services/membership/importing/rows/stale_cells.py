@@ -1,7 +1,8 @@
 """Keeps an outdated file from undoing changes made in Samtal, or from shortening a paid period."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -10,13 +11,14 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.domain.tree import Tree
 from infra.validation.partial_dates import first_day, includes, last_day
-from services.membership.importing.files.findings import Finding
+from services.membership.importing.files.findings import SKIP, Finding, ask
 from services.membership.importing.rows.changes import differences, is_rejoin
 from services.membership.importing.rows.schemas import RegisterRow
 from services.membership.member_details.member import Member
 from services.membership.member_details.schemas import personal_part
 from services.membership.member_details.vault import PersonalData, Vault
 from services.membership.register.fee_system.changes import (
+    PLAIN_FIELDS,
     Replaced,
     blind_index_of,
     read_replaced,
@@ -37,12 +39,14 @@ class StaleCells:
         ids = [each.id for each in members if isinstance(each, Member)]
         self.replaced.update(read_replaced(self.session, ids))
 
-    def remove(self, member: Member, row: RegisterRow) -> tuple[RegisterRow, list[Finding]]:
+    def remove(
+        self, member: Member, row: RegisterRow, answers: Mapping[str, str]
+    ) -> tuple[RegisterRow, list[Finding]]:
         """Return the row without its outdated cells, and a warning for each removed cell."""
         findings = []
-        if has_paid_late(member, row) and not (row.left_on or row.reason):
+        if _has_paid_late(member, row) and not (row.left_on or row.reason):
             row = replace(row, left_on=member.left_on, reason=member.reason, unit=member.unit)
-        if replaced := self.replaced.get(member.id):
+        if replaced := self.replaced.get(member.id, {}):
             personal = self.vault.decrypt(member.personal)
             before = differences(member, personal, row)
             row = row.without(*self._stale_details(member, personal, row, replaced))
@@ -57,6 +61,12 @@ class StaleCells:
             day = last_day(row.paid_until)
             if member.paid_until and day < (member.own_paid_until or member.paid_until):
                 return row.without("paid_until"), [*findings, Finding("older_fee", "paid_until")]
+            if day > (member.paid_until or date.min) and str(day) in replaced.get("paid_until", ()):
+                # The file may repeat a corrected mistake, or the member may have paid since.
+                question = Finding("corrected_fee", "paid_until", str(day), choices=[SKIP, "until"])
+                findings.append(ask(answers, replace(question, is_open=True)))
+                if findings[-1].answer == SKIP:
+                    return row.without("paid_until"), findings
             if day.year > clock.today().year + 1:
                 findings.append(Finding("distant_fee", "paid_until"))
         return row, findings
@@ -67,11 +77,9 @@ class StaleCells:
         values = row.member_fields | personal_part(row)
         address = row.fields_as_stored(personal)
         values |= {name: address[name] for name in POSTAL_ADDRESS if name in address}
-        values["paid_until"] = last_day(row.paid_until or None)
         stale = {
             name
-            for name in (replaced.keys() & row.member_fields.keys())
-            - {"unit", "joined_on", "left_on"}
+            for name in (replaced.keys() & row.member_fields.keys()) - set(PLAIN_FIELDS)
             if blind_index_of(self.vault, member.id, name, values[name]) in replaced[name]
         }
         if stale.isdisjoint(POSTAL_ADDRESS):
@@ -119,7 +127,8 @@ def _is_stale_departure(member: Member, row: RegisterRow, formers: Collection[st
     return "" in formers and not is_rejoin(member, row)
 
 
-def has_paid_late(member: Member, row: RegisterRow) -> bool:
-    """Return whether the row has a payment that covers today, for a membership ended as unpaid."""
-    covers_today = bool(row.paid_until) and last_day(row.paid_until) >= clock.today()
-    return covers_today and member.reason == "unpaid" and not is_rejoin(member, row)
+def _has_paid_late(member: Member, row: RegisterRow) -> bool:
+    """Return whether the row has a new or current payment, for a membership ended as unpaid."""
+    day = last_day(row.paid_until) if row.paid_until else date.min
+    is_payment = day >= clock.today() or day > (member.paid_until or date.min)
+    return is_payment and member.reason == "unpaid" and not is_rejoin(member, row)

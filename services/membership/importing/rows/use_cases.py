@@ -290,7 +290,7 @@ class RegisterImport:
     def _reconcile(self, n: int, member: Member, row: RegisterRow) -> Outcome[Member]:
         if self._is_own_branch(member, row):
             row = replace(row, unit=member.unit)
-        row, warnings = self.stale_cells.remove(member, row)
+        row, warnings = self.stale_cells.remove(member, row, self.answers)
         self.findings[n] += warnings
         had_number = member.member_number_index is not None
         trimmed: RegisterRow | None = self._with_departure(n, row, member)

@@ -312,7 +312,8 @@ def reinstate(session: Session, tree: Tree, member: Member) -> None:
             "Record the payment, or ask the person to join again.",
         )
     void_departure(session, tree, member, left_on, must_reach=lambda _: None)
-    confirm_member(session, member)
+    if confirm_member(session, member):
+        record(session, "member_confirmed", member.unit, [member.id])
     if (row := session.get(EndedLapse, member.id)) and row.left_on == left_on:
         member.leaves_on, member.leaving_reason = row.leaves_on, row.leaving_reason
 

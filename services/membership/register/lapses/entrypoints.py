@@ -55,7 +55,7 @@ class LapseEntrypoints(EntrypointsBase):
         endings.undo_ending(session, ending)
         return from_attributes(EndingResponse, ending)
 
-    @route("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE, guard="lasting")
+    @route("POST", "/members/<uuid:member_id>/reinstate", FEES_SCOPE)
     def reinstate(self, session: Session, tree: Tree, member: Member, body: EmptyRequest) -> Fee:
         """Void the departure of somebody who was ended as unpaid, and whose fee covers today."""
         endings.reinstate(session, tree, member)

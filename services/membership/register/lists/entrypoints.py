@@ -304,18 +304,18 @@ class ListEntrypoints(EntrypointsBase):
         member: Member,
         body: fees.FeeRequest,
         headers: RequiredPurpose,
-    ) -> fees.FoundFee:
+    ) -> fees.RecordedFee:
         """Record a member's payment, which also marks them as verified. The change is logged.
 
         The response has the stored fee, which an earlier day lowers only if you send `revision`.
         """
         before = member.paid_until
-        fees.set_fee(session, vault, member, body)
+        fee = fees.set_fee(session, vault, member, body)
         if member.paid_until != before:
             self.member_view(session, headers.purpose, FEES_SCOPE).log([member.id], "patch")
-        return fees.describe_fee(member)
+        return fee
 
-    @route("PUT", "/members/<uuid:member_id>/fee-exemption", FEES_SCOPE, guard="lasting")
+    @route("PUT", "/members/<uuid:member_id>/fee-exemption", FEES_SCOPE)
     def set_fee_exemption(
         self, session: Session, member: Member, body: fees.Exemption
     ) -> fees.Exemption:

@@ -68,8 +68,8 @@ class FeeCounts:
     `unpaid` members have a fee that has expired, and `never_paid` members have no payment.
     Both owe the fee. `unknown` members were imported without fee data, or their unit records none.
     `ended` memberships were ended as unpaid, as were those `to_reinstate`, which are now paid for.
-    `missing` members were absent from the latest
-    complete import. `lacking` members have data that the party's external fee system still lacks.
+    `missing` members were absent from the latest complete import.
+    `lacking` members have data that the party's external fee system still lacks.
 
     `lapsed` members have not paid within the programme's lapse period, and are also counted as
     `unpaid` or `never_paid`. `lapsed_officers` are the lapsed members who hold an office.
@@ -124,10 +124,14 @@ class FoundFee(Fee):
     """The member's id."""
     status: Annotated[str, Word("member", "left")]
     """Whether the person is a member or has left."""
-    awaits_reinstatement: bool
-    """Whether the membership was ended as unpaid, although a payment now covers today."""
     revision: str
     """Send this back only to correct the fee."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecordedFee(FoundFee):
+    awaits_reinstatement: bool
+    """Whether the membership was ended as unpaid, although a payment now covers today."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -162,10 +166,12 @@ def _lists() -> dict[str, ColumnElement[bool]]:
 
 
 def _is_listed(tree: Tree, unit: str) -> ColumnElement[bool]:
-    is_relevant = Member.is_current() | (
-        (Member.status == "left") & (Member.departure_reason == "unpaid")
+    was_ended = (Member.status == "left") & (Member.departure_reason == "unpaid")
+    return (
+        is_within(Member.unit, tree, unit)
+        & (Member.is_current() | was_ended)
+        & ~Member.has_code_name
     )
-    return is_within(Member.unit, tree, unit) & is_relevant & ~Member.has_code_name
 
 
 def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str]) -> FeeCounts:
@@ -214,9 +220,9 @@ def set_exemption(member: Member, exemption: Exemption) -> None:
     member.is_fee_exempt = exemption.is_fee_exempt
 
 
-def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> None:
+def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> RecordedFee:
     """Record a fee payment, which also confirms a member who joined online. Lock them first."""
-    if member.status != "member" and member.reason != "unpaid":
+    if not member.may_pay:
         raise Conflict(
             "not_current_member", "The membership has ended. The person must join again first."
         )
@@ -225,3 +231,4 @@ def set_fee(session: Session, vault: Vault, member: Member, fee: FeeRequest) -> 
     update_member(session, member, RevisedMemberPatch(**vars(fee)), vault)
     if member.confirmed_at is not None and not was_confirmed:
         record(session, "member_confirmed", member.unit, [member.id])
+    return from_attributes(RecordedFee, member, revision=revision_of(member))

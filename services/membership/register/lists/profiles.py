@@ -159,7 +159,7 @@ def describe_member_profile(
         mentor=_named(view, tree, caller, view.session.scalar(mentor)),
         recruiter=_named(view, tree, caller, recruiter_of(view.session, member)),
         reason=(member.reason or member.leaving_reason) if has_contacts else None,
-        is_fee_exempt=has_contacts and member.is_fee_exempt,
+        is_fee_exempt=has_contacts and member.is_fee_exempt and member.status == "member",
         paid_until=member.paid_until if has_contacts else None,
         mail_opt_out_on=opt_out.astimezone(TIME_ZONE).date()
         if opt_out and may_see_opt_out

@@ -100,8 +100,8 @@ def read_roll(
 
 
 def _latest_memberships(day: date) -> Select[UUID, str, Any, bool]:
-    # A departure whose day has passed, but which waits for a chair, has not taken effect.
     """Select (member id, unit on `day`, paid until, exempt) for latest memberships on `day`."""
+    # A departure whose day has passed, but which waits for a chair, has not taken effect.
     ends_on = func.coalesce(
         Member.left_on, case(((Member.leaves_on > clock.today()) & ~IS_PAUSED, Member.leaves_on))
     )

@@ -16,8 +16,9 @@ from infra.domain.tree import Tree
 from infra.validation.fields import Word
 from infra.validation.partial_dates import PartialDate
 from infra.validation.schema import UNSET, from_attributes, provided_fields
+from services.membership.joining.applications.settings import get_fee
 from services.membership.member_details.contact_flags import is_flagged
-from services.membership.member_details.fee_status import is_asked_to_pay
+from services.membership.member_details.fee_status import is_asked_to_pay, owes_fee
 from services.membership.member_details.formats import (
     Country,
     Gender,
@@ -124,6 +125,8 @@ def change_self(session: Session, vault: Vault, member: Member, changes: MePatch
 
 
 def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) -> MeResponse:
+    # Without a payment link, membership may be free, so being new is no reason to ask.
+    is_asked = is_asked_to_pay() if get_fee(session).payment_link else owes_fee()
     return from_attributes(
         MeResponse,
         describe_personal(vault, member),
@@ -132,9 +135,7 @@ def describe_self(session: Session, vault: Vault, tree: Tree, member: Member) ->
         competences=member.competences,
         confirmed_at=member.confirmed_at,
         paid_until=member.paid_until,
-        is_asked_to_pay=bool(
-            session.scalar(select(is_asked_to_pay()).where(Member.id == member.id))
-        ),
+        is_asked_to_pay=bool(session.scalar(select(is_asked).where(Member.id == member.id))),
         unit=member.unit,
         unit_name=tree.check_known(member.unit).name,
         joined_on=member.joined,

@@ -10,10 +10,7 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.chunks import in_chunks
 from services.membership.member_details.contact_flags import has_bounced
-from services.membership.member_details.fee_status import (
-    is_overdue,
-    last_paid_day,
-)
+from services.membership.member_details.fee_status import is_overdue, last_paid_day
 from services.membership.member_details.member import Member, PastMembership
 from services.membership.roles.models import HeldRole
 from services.membership.welcome.calls import TALKED_ANSWERS, MemberCall

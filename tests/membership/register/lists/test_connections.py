@@ -22,11 +22,26 @@ def test_fee_scope_alone_finds_a_member_and_records_the_fee(membership: Client) 
 
     fee |= {"id": member_id, "status": "member", "revision": paid.json()["revision"]}
     assert paid.json() == {**fee, "awaits_reinstatement": False}
-    assert found.json()["items"] == [paid.json()]
+    assert found.json()["items"] == [fee]
     assert elsewhere.json()["items"] == []
     assert membership.readers(member_id) == [("fees", "patch"), ("fees", "search")]
     for path in ("/fees", "/fee-system/changes.xlsx", f"/members/{member_id}"):
         assert membership.with_purpose(path, token=token).status_code == 403
+
+
+def test_only_a_payments_response_reveals_a_departure_as_unpaid(membership: Client) -> None:
+    path, today = f"/members/{membership.post_member()['id']}", str(clock.today())
+    assert membership.with_purpose(f"{path}/leave", {"left_on": today, "reason": "unpaid"}).ok
+    token = membership.token("membership:read membership:write membership:fees")
+
+    for method, end, body in (
+        ("PUT", "/fee", {"paid_until": today}),
+        ("PATCH", "", {"paid_until": today}),
+        ("PATCH", "", {"interests": []}),
+    ):
+        response = membership.send(method, path + end, body, token, "A payment").json()
+        assert response["awaits_reinstatement"] == ("paid_until" in body)
+    assert "awaits_reinstatement" not in membership.get(path, token)
 
 
 def test_treasurer_cannot_learn_whose_number_it_is(membership: Client) -> None:

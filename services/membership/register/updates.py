@@ -72,7 +72,7 @@ def _update(
     _check_birth_date(session, member, changes)
     stored: PersonalData = vault.decrypt(member.personal) if changes_personal_data(changes) else {}
     changes = _keep_finer_dates(member, stored, changes)
-    provided = provided_fields(changes)
+    provided = dict(provided_fields(changes))
     if any(provided[name] != stored.get(name) for name in GUARDED_FIELDS if name in provided):
         check_may_change(session, member)
     if "paid_until" in provided:

@@ -63,7 +63,7 @@ def test_mailing_goes_to_filtered_list_or_chosen_members(mail: MailSystem) -> No
     unit, lapsed = unused_branch(), {"paid_until": "2021-01-01"}
     both, paid = (
         mail.join(unit, interests=["skola"], **lapsed),
-        mail.join(unit, interests=["skola"]),
+        mail.join(unit, interests=["skola"], paid_until=f"{clock.today().year + 1}-12-31"),
     )
     other, outsider = mail.join(unit, **lapsed), mail.join("2582")
 

@@ -82,6 +82,7 @@ ConflictCode = Literal[
     "prospect_without_request",
     "token_in_use",
     # Membership: units and roles
+    "chair_not_invitable",
     "last_chair",
     "nomination_matched",
     "party_not_closable",
@@ -116,6 +117,8 @@ ConflictCode = Literal[
     "attendance_changed",
     "attendance_not_open",
     "conference_exists",
+    "host_offer_closed",
+    "too_many_host_offers",
     "too_many_template_versions",
     # Campaign: areas and conversations
     "area_assigned",

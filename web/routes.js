@@ -4,6 +4,13 @@ import { addresses, programme } from "./texts/programme.js";
 
 /** @import { Place, Route } from "./types.js" */
 
+const ABOVE_BRANCHES = ["party", "district"];
+/** The levels that have goals. */
+const MEASURED = [...ABOVE_BRANCHES, "branch", "association"];
+
+/** Where "Help" lists all of the officers' guides. */
+export const GUIDE_INDEX = { help: "officers#find-the-guide-for-your-task" };
+
 /** @type {Place} */
 const OVERVIEW = {
   title: "overview.title",
@@ -14,6 +21,7 @@ const OVERVIEW = {
     {
       path: "/",
       title: "overview.title",
+      help: "officers#see-what-to-do-this-week",
       scope: "metrics:read",
       tab: "overview.title",
       screen: () => import("./screens/overview/page.js"),
@@ -32,34 +40,43 @@ const GOALS = {
     {
       path: "/goals",
       title: "goals.title",
+      help: "officers/goals#see-how-you-are-doing",
       scope: "metrics:read",
       tab: "tab.goals",
+      levels: MEASURED,
       screen: () => import("./screens/goals/page.js"),
     },
     {
       path: "/goals/targets",
       title: "targets.title",
+      help: "officers/goals#set-targets",
       scope: "metrics:read",
       tab: "tab.targets",
+      levels: MEASURED,
       screen: () => import("./screens/goals/targets/page.js"),
     },
     {
       path: "/goals/lessons",
       title: "tab.lessons",
+      help: "officers/goals#see-how-you-are-doing",
       scope: "membership:read",
       tab: "tab.lessons",
+      levels: MEASURED,
       screen: () => import("./screens/goals/lessons.js"),
     },
     {
       path: "/annual-report",
       title: "annual_report.title",
+      help: "officers/goals#print-a-report",
       scope: "metrics:targets",
       tab: "tab.annual_report",
+      levels: MEASURED,
       screen: () => import("./screens/goals/annual_report/page.js"),
     },
     {
       path: "/annual-report/{id}",
       title: "annual_report.title",
+      help: "officers/goals#print-a-report",
       scope: "metrics:read",
       screen: () => import("./screens/goals/annual_report/frozen.js"),
     },
@@ -76,6 +93,7 @@ const CALLS = {
     {
       path: "/calls",
       title: "calls.title",
+      help: "officers/welcome#make-the-calls",
       scope: "membership:welcome",
       tab: "tab.calls",
       count: async (unit) => (await import("./screens/calls/counts.js")).count(unit),
@@ -84,18 +102,11 @@ const CALLS = {
     {
       path: "/applications",
       title: "applications.title",
+      help: "officers/register#add-members",
       scope: "membership:write",
       tab: "applications.title",
       count: async (unit) => (await import("./screens/calls/applications/count.js")).count(unit),
       screen: () => import("./screens/calls/applications/page.js"),
-    },
-    {
-      path: "/fees",
-      title: "fees.title",
-      scope: "membership:fees",
-      tab: "fees.title",
-      count: async (unit) => (await import("./screens/calls/fees/count.js")).count(unit),
-      screen: () => import("./screens/calls/fees/page.js"),
     },
   ],
 };
@@ -110,13 +121,24 @@ const MEMBERS = {
     {
       path: "/members",
       title: "members.title",
+      help: "officers/register#find-a-member-and-correct-their-details",
       scope: "membership:names",
       tab: "tab.members",
       screen: () => import("./screens/members/page.js"),
     },
     {
+      path: "/fees",
+      title: "fees.title",
+      help: "officers/fees#record-a-payment",
+      scope: "membership:fees",
+      tab: "fees.title",
+      count: async (unit) => (await import("./screens/members/fees/count.js")).count(unit),
+      screen: () => import("./screens/members/fees/page.js"),
+    },
+    {
       path: "/members/duplicates",
       title: "duplicates.title",
+      help: "officers/register#merge-two-records-of-the-same-person",
       scope: "membership:personal",
       tab: "duplicates.title",
       screen: () => import("./screens/members/duplicates/page.js"),
@@ -125,6 +147,7 @@ const MEMBERS = {
       path: "/doors/union",
       isAbsent: !programme.features.trade_unions,
       title: "doors.section.union",
+      help: "officers/canvass#visit-workplaces",
       scope: "membership:union",
       tab: "doors.section.union",
       screen: () => import("./screens/members/union_contacts.js"),
@@ -133,30 +156,35 @@ const MEMBERS = {
       path: "/members/union-officials",
       isAbsent: !programme.features.trade_unions,
       title: "members.officials",
+      help: "officers/canvass#visit-workplaces",
       scope: "membership:personal",
       screen: () => import("./screens/members/union_officials.js"),
     },
     {
       path: "/members/voting-roll",
       title: "roll.title",
+      help: "year#print-the-voting-roll",
       scope: "membership:roll",
       screen: () => import("./screens/members/voting_roll.js"),
     },
     {
       path: "/members/import",
       title: "import.title",
+      help: "officers/register#add-members",
       scope: "membership:fees",
       screen: () => import("./screens/members/import/page.js"),
     },
     {
       path: "/members/{id}",
       title: "person.member",
+      help: "officers/register#find-a-member-and-correct-their-details",
       scope: "membership:names",
       screen: () => import("./screens/members/person/page.js"),
     },
     {
       path: "/prospects/{id}",
       title: "calls.status.prospect",
+      help: "officers/welcome#follow-up-people-who-are-interested",
       scope: "membership:names",
       screen: () => import("./screens/members/person/prospect_page.js"),
     },
@@ -173,6 +201,7 @@ const MAILINGS = {
     {
       path: "/mailings",
       title: "mailings.title",
+      help: "officers/mailings#send-a-mailing",
       scope: "mail:send",
       tab: "tab.mailings",
       screen: () => import("./screens/mailings/page.js"),
@@ -180,18 +209,21 @@ const MAILINGS = {
     {
       path: "/mailings/new",
       title: "mailings.new",
+      help: "officers/mailings#send-a-mailing",
       scope: "mail:send",
       screen: () => import("./screens/mailings/compose.js"),
     },
     {
       path: "/mailings/{id}",
       title: "mailings.title",
+      help: "officers/mailings#see-who-was-not-reached",
       scope: "mail:send",
       screen: () => import("./screens/mailings/mailing.js"),
     },
     {
       path: "/mailings/{id}/letters",
       title: "mailings.title",
+      help: "officers/mailings#reach-members-who-have-no-e-mail",
       scope: "membership:letters",
       screen: () => import("./screens/mailings/letters.js"),
     },
@@ -208,6 +240,7 @@ const CONSULTATIONS = {
     {
       path: "/consultations",
       title: "consultations.title",
+      help: "officers/consultations#ask-a-quick-question",
       scope: "membership:organise mail:send",
       tab: "consultations.title",
       count: async (unit) => (await import("./screens/consultations/count.js")).count(unit),
@@ -216,6 +249,7 @@ const CONSULTATIONS = {
     {
       path: "/consultations/proposals",
       title: "tab.proposals",
+      help: "officers/consultations#handle-proposals",
       scope: "membership:organise mail:send",
       tab: "tab.proposals",
       count: async (unit) => (await import("./screens/consultations/proposals/count.js")).count(unit),
@@ -224,14 +258,17 @@ const CONSULTATIONS = {
     {
       path: "/consultations/panel",
       title: "panel.title",
+      help: "officers/head-office#survey-the-members",
       scope: "membership:organise",
       isPartyWide: true,
       tab: "tab.panel",
+      levels: ABOVE_BRANCHES,
       screen: () => import("./screens/consultations/panel.js"),
     },
     {
       path: "/consultations/panel/{id}",
       title: "panel.title",
+      help: "officers/head-office#survey-the-members",
       scope: "membership:organise",
       isPartyWide: true,
       screen: () => import("./screens/consultations/wave.js"),
@@ -239,12 +276,14 @@ const CONSULTATIONS = {
     {
       path: "/consultations/{id}",
       title: "consultations.title",
+      help: "officers/consultations#read-the-result",
       scope: "membership:organise mail:send",
       screen: () => import("./screens/consultations/consultation.js"),
     },
     {
       path: "/consultations/{id}/presentation",
       title: "consultations.title",
+      help: "officers/consultations#read-the-result",
       scope: "membership:organise mail:send",
       screen: () => import("./screens/consultations/presentation.js"),
     },
@@ -261,6 +300,7 @@ const CALENDAR = {
     {
       path: "/activities",
       title: "activities.title",
+      help: "officers/activities#see-what-is-planned",
       scope: "campaign:activities",
       tab: "activities.title",
       count: async (unit) => (await import("./screens/calendar/count.js")).count(unit),
@@ -269,6 +309,7 @@ const CALENDAR = {
     {
       path: "/plan",
       title: "plan.title",
+      help: "officers/activities#follow-the-annual-plan",
       scope: "membership:organise",
       tab: "plan.title",
       screen: () => import("./screens/calendar/annual_plans/page.js"),
@@ -276,6 +317,7 @@ const CALENDAR = {
     {
       path: "/activities/templates",
       title: "activities.templates",
+      help: "officers/activities#plan-an-activity",
       scope: "campaign:activities",
       tab: "activities.templates",
       screen: () => import("./screens/calendar/templates/page.js"),
@@ -284,25 +326,30 @@ const CALENDAR = {
       path: "/plan/conference",
       isAbsent: !programme.features.conference,
       title: "plan.title",
+      help: "officers/activities#follow-the-annual-plan",
       scope: "membership:organise",
       tab: "tab.conference",
+      levels: ABOVE_BRANCHES,
       screen: () => import("./screens/calendar/annual_plans/conference.js"),
     },
     {
       path: "/activities/templates/{id}",
       title: "activities.templates",
+      help: "officers/activities#plan-an-activity",
       scope: "campaign:activities",
       screen: () => import("./screens/calendar/templates/template.js"),
     },
     {
       path: "/activities/{id}",
       title: "activities.title",
+      help: "officers/activities#record-who-came",
       scope: "campaign:calendar",
       screen: () => import("./screens/calendar/activity.js"),
     },
     {
       path: "/plan/edit",
       title: "plan.title",
+      help: "officers/head-office#publish-the-annual-plan",
       scope: "membership:organise",
       screen: () => import("./screens/calendar/annual_plans/editor.js"),
     },
@@ -319,6 +366,7 @@ const TRAINING = {
     {
       path: "/courses",
       title: "courses.title",
+      help: "officers/courses#see-who-is-waiting",
       scope: "training:write",
       ...(Object.keys(programme.obligations).some((kind) => kind in programme.course_kinds) && {
         tab: "tab.owed",
@@ -329,6 +377,7 @@ const TRAINING = {
     {
       path: "/courses/sessions",
       title: "courses.title",
+      help: "officers/courses#plan-a-session",
       scope: "training:write",
       tab: "tab.sessions",
       screen: () => import("./screens/training/sessions.js"),
@@ -336,6 +385,7 @@ const TRAINING = {
     {
       path: "/courses/catalogue",
       title: "courses.title",
+      help: "officers/courses#plan-a-session",
       scope: "training:write",
       tab: "tab.catalogue",
       screen: () => import("./screens/training/catalogue.js"),
@@ -343,6 +393,7 @@ const TRAINING = {
     {
       path: "/courses/plan",
       title: "courses.title",
+      help: "officers/courses#plan-a-session",
       scope: "training:write",
       tab: "tab.study_plan",
       screen: () => import("./screens/training/plan.js"),
@@ -350,6 +401,7 @@ const TRAINING = {
     {
       path: "/courses/sessions/{id}",
       title: "courses.title",
+      help: "officers/courses#record-who-completed-it",
       scope: "training:write",
       screen: () => import("./screens/training/session.js"),
     },
@@ -366,6 +418,7 @@ const CAMPAIGN = {
     {
       path: "/doors",
       title: "tab.doors",
+      help: "officers/canvass#run-a-canvass",
       scope: "campaign:write",
       tab: "tab.doors",
       screen: () => import("./screens/campaign/page.js"),
@@ -373,6 +426,7 @@ const CAMPAIGN = {
     {
       path: "/petitions",
       title: "petitions.title",
+      help: "officers/public-pages#start-a-petition",
       scope: "membership:organise",
       tab: "petitions.title",
       screen: () => import("./screens/campaign/petitions/page.js"),
@@ -380,6 +434,7 @@ const CAMPAIGN = {
     {
       path: "/doors/results",
       title: "doors.section.results",
+      help: "officers/canvass#report-other-conversations",
       scope: "campaign:write",
       tab: "doors.section.results",
       screen: () => import("./screens/campaign/results/page.js"),
@@ -388,6 +443,7 @@ const CAMPAIGN = {
       path: "/doors/workplaces",
       isAbsent: !programme.features.trade_unions,
       title: "doors.section.workplaces",
+      help: "officers/canvass#visit-workplaces",
       scope: "campaign:write",
       tab: "doors.section.workplaces",
       screen: () => import("./screens/campaign/workplaces/page.js"),
@@ -395,24 +451,28 @@ const CAMPAIGN = {
     {
       path: "/petitions/{id}",
       title: "petitions.title",
+      help: "officers/public-pages#start-a-petition",
       scope: "membership:organise",
       screen: () => import("./screens/campaign/petitions/petition.js"),
     },
     {
       path: "/petitions/{id}/poster",
       title: "petitions.title",
+      help: "officers/public-pages#start-a-petition",
       scope: "membership:organise",
       screen: () => import("./screens/campaign/petitions/poster.js"),
     },
     {
       path: "/petitions/{id}/list",
       title: "petitions.title",
+      help: "officers/public-pages#hand-over-a-petition",
       scope: "membership:organise",
       screen: () => import("./screens/campaign/petitions/list.js"),
     },
     {
       path: "/doors/districts",
       title: "districts.page",
+      help: "officers/canvass#choose-where-to-knock",
       scope: "campaign:write",
       isAbsent: !programme.elections,
       screen: () => import("./screens/campaign/districts/page.js"),
@@ -420,12 +480,14 @@ const CAMPAIGN = {
     {
       path: "/doors/reports",
       title: "reports.title",
+      help: "officers/canvass#report-other-conversations",
       scope: "campaign:write",
       screen: () => import("./screens/campaign/results/reports.js"),
     },
     {
       path: "/doors/campaigns/{id}",
       title: "campaigns.campaign",
+      help: "officers/canvass#run-a-campaign",
       scope: "campaign:write",
       screen: () => import("./screens/campaign/campaigns/campaign.js"),
     },
@@ -433,18 +495,21 @@ const CAMPAIGN = {
       path: "/doors/workplaces/{id}",
       isAbsent: !programme.features.trade_unions,
       title: "workplaces.workplace",
+      help: "officers/canvass#visit-workplaces",
       scope: "campaign:write",
       screen: () => import("./screens/campaign/workplaces/workplace.js"),
     },
     {
       path: "/doors/phones",
       title: "phones.title",
+      help: "officers/canvass#run-a-canvass",
       scope: "access:invite",
       screen: () => import("./screens/campaign/phones.js"),
     },
     {
       path: "/doors/areas/{id}",
       title: "tab.doors",
+      help: "officers/canvass#prepare-the-areas",
       scope: "campaign:write",
       screen: () => import("./screens/campaign/area.js"),
     },
@@ -461,6 +526,7 @@ const BOARD = {
     {
       path: "/roles",
       title: "place.board",
+      help: "officers/board#appoint-an-officer",
       scope: "membership:appoint",
       tab: "tab.board",
       screen: () => import("./screens/board/page.js"),
@@ -468,6 +534,7 @@ const BOARD = {
     {
       path: "/roles/tasks",
       title: "tab.tasks",
+      help: "officers/welcome#give-a-member-a-first-task",
       scope: "membership:welcome",
       tab: "tab.tasks",
       screen: () => import("./screens/board/tasks.js"),
@@ -475,6 +542,7 @@ const BOARD = {
     {
       path: "/roles/nominations",
       title: "nominations.title",
+      help: "officers/board#prepare-an-election",
       scope: "membership:nominations",
       tab: "nominations.title",
       count: async (unit) => (await import("./screens/board/nominee_count.js")).count(unit),
@@ -483,13 +551,16 @@ const BOARD = {
     {
       path: "/units",
       title: "units.title",
+      help: "officers/goals#support-the-units-below-yours",
       scope: "metrics:targets",
       tab: "units.title",
+      levels: "association" in programme.levels ? [...ABOVE_BRANCHES, "branch"] : ABOVE_BRANCHES,
       screen: () => import("./screens/board/units/page.js"),
     },
     {
       path: "/units/{code}",
       title: "units.title",
+      help: "officers/goals#support-the-units-below-yours",
       scope: "metrics:targets",
       screen: () => import("./screens/board/units/unit.js"),
     },
@@ -497,18 +568,21 @@ const BOARD = {
       path: "/roles/commitments",
       isAbsent: !programme.has_commitments,
       title: "place.board",
+      help: "officers/board#tick-off-the-commitments",
       scope: "membership:organise",
       screen: () => import("./screens/board/commitments.js"),
     },
     {
       path: "/roles/new-board",
       title: "board.new",
+      help: "year#enter-the-new-board",
       scope: "membership:appoint",
       screen: () => import("./screens/board/new_board.js"),
     },
     {
       path: "/roles/log",
       title: "log.title",
+      help: "officers/board#see-who-changed-what",
       scope: "membership:appoint",
       screen: () => import("./screens/board/log.js"),
     },
@@ -524,12 +598,14 @@ const OUTSIDE_PLACES = [
     path: "/guides",
     isAbsent: !programme.guides.length,
     title: "guides.title",
+    help: "members#help-out",
     scope: "me",
     screen: () => import("./screens/board/guides.js"),
   },
   {
     path: "/settings",
     title: "settings.title",
+    help: "officers/head-office#change-the-settings",
     scope: "access:settings",
     isPartyWide: true,
     screen: () => import("./screens/settings/page.js"),
@@ -540,23 +616,40 @@ const OUTSIDE_PLACES = [
     scope: null,
     screen: () => import("./screens/public/mailbox/page.js"),
   },
-  { path: "/me", title: "me.home", scope: "me", ownIcon: "house", screen: () => import("./screens/me/page.js") },
+  {
+    path: "/me",
+    title: "me.home",
+    help: "members#sign-in",
+    scope: "me",
+    ownIcon: "house",
+    screen: () => import("./screens/me/page.js"),
+  },
   {
     path: "/me/calendar",
     title: "me.calendar",
+    help: "members#go-to-an-activity-or-a-course",
     scope: "me",
     ownIcon: "calendar-days",
     screen: () => import("./screens/me/calendar_page.js"),
   },
   {
+    path: "/me/host",
+    title: "me.help",
+    help: "members#host-an-activity",
+    scope: "me",
+    screen: () => import("./screens/me/host_page.js"),
+  },
+  {
     path: "/me/activities/{id}",
     title: "me.title",
+    help: "members#lead-an-activity",
     scope: "me",
     screen: () => import("./screens/me/led_activity_page.js"),
   },
   {
     path: "/me/say",
     title: "me.say",
+    help: "members#have-your-say",
     scope: "me",
     ownIcon: "megaphone",
     screen: () => import("./screens/me/say_page.js"),
@@ -564,6 +657,7 @@ const OUTSIDE_PLACES = [
   {
     path: "/me/help",
     title: "me.help",
+    help: "members#help-out",
     scope: "me",
     ownIcon: "hand-helping",
     screen: () => import("./screens/me/help_page.js"),
@@ -571,6 +665,7 @@ const OUTSIDE_PLACES = [
   {
     path: "/me/details",
     title: "me.details",
+    help: "members#manage-your-details-and-your-membership",
     scope: "me",
     ownIcon: "circle-user",
     screen: () => import("./screens/me/details_page.js"),
@@ -578,6 +673,7 @@ const OUTSIDE_PLACES = [
   {
     path: "/me/consultations/{id}",
     title: "consultations.title",
+    help: "members#answer-a-consultation",
     scope: "me",
     screen: () => import("./screens/me/consultation_page.js"),
   },
@@ -585,12 +681,14 @@ const OUTSIDE_PLACES = [
     path: "/me/introduction",
     isAbsent: !programme.obligations.digital_introduction,
     title: "me.introduction",
+    help: "members#go-to-an-activity-or-a-course",
     scope: "me",
     screen: () => import("./screens/me/introduction.js"),
   },
   {
     path: "/harassment",
     title: "harassment.title",
+    help: "members#get-help-if-you-are-harassed-or-threatened",
     scope: "me",
     screen: () => import("./screens/me/harassment_page.js"),
   },

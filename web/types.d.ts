@@ -49,12 +49,16 @@ interface Address {
 }
 
 export interface OfficerRoute extends Address {
+  /** The section of a guide in `docs/` that "Help" opens, such as `officers/fees#record-a-payment`. */
+  help: string;
   scope: string;
   isPartyWide?: boolean;
   /** Puts the screen in the menu of a member's own pages. */
   ownIcon?: IconName;
   /** Makes the screen a tab of its place, with this label. A place has at most four. */
   tab?: keyof typeof catalogue;
+  /** The kinds of unit that get the tab, unless all do. */
+  levels?: string[];
   /** Loads the number beside the tab: the total of the list that the tab opens. */
   count?: (unit: Unit) => Promise<number>;
   screen: () => Promise<{ default: Screen }>;
@@ -71,7 +75,7 @@ export interface Place {
   icon: IconName;
   /** A phone's bar has the session's four places with the lowest ranks. */
   rank: number;
-  /** The guide that its screens link to: a guide's key, a responsibility for the guide of its role, or "all". */
+  /** The party's advice that "Help" links to: a guide's key, a responsibility for the guide of its role, or "all". */
   guide?: string;
   /** The values in the query that follow from tab to tab. */
   keeps?: string[];

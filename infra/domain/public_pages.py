@@ -48,6 +48,7 @@ class PublicActivity:
     partners: list[str]
     other_partners: list[str]
     picture: PublicPicture | None
+    has_leader: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -47,6 +47,7 @@ class RetentionPeriods:
     """Who called a member or a prospect, and what a member said about paying or leaving. The day,
     and whether the person answered, stay for the statistics. The period also applies to an
     officer's note on a support agreement or a canvass link, counted from when that ended."""
+    host_offers: timedelta = timedelta(days=30)
     nominations: timedelta = timedelta(days=365)
     proposals: timedelta = timedelta(days=_CHOSEN.proposals_days)
     """A proposal with its author and answer, counted from the Monday of the week it arrived."""

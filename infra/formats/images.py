@@ -1,9 +1,10 @@
 """Converts an uploaded photograph to JPEG files of fixed sizes, without any of its metadata."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from io import BytesIO
 
-from PIL import Image, ImageOps
+from PIL import Image, ImageCms, ImageOps
 from PIL.JpegImagePlugin import JpegImageFile
 from PIL.PngImagePlugin import PngImageFile
 from PIL.WebPImagePlugin import WebPImageFile
@@ -49,7 +50,7 @@ def convert_image(file: bytes, sizes: Sequence[tuple[int, int]]) -> list[bytes]:
             if isinstance(image, JpegImageFile) and file.count(START_OF_SCAN) > MAX_SCANS:
                 raise ImageError(UNREADABLE)
             ImageOps.exif_transpose(image, in_place=True)
-            cropped = ImageOps.fit(image.convert("RGBA"), sizes[0])
+            cropped = _crop_in_srgb(image, sizes[0])
     except Image.DecompressionBombError:
         raise ImageError(TOO_MANY_PIXELS) from None
     except ImageError:
@@ -61,6 +62,24 @@ def convert_image(file: bytes, sizes: Sequence[tuple[int, int]]) -> list[bytes]:
     clean = Image.new("RGB", cropped.size, "white")
     clean.paste(cropped, mask=cropped)
     return [_as_jpeg(clean.resize(size)) for size in sizes]
+
+
+def _crop_in_srgb(image: Image.Image, size: tuple[int, int]) -> Image.Image:
+    """Return a cropped RGBA copy in sRGB, which browsers assume for a file without a profile."""
+    profile = BytesIO(image.info.get("icc_profile") or b"")
+    if image.mode == "I;16":
+        # Pillow clips 16-bit greys instead of scaling them, which would make the picture white.
+        image = image.point(lambda grey: grey / 257)
+    cropped = ImageOps.fit(image if image.mode == "CMYK" else image.convert("RGBA"), size)
+    colours = cropped.convert("L") if Image.getmodebase(image.mode) == "L" else cropped
+    result = cropped.convert("RGBA")
+    # As in a browser, a missing or damaged colour profile leaves the colours as they are.
+    with suppress(ImageCms.PyCMSError):
+        to_srgb = ImageCms.buildTransform(
+            ImageCms.getOpenProfile(profile), ImageCms.createProfile("sRGB"), colours.mode, "RGB"
+        )
+        return Image.merge("RGBA", (*to_srgb.apply(colours).split(), result.getchannel("A")))
+    return result
 
 
 def _as_jpeg(image: Image.Image) -> bytes:

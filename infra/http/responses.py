@@ -36,7 +36,8 @@ def response_to(request: Request, result: Any, response_cls: type[Any] | None) -
 def _encoded_for(request: Request, raw: Raw) -> Raw:
     if raw.compressed is None:
         return raw
-    headers = {**raw.headers, "Vary": "Accept-Encoding"}
+    varies_by = filter(None, [raw.headers.get("Vary"), "Accept-Encoding"])
+    headers = {**raw.headers, "Vary": ", ".join(varies_by)}
     if not request.accept_encodings.quality("gzip"):
         return replace(raw, headers=headers)
     headers["Content-Encoding"] = "gzip"

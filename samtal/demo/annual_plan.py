@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from infra.domain.programme.current import PROGRAMME
+from infra.domain.programme.model import Template
 from infra.domain.tree import ROOT
 from samtal.demo.facts import Fact, Request
 from samtal.demo.plan import Plan
@@ -31,16 +32,21 @@ def links(plan: Plan, kind: str, day: date) -> dict[str, str | None]:
     }
 
 
+def add_template(template_id: str, template: Template) -> Request:
+    body = {"id": template_id, "unit": ROOT, "members_may_host": template.members_may_host}
+    texts = {"title": template.title["sv"], "material": material_of(template)}
+    return Request("campaign", "/templates", {**body, **texts, "kind": template.kind})
+
+
 def templates(plan: Plan) -> Iterator[Fact]:
     rng = plan.random("reviews")
     for kind, template in TEMPLATES.items():
-        body = {"id": plan.id("template", kind), "unit": ROOT, "kind": kind}
-        body |= {"title": template.title["sv"], "material": material_of(template)}
-        steps = [Request("campaign", "/templates", body)]
+        template_id = plan.id("template", kind)
+        steps = [add_template(template_id, template)]
         for branch in rng.sample(plan.featured, 2):
             tried_on = date(plan.years[0], rng.randint(2, 11), 20)
             review = {"unit": branch.code, "grade": rng.choice((3, 4, 4, 5)), "tried_on": tried_on}
-            steps.append(Request("campaign", f"/templates/{body['id']}/reviews", review))
+            steps.append(Request("campaign", f"/templates/{template_id}/reviews", review))
         yield Fact(plan.started_on, steps)
 
 

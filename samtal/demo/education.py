@@ -16,7 +16,6 @@ from services.training.courses.models import INTRODUCTION_ID
 INTRODUCTION, EDUCATION = "digital_introduction", "member_education"
 LEADERS, SPEAKING = "leader_education", "argument_training"
 COURSES = {
-    LEADERS: ("Ledarutbildning", "Att leda möten, fördela arbete och ta hand om nya."),
     SPEAKING: ("Våga ta samtalet", "Öva på att lyssna och svara, vid dörren och på jobbet."),
 }
 PLANNED_IN_BRANCHES = {EDUCATION: 2, SPEAKING: 1}

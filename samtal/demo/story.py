@@ -100,6 +100,7 @@ def stages(plan: Plan) -> list[Stage]:
             activities.reports(plan, calendar, by_branch),
             activities.guests(plan, calendar),
             proposals.proposals(plan, author, calendar),
+            voice.host_offer(plan, author.id),
             voice.leaders(plan, first_roles, activities.next_open(plan, calendar)),
         ),
         stage("Courses", education.offers(plan, everybody, held), after=("training",)),

@@ -1,15 +1,19 @@
 """What members and their party tell each other: consultations, nominations and mailings."""
 
 from collections.abc import Iterator, Mapping
+from datetime import timedelta
 from functools import cache, partial
 from http import HTTPStatus
 from uuid import UUID, uuid4
 
+from infra import clock
+from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import ROOT
 from infra.security.auth import Tokens
 from infra.security.caller import NO_UNIT, Person
 from samtal.client import TOKEN_LIFE_SECONDS, Client, Refused
 from samtal.demo.activities import Activity
+from samtal.demo.annual_plan import add_template
 from samtal.demo.facts import Fact, Request, Step
 from samtal.demo.members import Member
 from samtal.demo.plan import Plan
@@ -166,6 +170,17 @@ def leaders(plan: Plan, roles: list[HeldRole], open_activities: list[Activity]) 
         steps.append(Request("campaign", f"/activities/{activity.id}", hosts, "PATCH"))
         steps.append(Request("campaign", path, answer, token=token))
     yield Fact(plan.started_on, steps)
+
+
+def host_offer(plan: Plan, host_id: str) -> Iterator[Fact]:
+    """Yield a member's offer to host a coffee, which waits for the demo branch's answer."""
+    coffee = next(each for each in PROGRAMME.templates if each.members_may_host)
+    template_id = plan.id("template", "hosted")
+    start = clock.start_of(plan.started_on + timedelta(days=14)) + timedelta(hours=14)
+    times = {"starts_at": start, "ends_at": start + timedelta(hours=1)}
+    body = {"id": plan.id("host offer"), "template_id": template_id, "place": "Biblioteket"}
+    offer = Request("campaign", "/me/host-offers", body | times, token=partial(own_token, host_id))
+    yield Fact(plan.started_on, [add_template(template_id, coffee), offer])
 
 
 def own_token(member_id: str, tokens: Tokens) -> str:

@@ -68,6 +68,7 @@ def _create_template(client: Client, template: Template) -> UUID:
         "kind": template.kind,
         "title": title,
         "material": material_of(template),
+        "members_may_host": template.members_may_host,
     }
     client.post("campaign", "/templates", body)
     return template_id

@@ -10,7 +10,7 @@ from typing import Any
 from infra.events.public import PUBLIC_EVENTS
 from samtal.feeds.catalogue import facts, public_facts, summary
 from samtal.feeds.subscriptions import subscriptions
-from scripts.published import asyncapi, events_markdown, log_events, metric_names, schema
+from scripts.published import asyncapi, events_markdown, guides, log_events, metric_names, schema
 from scripts.published.schema import Schema
 
 SCHEMAS = Path("docs/events")
@@ -40,6 +40,7 @@ def generate(root: Path, dump_yaml: Callable[[Any], str]) -> dict[Path, str]:
         Path("docs/events.md"): events_markdown.page(events, by_type, subscribed),
         Path("docs/asyncapi.yaml"): dump_yaml(document),
         OPERATING: operating,
+        **guides.generate(),
         DEMO_CATALOGUE: _to_json({fact.type(): summary(fact) for fact in events}),
     }
 

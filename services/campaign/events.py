@@ -1,8 +1,8 @@
 """The events that the campaign service publishes, by the module that declares them.
 
 - `activities/events.py`: ActivityAttended, ActivityCancelled, ActivityChanged, ActivityHeld,
-  ActivityMoved, ActivityPlanned, ActivityReopened, AttendanceVoided, LeaderAsked, SeatAssigned,
-  SeatReleased, SignupRecorded
+  ActivityMoved, ActivityPlanned, ActivityReopened, AttendanceVoided, HostAccepted, HostDeclined,
+  LeaderAsked, SeatAssigned, SeatReleased, SignupRecorded
 - `annual_plans/conferences.py`: ConferenceAttended
 - `areas/events.py`: AreaAssigned, AreaReleased
 - `campaigns/topics.py`: TopicAdded

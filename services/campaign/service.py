@@ -15,6 +15,7 @@ from services.campaign.campaigns.entrypoints import CampaignEntrypoints
 from services.campaign.consultations.entrypoints import ConsultationEntrypoints
 from services.campaign.conversations.entrypoints import ConversationEntrypoints
 from services.campaign.door_knocking.entrypoints import DoorKnockingEntrypoints
+from services.campaign.hosting.entrypoints import HostingEntrypoints
 from services.campaign.members.entrypoints import MemberEntrypoints
 from services.campaign.proposals.entrypoints import ProposalEntrypoints
 
@@ -28,6 +29,7 @@ class CampaignService(
     ActivityEntrypoints,
     PictureEntrypoints,
     LeaderEntrypoints,
+    HostingEntrypoints,
     MemberEntrypoints,
     ProposalEntrypoints,
     AnnualPlanEntrypoints,

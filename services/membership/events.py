@@ -22,7 +22,7 @@
 - `roles/oversight.py`: ChairsAlerted, ListExported
 - `roles/report_recipients.py`: ReportRecipientChanged, ReportRecipientReset
 - `welcome/calls.py`: MemberWelcomed, WelcomeVoided
-- `welcome/mentorships.py`: MentorshipEnded, MentorshipStarted, MentorshipVoided
+- `welcome/mentorships.py`: MentorAlerted, MentorshipEnded, MentorshipStarted, MentorshipVoided
 """
 
 from infra.events.event import Fact

@@ -134,6 +134,9 @@ def test_required_scope_is_consistent_with_service_and_http_method(api: Api) -> 
         elif str(op) in ("access GET /holders", "access POST /invitations"):
             # An invitation hands over a role, so it takes the same right as appointing.
             assert op.scope == "membership:appoint"
+        elif op.path == "/week/steps":
+            # Only a chair skips a step for the whole unit.
+            assert op.scope == "membership:appoint"
         elif op.path.startswith("/week"):
             # Mail only passes on the register's counts, which every role may read.
             assert op.scope == "membership:read"

@@ -5,10 +5,10 @@ import re
 import pytest
 
 from infra.config import SERVICES
+from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.rabbitmq.users import CALLING_SERVICES
 from infra.security.scopes import CALLING_SCOPES, SCOPES
 from samtal.installation.run import service_class
-from services.access.roles.scopes import SCOPES_OF_ROLES
 from tests.attacks.over_rpc import OVER_RPC, RpcApi
 from tests.contract.given import Given
 from tests.support.process import answer_token

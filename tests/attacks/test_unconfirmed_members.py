@@ -78,7 +78,13 @@ def test_stranger_stays_outside_until_officer_confirms(given: Given, system: Sys
         seen = [page for page in PAGES if closed.search(str(ok(send(system, token, page))))]
         return seen, [name for name, body in actions.items() if send(system, token, name, body).ok]
 
+    def past_week() -> Any:
+        return ok(
+            send(system, ok(phone.post("/access/me/token"))["token"], "mail GET /me/past-week")
+        )
+
     assert try_all() == ([], [])
+    assert not any(past_week().values())
     system.settle_mail()
     for each, count in ((member.email, 3), (address, 0)):
         assert sum(SECRET in text for text in texts_sent_to(system, each)) == count
@@ -87,6 +93,7 @@ def test_stranger_stays_outside_until_officer_confirms(given: Given, system: Sys
     ok(system.call("POST", "membership", f"{path}/confirm", {}))
     # The consultation opened before the confirmation.
     assert try_all() == (list(PAGES), list(actions)[:-1])
+    assert past_week()["recruited"] > 0
 
 
 def test_joining_signs_in_once_to_own_pages_only(given: Given, system: System) -> None:

@@ -193,7 +193,7 @@ def _work(history: History) -> None:
 def _seats(history: History) -> None:
     add = history.add
     for member_id in (FIRST, ERASED):
-        for name in ("signup_recorded", "seat_assigned", "leader_asked"):
+        for name in ("signup_recorded", "seat_assigned", "leader_asked", "host_accepted"):
             add(f"campaign.{name}", member_id=member_id, activity_id=ACTIVITY)
         for name in ("enrolment_recorded", "seat_assigned"):
             add(f"training.{name}", member_id=member_id, session_id=COURSE_SESSION)
@@ -211,7 +211,7 @@ def _notices(history: History) -> None:
         application_declined lapses_counted list_exported mentorship_ended panel_sample_drawn
         panel_answered petition_outcome_written reading_limit_passed report_recipient_alerted
         report_recipient_reset segment_counted signature_submitted signatures_counted
-        subscription_requested chairs_alerted members_alerted
+        subscription_requested chairs_alerted members_alerted campaign.host_declined mentor_alerted
     """
     for name in names.split():
         history.add(name, member_id=ERASED, chair_ids=[MOVER, ERASED])

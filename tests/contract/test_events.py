@@ -301,6 +301,7 @@ EVENTS: dict[str, Body] = {
         "revision?": int,
     },
     "membership.role_voided.v1": {**HELD_ROLE, "started_on": "day", "ended_on?": "day"},
+    "membership.mentor_alerted.v1": {"member_id": "id"},
     "membership.mentorship_started.v1": {
         "mentorship_id": "id",
         "unit": "unit",
@@ -358,6 +359,8 @@ EVENTS: dict[str, Body] = {
     "campaign.activity_cancelled.v1": {**ACTIVITY, **ANNOUNCED},
     "campaign.activity_moved.v1": {**ANNOUNCED, "version": int},
     "campaign.signup_recorded.v1": {**SIGNUP, "waiting": bool},
+    "campaign.host_accepted.v1": {**ANNOUNCED, "member_id": "id"},
+    "campaign.host_declined.v1": {"member_id": "id", "unit": "unit", "day": "day"},
     "campaign.leader_asked.v1": {**ANNOUNCED, "member_id": "id"},
     "campaign.seat_assigned.v1": SIGNUP,
     "campaign.seat_released.v1": {**SIGNUP, "seat_changes": int},
@@ -667,6 +670,9 @@ def drive(given: Given) -> None:
     assert api.send(export, query=given.query(export)).ok
     given.membership.link_prospect()
     given.campaign.led_activity()
+    given.campaign.hosted_activity()
+    declined = f"/host-offers/{given.campaign.host_offer()}/answer"
+    given.campaign.write("POST", declined, {"answer": "declined"})
     answer = {"ids": [given.campaign.own_proposal()], "text": "Ja."}
     given.campaign.write("POST", "/proposals/answer", answer)
     drive_welcome(given)

@@ -28,7 +28,7 @@ EXCEPTIONS = {
         "delete_petition_update delete_proposals delete_unit_picture freeze_report invite_to_wave "
         "join_batch open_consultation plan_consultation plan_wave publish_annual_plan "
         "publish_board_answer record_member_opt_out register_unit rejoin send_mailing "
-        "send_fee_reminder "
+        "extend_consultation send_fee_reminder "
         "set_petition_picture set_target set_target_parts set_unit_picture start_trial "
         "stop_message stop_trial unpublish_annual_plan void_device_reports withdraw_consultation "
         "withdraw_target write_petition_outcome write_petition_update "
@@ -37,6 +37,7 @@ EXCEPTIONS = {
         # The method audits the sensitive cases, and asks for the passkey where one is needed.
         "change_member confirm_member end_role merge_member start_role void_merge void_role "
         # Everyday work.
+        "answer_host_offer set_template_hosting "
         "adapt_annual_plan_entry add_annual_plan_entry add_statement add_task add_template "
         "add_template_version add_topics answer_proposals approve_application assign_area "
         "attend_conference begin_area_round cancel_activity cancel_import cancel_series "
@@ -46,6 +47,7 @@ EXCEPTIONS = {
         "create_calendar_token create_campaign create_canvass_link create_course create_import "
         "delete_activity_picture delete_area delete_campaign discard_interest dismiss_duplicate "
         "end_campaign end_mentorship end_support_agreement enrol evaluate_activity evaluate_role "
+        "classify_proposals "
         "fulfil_commitment hand_out_area include_proposals join join_proposals open_introductions "
         "pass_proposals plan_activity plan_annual_plan plan_next_annual_plan plan_series "
         "plan_session preview_import read_import record_attendance record_member_call "
@@ -55,6 +57,7 @@ EXCEPTIONS = {
         "resend_message restore_activity review_template revoke_calendar_token "
         "revoke_canvass_link revoke_session reword_statement send_invitation set_activity_picture "
         "set_campaign_goal set_fee set_required_courses set_study_plan_course share_template "
+        "skip_step "
         "sign_up start_mentorship start_support_agreement take_back_areas unshare_template "
         "upload_import_part void_attendance void_completion void_conversation void_dismissal "
         "void_fulfilment void_member_call void_prospect_ask void_support_agreement void_tally "

@@ -304,7 +304,12 @@ class Life:
     def read_tasks(self, *, does_them: bool) -> None:
         for unit in self.party.units:
             week = self.call("GET", "mail", f"/week?unit={unit}")
-            things = [each for each in week["things"] if each["kind"] in YEARLY_TASKS]
+            listed = [each for each in week["things"] if not each["state"]]
+            steps = [each for each in week["year_turn"] if each["state"] == "open"]
+            # The model follows the report and the targets only until the end of January.
+            is_january = self.party.today.month == 1
+            listed += [each for each in steps if is_january or each["kind"] == "end_lapses"]
+            things = [each for each in listed if each["kind"] in YEARLY_TASKS]
             kinds = {each["kind"] for each in things}
             self.compare(f"tasks of {unit}", kinds, self.party.tasks(unit))
             self.seen |= kinds
@@ -361,7 +366,8 @@ class Life:
         self.run_jobs(tuesday, MORNING)
         recipients = self.read_mail()
         for term in self.party.held_terms():
-            if term.unit in self.party.branches:
+            # Only a convenor is sure to have something to do.
+            if term.unit in self.party.branches and term.role == "convenor":
                 self.compare(f"weekly mail in {term.unit}", recipients.count(term.person.email), 1)
         self.run_jobs(tuesday + ONE_DAY, MORNING)
         self.compare("mail on Wednesday", self.read_mail(), [])

@@ -119,6 +119,9 @@ class FakeLookups:
             unreachable=[Unreachable(person_id=e, obstacle=why) for e, why in obstacles.items()],
         )
 
+    def welcome_occasion(self, source: str, unit: str) -> OccasionDetails | None:
+        return self.details if source == "campaign" else None
+
     def former_address(self, change_id: UUID) -> FormerAddress:
         if change_id not in self.former:
             raise NotFound
@@ -162,7 +165,9 @@ class Office:
 
     def send(self) -> bool:
         """Send all that may be tried. Returns False if the mail server or a service is down."""
-        reader = ContentReader(self.others, TREE, "https://samtal.party.example", "Partiet")
+        reader = ContentReader(
+            self.database, self.others, TREE, "https://samtal.party.example", "Partiet"
+        )
         sender = Sender(self.settings, self.database, reader, RateLimiter(self.settings.mail.rate))
         while self._is_anything_due():
             if not sender.send_batch(PRIORITIES):

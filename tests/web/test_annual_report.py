@@ -41,3 +41,7 @@ def test_frozen_report_keeps_its_figures(page: Page, embedded: System) -> None:
     page.goto("/annual-report?year=2001")
     expect(page.locator(".report")).to_contain_text("Det finns inga uppgifter om Västerbotten")
     expect(page.get_by_role("button", name="Frys rapporten")).to_have_count(0)
+
+    page.goto(f"/annual-report?unit={BRANCH}")
+    expect(page.locator(".report table").first).to_be_visible()
+    expect(page.get_by_role("cell", name="Ej rapporterat")).to_have_count(0)

@@ -20,7 +20,7 @@ from tests.web.steps.roles import choose
     ("role", "places"),
     [
         ("secretary", ["/members", "/mailings", "/activities"]),
-        ("treasurer", ["/fees", "/members"]),
+        ("treasurer", ["/members"]),
         ("nominating_committee", ["/members", "/roles/nominations"]),
     ],
 )

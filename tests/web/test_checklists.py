@@ -10,7 +10,7 @@ from tests.conftest import System
 from tests.web.conftest import check, sign_in
 from tests.web.controls import click, follow
 from tests.web.steps.activities import call, create_activity
-from tests.web.steps.first_day import expect_steps_done, set_contact_address
+from tests.web.steps.first_day import FIRST_STEPS, expect_steps_done, set_contact_address
 from tests.web.steps.roles import choose
 from tests.web.steps.sign_in import new_device
 
@@ -31,15 +31,13 @@ def expect_no_checklist(page: Page) -> None:
     page.goto("/")
     page.wait_for_load_state("networkidle")
     expect(page.locator(".main-goals")).to_be_visible()
-    expect(page.locator(".first-day")).to_have_count(0)
+    expect(page.locator(FIRST_STEPS)).to_have_count(0)
 
 
 def test_branch_checklist_leads_to_each_step(browser: Browser, empty: System) -> None:
     with new_device(browser, empty) as page:
         sign_in(page, empty, "chair", BRANCH)
-        page.goto("/")
         expect_steps_done(page, empty, 0, total=7)
-        expect(page.get_by_role("heading", name="Kommande")).to_have_count(0)
         check(page)
         member = Member(empty, BRANCH, name="Mona Van")
         member.appoint("welcome_officer", BRANCH)
@@ -76,7 +74,6 @@ def test_branch_is_new_until_90_days_after_an_activity(browser: Browser, empty: 
     with new_device(browser, empty) as page:
         sign_in(page, empty, "chair", BRANCH)
         hold_activity(89)
-        page.goto("/")
         expect_steps_done(page, empty, 1, total=7)
         hold_activity(90)
         expect_no_checklist(page)
@@ -87,7 +84,6 @@ def test_register_step_needs_an_imported_member(browser: Browser, empty: System)
         sign_in(page, empty, "chair", "SE", source="import")
         Member(empty, source="digital")
         Member(empty, source="import", recruited_by="samtal setup")
-        page.goto("/")
         expect_steps_done(page, empty, 0)
         Member(empty, source="import")
         expect_steps_done(page, empty, 1)
@@ -98,6 +94,17 @@ def test_established_party_is_not_asked_for_chairs(browser: Browser, empty: Syst
     call(empty, f"{path}/attendance", {})
     with new_device(browser, empty) as page:
         sign_in(page, empty, "chair", "SE")
-        page.goto("/")
         expect_steps_done(page, empty, 0, total=7)
-        expect(page.locator(".first-day a[href*=chairs]")).to_have_count(0)
+        expect(page.locator(".all-steps a[href*=chairs]")).to_have_count(0)
+
+
+def test_skipped_steps_are_no_longer_read(browser: Browser, empty: System) -> None:
+    with new_device(browser, empty) as page:
+        sign_in(page, empty, "chair", "varmland", home=BRANCH)
+        expect_steps_done(page, empty, 0, total=2)
+        for title in ("Ange en kontaktadress", "Utse ordförande"):
+            click(page, f"Hoppa över: {title}")
+            expect(page.get_by_role("button", name=f"Lägg tillbaka: {title}")).to_be_visible()
+        expect_no_checklist(page)
+        read = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
+        assert not [url for url in read if "/contact-address" in url or "status=held" in url]

@@ -45,7 +45,6 @@ def tell_what_voters_said(volunteer: Page, system: System) -> None:
     volunteer.goto("/ute")
     press_last(volunteer, "Berätta för styrelsen vad du hörde")
     volunteer.get_by_label("Vad ville folk förändra?").fill(HEARD)
-    volunteer.get_by_label("Ämne").select_option("kollektivtrafik")
     press_last(volunteer, "Skicka till styrelsen")
     expect(volunteer.get_by_text("Tack! Styrelsen läser det.")).to_be_visible()
 
@@ -79,6 +78,12 @@ def open_consultation(page: Page, system: System) -> None:
     expect(page.get_by_role("link", name="Se utskicket")).to_be_visible()
 
 
+def extend(page: Page) -> None:
+    choose_more(page, "Förläng")
+    press_last(page, "Förläng")
+    expect(page.get_by_text("Rådslaget är förlängt.")).to_be_visible()
+
+
 def take_part(phone: Page) -> None:
     """Agree with the proposals, and disagree with the board's own statement."""
     press_last(phone, "Var med · 1 minut")
@@ -102,12 +107,13 @@ def read_result_and_reply(page: Page) -> None:
     choose_more(page, "Avsluta nu")
     press_last(page, "Avsluta nu")
     expect(page.locator("[data-verdict=uniting] li")).to_have_count(2)
+    expect(page.locator("[data-verdict=uniting] h2")).to_have_text("De flesta håller med")
     for text in (HEARD, PROPOSAL):
         row = page.locator("[data-verdict=uniting] li").filter(has_text=text)
         expect(row).to_contain_text(re.compile(r"100\s% håller med"))
     dividing = page.locator("[data-verdict=dividing] li")
     expect(dividing).to_contain_text(
-        [re.compile(rf"{DIVISIVE}.*60\s% håller med.*40\s% emot", re.DOTALL)]
+        [re.compile(rf"{DIVISIVE}.*50\s% håller med.*50\s% emot", re.DOTALL)]
     )
     check(page)
     page.get_by_role("button", name="Svara senast").click()
@@ -120,7 +126,7 @@ def read_result_and_reply(page: Page) -> None:
 def test_proposals_become_a_consultation_whose_answer_returns(
     browser: Browser, system: System
 ) -> None:
-    others = [f"medlem{number}@example.org" for number in range(MIN_PEOPLE - 1)]
+    others = [f"medlem{number}@example.org" for number in range(MIN_PEOPLE)]
     for number, address in enumerate(others):
         add_member(system, BRANCH, f"Kim Ask {number}", email=address, joined_on="2020-01-01")
     with (
@@ -140,14 +146,17 @@ def test_proposals_become_a_consultation_whose_answer_returns(
 
         phone.reload()
         take_part(phone)
-        phone.goto(f"/svara#r={mailed_token(system, others[0], 'r')}")
-        take_part(phone)
-        for address in others[1:]:
+        extend(page)
+        for address in others[:2]:
+            phone.goto("about:blank")
+            phone.goto(f"/svara#r={mailed_token(system, address, 'r')}")
+            take_part(phone)
+        for address in others[2:]:
             agree_with_all(system, address)
         read_result_and_reply(page)
 
         eventually(lambda: REPLY in "".join(texts_sent_to(system, author.email)), "the reply comes")
-        phone.goto("/me/say")
+        phone.goto("/me")
         phone.get_by_role("link", name=QUESTION).click()
         expect(phone.locator(".agreements li", has_text=PROPOSAL)).to_contain_text("Ditt förslag")
         expect(phone.locator(".board-answer")).to_contain_text(REPLY)

@@ -50,6 +50,14 @@ def plan_in_browser(page: Page, title: str) -> str:
     return page.url.rpartition("/")[2]
 
 
+def test_organiser_reads_the_outline_of_a_course_from_above(page: Page, embedded: System) -> None:
+    sign_in(page, embedded, "study_organiser", unused_branch())
+    page.goto("/courses/catalogue")
+    row_with(page, "Samtal vid dörren").get_by_role("button", name="Om kursen").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Rollspel")
+    check(page)
+
+
 @pytest.mark.story(8)
 def test_organiser_invites_fills_seat_and_records_completions(page: Page, embedded: System) -> None:
     unit, title, email = "2260", "Ny i Ånge", f"{uuid4().hex}@example.se"

@@ -1,5 +1,6 @@
 """The first day of an empty installation: from `samtal setup` to a branch's officers."""
 
+import re
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
@@ -16,7 +17,7 @@ from tests.support.secret_mail import invitation_sent_to
 from tests.web.conftest import check
 from tests.web.controls import click, follow, row_of
 from tests.web.menus import choose_more, open_place, open_tab
-from tests.web.steps.first_day import expect_steps_done, set_contact_address
+from tests.web.steps.first_day import FIRST_STEPS, expect_steps_done, set_contact_address
 from tests.web.steps.roles import BELOW, OWN, choose_member
 from tests.web.steps.sign_in import create_passkey, new_device
 
@@ -57,8 +58,7 @@ def set_up_party(page: Page, system: System, home: Path) -> None:
     options = ["--name", "Petra Partsson", "--email", "petra@example.org", "--branch", "Stockholm"]
     link = fork_server.samtal(["setup", *options], home, system.running["access"].env).stdout
     create_passkey(page, link.strip(), "Ordförande i hela partiet")
-    expect_steps_done(page, system, 0)
-    expect(page.get_by_text("Inget väntar på er den här veckan.")).to_be_visible()
+    expect(page.locator(".week li")).to_have_text([re.compile("Första dagen, steg 1 av 8")])
     expect(page.locator("[data-goal=members_recruited]")).to_contain_text("Inte igång")
     expect(page.locator("main svg:not(.icon)")).to_have_count(0)
     check(page)
@@ -142,7 +142,7 @@ def name_recipients(page: Page) -> None:
 def appoint_last_chair(page: Page, system: System) -> None:
     """The other district with members has only Petra, who may not appoint herself."""
     expect_steps_done(page, system, 6)
-    expect(page.locator(".first-day")).to_contain_text("Återstår: Stockholms arbetarekommun")
+    expect(page.locator(".all-steps")).to_contain_text("Återstår: Stockholms arbetarekommun")
     unit = "stockholms-arbetarekommun"
     [petra] = system.call("GET", "membership", f"/members?unit={unit}").json()["items"]
     role = {"member_id": petra["id"], "unit": unit, "role": "chair", "started_on": str(today())}
@@ -170,11 +170,12 @@ def set_targets(page: Page) -> None:
     expect(page.locator(".notice")).to_contain_text("Målen är sparade.")
     follow(page, "Översikt")
     page.wait_for_load_state("networkidle")
-    expect(page.locator(".first-day")).to_have_count(0)
+    expect(page.locator(FIRST_STEPS)).to_have_count(0)
 
 
 def appoint_officers(chair: Page) -> None:
-    expect(chair.locator(".first-day")).to_contain_text("1 av 7 steg klara")
+    chair.locator(FIRST_STEPS).click()
+    expect(chair.locator(".all-steps")).to_contain_text("1 av 7 steg klara")
     follow(chair, "Utse funktionärer")
     fill_vacancy(chair, "Medlemsansvarig", "Maja Medlemsson", "se namn, telefon och e-post")
     fill_vacancy(chair, "Verksamhetsansvarig", "Viktor Verksson", "planera möten")

@@ -174,8 +174,26 @@ def test_place_has_its_tabs_its_help_and_a_mark(page: Page, embedded: System) ->
     open_tab(page, "Förslag")
     page.wait_for_url("/consultations/proposals")
     expect(menu.locator("[aria-current]")).to_contain_text("Rådslag")
-    page.get_by_role("link", name="Hjälp", exact=True).click()
+    page.get_by_role("button", name="Hjälp", exact=True).click()
+    section = page.get_by_role("dialog").get_by_role("heading", level=3).first
+    expect(section).to_have_text("Ta hand om förslagen")
+    check(page)
+    page.get_by_role("link", name="Läs resultatet").click()
+    expect(section).to_have_text("Läs resultatet")
+    page.get_by_role("link", name="Råd från partiet").click()
     expect(page.locator("h1")).to_have_text("Verksamhetsansvarig")
+    open_place(page, "Kalender")
+    expect(page.locator("main > .tabs a")).to_have_count(3)
+
+
+def test_page_whose_script_is_lost_offers_to_try_again(page: Page) -> None:
+    page.route("**/lit-html.js", lambda request: request.abort())
+    page.goto("/start")
+    retry = page.get_by_role("link", name="Försök igen")
+    retry.wait_for()
+    page.unroute_all()
+    retry.click()
+    expect(page.get_by_role("button", name="Skicka kod")).to_be_visible()
 
 
 def test_role_with_one_later_tab_gets_its_name(page: Page, embedded: System) -> None:

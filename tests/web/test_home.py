@@ -23,7 +23,7 @@ def fill_branch(system: System, member: Member) -> None:
     def create(service: str, path: str, **body: object) -> str:
         return str(ok(system.call("POST", service, path, body))["id"])
 
-    mentor = Member(system, BRANCH, name="Åsa Holm", phone="0701740651")
+    mentor = Member(system, BRANCH, name="Åsa Holm", phone="0701740651", joined_on=str(today()))
     ok(mentor.use_code())
     shown = {"shows_name": True, "shows_phone": True, "shows_email": True}
     for each in (mentor, member):
@@ -56,6 +56,7 @@ def test_home_fits_on_one_phone_screen_with_readable_text(page: Page, embedded: 
     expect(page.get_by_role("button", name="Anmäl mig")).to_be_visible()
     expect(page.get_by_role("link", name="Ring: Åsa Holm")).to_be_visible()
     expect(page.get_by_role("listitem")).to_have_count(4)
+    expect(page.locator(".cover b")).to_contain_text("1 ny")
     wait_until_loaded(page)
 
     assert page.evaluate("document.documentElement.scrollHeight") == 844

@@ -117,7 +117,8 @@ def follow_checklist(leader: Visitor, ireland: Installation) -> None:
     def next_step(done: int, link: str) -> None:
         ireland.system.settle()
         leader.page.goto("/")
-        expect(leader.page.locator(".first-day")).to_contain_text(f"{done} of 8 steps done")
+        leader.page.locator("a[href*=first_day]").click()
+        expect(leader.page.locator(".all-steps")).to_contain_text(f"{done} of 8 steps done")
         leader.click(link, "link")
 
     # units.csv has given the name.

@@ -117,7 +117,7 @@ def test_each_reader_gets_only_the_cards_that_they_may_read(page: Page, embedded
     page.route("**/conversations/topics?*", lambda to: to.fulfill(json={"items": [topic]}))
     titles = page.locator(".card:not(.goal) h2")
     join(embedded, str(today()), unit=BORAS)
-    own = ["Den här veckan", "Från intresserad till aktiv"]
+    own = ["Ditt att göra", "Från intresserad till aktiv"]
     welcome = [own[0], "Kommande", own[1], "Det här tar folk upp"]
     for role, address, expected in (
         ("welcome_officer", "/", welcome),

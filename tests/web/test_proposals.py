@@ -45,7 +45,8 @@ def test_members_proposal_is_passed_up_and_its_answer_returns(
         press_last(desk, "Skicka svaret")
         expect(desk.get_by_text("Förslaget är besvarat.")).to_be_visible()
 
-    page.reload()
+    page.goto("/me")
+    page.get_by_role("link", name="Om ditt förslag").click()
     expect(page.locator(".proposal")).to_contain_text("Vi driver det i regionen.")
     check(page)
     assert figures(embedded, BRANCH)["proposals_answered"] == 1
@@ -74,11 +75,14 @@ def test_proposals_from_doors_and_meeting_are_joined_and_included(
         phone.goto("/ute")
         press_last(phone, "Berätta för styrelsen vad du hörde")
         phone.get_by_label("Vad ville folk förändra?").fill(HEARD)
-        phone.get_by_label("Ämne").select_option("kollektivtrafik")
         press_last(phone, "Skicka till styrelsen")
         expect(phone.get_by_text("Tack! Styrelsen läser det.")).to_be_visible()
 
     page.goto("/consultations/proposals")
+    page.get_by_role("row", name=HEARD).get_by_role("button", name="Ange ämne").click()
+    page.get_by_role("dialog").get_by_role("combobox").select_option("kollektivtrafik")
+    press_last(page, "Spara")
+    expect(page.get_by_role("row", name=HEARD)).to_contain_text("Kollektivtrafik")
     for text in (PROPOSAL, HEARD):
         page.get_by_role("row", name=text).get_by_role("checkbox").check()
     check(page)
@@ -92,8 +96,8 @@ def test_proposals_from_doors_and_meeting_are_joined_and_included(
     press_last(page, "Lägg till i utkastet")
     expect(page.get_by_text("2 förslag är med i utkastet.")).to_be_visible()
 
-    choose_list(page, "Behandlade")
-    expect(page.get_by_text("Bussen ska gå varje timme.")).to_have_count(2)
+    expect(page.locator(".proposal")).to_contain_text("Väntar i ett utkast")
+    expect(page.locator(".proposal")).to_contain_text("Bussen ska gå varje timme.")
     choose_more(page.get_by_role("row", name=HEARD), "Radera")
     page.get_by_role("dialog").get_by_role("button", name="Radera").click()
-    expect(page.locator(".proposal")).to_have_count(1)
+    expect(page.locator(".proposal b")).to_have_text([PROPOSAL])

@@ -31,8 +31,8 @@ def test_petition_gets_a_picture_and_an_update(page: Page, embedded: System) -> 
     page.get_by_role("button", name="Ladda upp en bild").click()
     upload(page, SVG, "image/svg+xml")
     expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("SVG går inte")
-    # The service would refuse this many pixels, so the browser must shrink the photograph.
-    upload(page, as_file(Image.new("L", (5000, 3000)), "JPEG").ljust(2_000_000), "image/jpeg")
+    # The service would refuse this many pixels, so the browser must shrink even a small file.
+    upload(page, as_file(Image.new("L", (5000, 3000)), "JPEG"), "image/jpeg")
     expect(page.get_by_alt_text("En buss")).to_have_js_property("naturalWidth", 600)
 
     page.get_by_role("button", name="Skriv en uppdatering").click()

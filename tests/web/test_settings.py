@@ -62,7 +62,7 @@ def test_menu_has_the_name_and_buttons_a_readable_colour(
     assert embedded.call("PUT", "access", "/organisation", settings).ok
     sign_in(page, embedded)
     page.set_viewport_size(DESK)
-    for address, label in {"/mailings": "Nytt utskick", "/start?again": "Logga in med"}.items():
+    for address, label in {"/mailings": "Nytt utskick", "/start?again": "Skicka kod"}.items():
         page.goto(address)
         expect(page.get_by_role("banner")).to_contain_text("Provpartiet")
         primary = page.locator("[data-variant=primary], .primary").filter(has_text=label)

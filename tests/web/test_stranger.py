@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.conftest import System
 from tests.support import fork_server
-from tests.support.secret_mail import code_link_sent_to
+from tests.support.secret_mail import code_link_sent_to, texts_sent_to
 from tests.web.conftest import check, expect_on_board, new_page, sign_in
 from tests.web.controls import save
 from tests.web.page_scripts import SAFARI_15
@@ -70,6 +70,8 @@ def test_stranger_signs_comes_and_joins_with_one_confirmation(
 
         wait_for_mail(system, ADDRESS, "Prata buss")
         wait_for_mail(system, ADDRESS, "Välkommen som medlem")
+        [welcome] = [each for each in texts_sent_to(system, ADDRESS) if "/start" in each]
+        assert "tar vi bort medlemskapet" in welcome
         expect_on_board(chair, system, "unit=1280", signatures=1, members_total=2)
 
 

@@ -1,5 +1,6 @@
-"""Three things this week: each button does its thing, and the district sees what is undone."""
+"""The list of things to do: each button does its thing, and the district sees what is undone."""
 
+import re
 from datetime import timedelta
 from uuid import uuid4
 
@@ -32,11 +33,14 @@ def set_scene(system: System) -> None:
     session["course_id"] = ok(system.call("POST", "training", "/courses", course))["id"]
     session["starts_on"] = str(today() + timedelta(days=2))
     ok(system.call("POST", "training", "/sessions", session))
+    # This step of the first day would stand in for the line about the vacant role.
+    skip = {"unit": BRANCH, "step": "officers", "is_skipped": True}
+    ok(system.call("PUT", "mail", "/week/steps", skip))
     system.settle()
 
 
 def week_card(page: Page) -> Locator:
-    return page.locator(".card", has=page.get_by_role("heading", name="Den här veckan"))
+    return page.locator(".card", has=page.get_by_role("heading", name="Ditt att göra"))
 
 
 def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: System) -> None:
@@ -59,11 +63,11 @@ def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: 
     [sent] = ok(embedded.call("GET", "mail", f"/messages?unit={BRANCH}"))["items"]
     assert sent["kind"] == "course"
 
+    card.get_by_role("button", name=re.compile(r"Visa \d till")).click()
     card.get_by_role("button", name="Bestäm nästa möte").click()
     expect(dialog.get_by_role("heading", name="Planera")).to_be_visible()
     page.keyboard.press("Escape")
     expect(dialog).to_have_count(0)
-    card.get_by_role("button", name="Visa 1 till").click()
     card.get_by_role("button", name="Utse medlemsansvarig").click()
     dialog.get_by_role("button", name="Utse: Vera Veckström").click()
     dialog.get_by_role("button", name="Utse", exact=True).click()
@@ -75,8 +79,9 @@ def test_buttons_do_the_things_and_district_sees_the_rest(page: Page, embedded: 
 def test_silent_service_is_not_shown_as_nothing_to_do(page: Page, embedded: System) -> None:
     sign_in(page, embedded, "study_organiser", NEIGHBOUR)
     page.goto("/")
-    expect(week_card(page)).to_contain_text("Bestäm nästa möte")
-    expect(page.get_by_role("button", name="Bestäm nästa möte")).to_have_count(0)
+    expect(week_card(page)).to_be_visible()
+    expect(week_card(page).locator(".loading")).to_have_count(0)
+    expect(week_card(page)).not_to_contain_text("Bestäm nästa möte")
     answer = {"things": [], "missing": ["campaign"]}
     page.route("**/mail/week?*", lambda route: route.fulfill(json=answer))
     page.reload()

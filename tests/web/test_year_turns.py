@@ -71,6 +71,7 @@ def begin_year(page: Page, branch: Branch) -> None:
     sign_in_again(page, branch.chair)
     page.goto("/calls?list=fees")
     expect(page.get_by_role("main")).to_contain_text("när avgiften har varit obetald en tid")
+    open_place(page, "Medlemmar")
     open_tab(page, "Avgifter")
     expect(page.get_by_role("button", name="Lista: Utgången avgift (6)")).to_be_visible()
     expect(page.get_by_role("main")).to_contain_text("Ingen rings upp om avgiften förrän")
@@ -83,9 +84,11 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(recruited).to_contain_text(f"{OLD_YEAR}: 2")
     expect(page.locator(".curve")).to_have_count(0)
     # The branch has never finished its checklist.
-    titles = page.get_by_role("heading", level=2)
-    expect(titles).to_contain_text(["Den här veckan", "Årsskiftet", "Kom igång"])
-    expect(page.locator(".card", has_text="Årsskiftet")).to_contain_text("1 av 2 klara")
+    expect(page.locator(".week")).to_contain_text("Första dagen, steg 2")
+    expect(page.locator(".week")).to_contain_text("Årsskiftet, steg 3 av 5")
+    check(page)
+    page.locator("a[href*=year_turn]").click()
+    expect(page.locator(".all-steps")).to_contain_text("2 av 5 steg klara")
     check(page)
 
     page.get_by_role("link", name=f"Frys rapporten för {OLD_YEAR}").click()
@@ -95,8 +98,7 @@ def begin_year(page: Page, branch: Branch) -> None:
     expect(page.locator(".report h2")).to_have_text(f"Uppföljningsrapport {OLD_YEAR}")
     expect(page.locator(".report")).to_contain_text("Preliminärt")
     open_place(page, "Översikt")
-    expect(page.locator(".week .rows")).to_be_visible()
-    expect(page.get_by_text("Årsskiftet")).to_have_count(0)
+    expect(page.locator(".week li", has_text="Årsskiftet")).to_contain_text("Håll årsmötet")
 
 
 def print_voting_roll(page: Page, branch: Branch) -> None:

@@ -15,6 +15,7 @@ import { t } from "../texts/common/index.js";
 import { formatNumber } from "../texts/formats.js";
 import { addresses } from "../texts/programme.js";
 import { accountMenu, languageButton, signOutButton } from "./account.js";
+import { openHelp } from "./help.js";
 /** @import { OpenPlace } from "./places.js" */
 import { openPlaces, placeTabs } from "./places.js";
 
@@ -113,8 +114,11 @@ const skipToContent = (/** @type {Event} */ event) => {
 export function officerFrame(session, unit, route, view) {
   const entries = openPlaces(session, isKept(unit.code) ? unit : session.unit, route);
   const place = entries.find((entry) => entry.isCurrent);
-  // The reader of a link to the goals cannot open guides.
-  if (place) setPlace({ guide: session.method ? place.guide : undefined, tabs: () => placeTabs(place, route) });
+  setPlace({
+    // The reader of a link to the goals cannot open the party's advice.
+    openHelp: (guide = place?.guide) => openHelp(route.help, session.method ? guide : undefined),
+    tabs: () => place && placeTabs(place, route),
+  });
   const account = accountMenu(session);
   return () =>
     html`
@@ -140,8 +144,10 @@ export function officerFrame(session, unit, route, view) {
  * For a member without an open role.
  * @type {(session: Session, route: OfficerRoute, view: () => Content) => () => Content}
  */
-export const memberFrame = (session, route, view) => () =>
-  html`
+export function memberFrame(session, route, view) {
+  setPlace({ openHelp: (guide) => openHelp(route.help, guide) });
+  return () =>
+    html`
   <div class="office own">
     <header class="side">
       <a class="ds-skip-link" href="#content" @click=${skipToContent}>${t("frame.skip")}</a>
@@ -159,3 +165,4 @@ export const memberFrame = (session, route, view) => () =>
     </div>
   </div>
   ${dialogs(notice)}`;
+}

@@ -20,9 +20,14 @@ export function openPlaces(session, unit, current) {
   const loadCount = ({ count, path }) =>
     count && load(() => (path === current.path ? count(unit) : screenLoaded.then(() => count(unit))));
 
+  /** @param {OfficerRoute} route */
+  const suitsLevel = (route) => route === current || !route.levels || route.levels.includes(unit.kind);
+
   return PLACES.flatMap((place) => {
     const isCurrent = place.routes.includes(current);
-    const open = place.routes.filter((route) => route.tab && !route.isAbsent && canOpen(session, route));
+    const open = place.routes.filter(
+      (route) => route.tab && !route.isAbsent && suitsLevel(route) && canOpen(session, route),
+    );
     const shown = open.map((route, index) => ({
       route,
       label: t(route.tab ?? route.title),
@@ -30,7 +35,7 @@ export function openPlaces(session, unit, current) {
     }));
     const [first] = shown;
     if (!first) return [];
-    // A treasurer looks for "Fees", and makes no calls.
+    // The nominating committee looks for its own tab, and not for "Board".
     const title = shown.length === 1 && first.route !== place.routes[0] ? first.label : t(place.title);
     return [{ ...place, title, path: first.route.path, count: first.count, isCurrent, tabs: shown }];
   });

@@ -3,7 +3,7 @@
 /** @import { Content, IconName } from "../types.js" */
 import { coverUrl } from "./cover_url.js";
 import { html, nothing } from "./html.js";
-import { placeTabs } from "./layout.js";
+import { helpButton, placeTabs } from "./layout.js";
 
 /**
  * What a cover shows: an uploaded `picture`, or else the pattern that `seed` chooses, with the `icon` in it.
@@ -44,7 +44,7 @@ export function coverPage({ title, tabTitle = title, above, below, ...options },
   document.title = `${tabTitle} – Samtal`;
   const heading = html`
     ${above ? html`<p class="soft">${above}</p>` : nothing}
-    <h1>${title}</h1>
+    <div class="cover-title"><h1>${title}</h1>${helpButton({ isIconOnly: true })}</div>
     ${below ? html`<p>${below}</p>` : nothing}`;
   return html`${cover(options, heading)}${placeTabs()}${content}`;
 }

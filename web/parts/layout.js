@@ -3,13 +3,11 @@
 import { t } from "../texts/common/index.js";
 /** @import { Content, IconName } from "../types.js" */
 import { formatDate, formatNumber, formatPhone } from "../texts/formats.js";
-import { programme } from "../texts/programme.js";
-import { addressOf } from "./address.js";
 import { html, keyed, nothing } from "./html.js";
 import { icon } from "./icon.js";
 import { moreMenu } from "./menus.js";
 
-/** What the screens of the current place share. @type {{guide?: string | undefined, tabs?: () => Content}} */
+/** What the screens of the current place share. @type {{openHelp?: (guide?: string) => unknown, tabs?: () => Content}} */
 let place = {};
 
 /** @param {typeof place} current */
@@ -20,9 +18,12 @@ export function setPlace(current) {
 /** Returns the tabs of the current place, if it has several. */
 export const placeTabs = () => place.tabs?.();
 
-/** @param {string} guide */
-const helpLink = (guide) =>
-  html`<a class="ds-button help" data-variant="tertiary" href=${addressOf("/guides", { guide })}>${icon("circle-help")}<span>${t("frame.help")}</span></a>`;
+/** Opens the screen's section of the guides. `guide` replaces the place's. @param {{guide?: string | undefined, isIconOnly?: boolean}} options */
+export function helpButton({ guide, isIconOnly = false } = {}) {
+  const { openHelp } = place;
+  if (!openHelp) return nothing;
+  return button(t("frame.help"), () => openHelp(guide), { variant: "tertiary", icon: "circle-help", isIconOnly });
+}
 
 /**
  * A screen, with its place's tabs unless it has a way `back`. `more` are the buttons for rare actions.
@@ -30,13 +31,13 @@ const helpLink = (guide) =>
  * @param {{title: string, tabTitle?: string, subtitle?: Content, back?: {label: string, address: string}, actions?: Content, more?: Content[], guide?: string | undefined}} heading
  * @param {Content} content
  */
-export function page({ title, tabTitle = title, subtitle, back, actions, more = [], guide = place.guide }, content) {
+export function page({ title, tabTitle = title, subtitle, back, actions, more = [], guide }, content) {
   document.title = `${tabTitle} – Samtal`;
   return html`
     ${back ? html`<a class="back" href=${back.address}>${icon("chevron-left")}${back.label}</a>` : nothing}
     <div class="heading">
       <div class="title"><h1>${title}</h1>${subtitle ? html`<p class="soft">${subtitle}</p>` : nothing}</div>
-      ${guide && programme.guides.length ? helpLink(guide) : nothing}
+      ${helpButton({ guide })}
       ${actions ? html`<div class="buttons">${actions}</div>` : nothing}
       ${moreMenu(more)}
     </div>

@@ -53,10 +53,10 @@ async function share(label, content) {
   }
 }
 
-/** @type {(label: string, content: ShareData) => unknown} */
-export function shareButton(label, content) {
+/** @type {(label: string, content: ShareData, variant?: "primary" | "secondary") => unknown} */
+export function shareButton(label, content, variant = "secondary") {
   const isCopied = copied === [content.text, content.url].filter(Boolean).join(" ");
-  const look = { icon: /** @type {const} */ ("share-2"), about: content.title };
+  const look = { icon: /** @type {const} */ ("share-2"), about: content.title, variant };
   return button(isCopied ? t("share.copied") : label, () => share(label, content), look);
 }
 

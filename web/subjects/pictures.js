@@ -20,12 +20,12 @@ import { t } from "../texts/app/index.js";
  * @property {() => Promise<unknown>} remove
  */
 
-const MAX_UNCHANGED_BYTES = 1_000_000;
+const MAX_LOSSLESS_LENGTH = 1_000_000;
 const MAX_SIDE_PIXELS = 2400;
 const MAX_ENCODED_LENGTH = 4_000_000;
 
-/** Redraws a photograph in a smaller size, since a phone's own files are larger than the service accepts. @param {File} file */
-async function shrink(file) {
+/** Returns a data URL of the picture as the browser shows it, in a size that the service accepts. @param {File} file */
+async function redrawPicture(file) {
   const image = new Image();
   image.src = await readAsUrl(file);
   await image.decode();
@@ -35,8 +35,10 @@ async function shrink(file) {
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
   context.fillStyle = "white";
   context.fillRect(0, 0, width, height);
+  context.imageSmoothingQuality = "high";
   context.drawImage(image, 0, 0, width, height);
-  return canvas.toDataURL("image/jpeg", 0.85);
+  const lossless = canvas.toDataURL("image/png");
+  return lossless.length <= MAX_LOSSLESS_LENGTH ? lossless : canvas.toDataURL("image/jpeg", 0.85);
 }
 
 /** @type {(file: File) => Promise<string>} */
@@ -48,10 +50,9 @@ const readAsUrl = (file) =>
     reader.readAsDataURL(file);
   });
 
-/** Returns a file in base64. A small file, or an SVG, is sent as it is, and the service judges it. @param {File} file */
+/** Returns a file in base64. An SVG is sent as it is, and the service refuses it. @param {File} file */
 async function encode(file) {
-  const needsShrinking = file.size > MAX_UNCHANGED_BYTES && file.type !== "image/svg+xml";
-  const url = await (needsShrinking ? shrink(file) : readAsUrl(file)).catch(() => "");
+  const url = await (file.type === "image/svg+xml" ? readAsUrl(file) : redrawPicture(file)).catch(() => "");
   const [, encoded] = url.split(",");
   if (!encoded || encoded.length > MAX_ENCODED_LENGTH) throw new Invalid({ image: t("picture.invalid") });
   return encoded;

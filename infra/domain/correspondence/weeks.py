@@ -13,7 +13,7 @@ from infra.validation.schema import UNSET
 
 
 def year_turn_ends_on(today: date) -> date:
-    """Return the last day on which this year's overview lists the chores of the year's turn."""
+    """Return the last day on which this year's overview lists the steps of the year's turn."""
     return date(today.year, 4, 30)
 
 
@@ -83,10 +83,12 @@ class PeopleFacts:
 class PeopleOfUnits:
     """The facts of each requested unit, starting with the unit that the request names.
 
-    The other fields are about that unit, and are set only at the turn of the year.
+    The other fields are about that unit. The last two are set only at the turn of the year.
     """
 
     items: list[PeopleFacts]
+    waiting: dict[str, int] = field(default_factory=dict)
+    """How many records wait for an officer, by the kind of thing to do."""
     records_fees: bool = False
     first_term_ends_on: date | None = None
 
@@ -118,6 +120,10 @@ class Calendars:
     """For each unit, the proposals that wait for it, and the Monday of the earliest one's week."""
     annual_meeting: AnnualMeeting | None = None
     """The requested unit's own annual meeting, if it is in this year's first four months."""
+    unreported: Group | None = None
+    """The requested unit's own activities that await a report, except those only for its board."""
+    waiting: dict[str, int] = field(default_factory=dict)
+    """How many records wait for the requested unit, by the kind of thing to do."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,11 +143,11 @@ class NearestSeats:
     seats: Seats | None
 
 
-Remedy = Literal["call", "knock", "talk", "plan", "teach"]
+Remedy = Literal["knock", "talk", "plan", "teach"]
 
 WEEKLY_COUNTERS: Mapping[str, Remedy] = {
-    "members": "call",
-    "recruited": "call",
+    "members": "knock",
+    "recruited": "knock",
     "prospects": "knock",
     "conversations": "knock",
     "activities": "plan",
@@ -178,14 +184,12 @@ class LastReport:
 class GoalPaces:
     """A unit's progress this year on the main goals whose counters are in WEEKLY_COUNTERS.
 
-    `targets_year` is the year for which the unit should now set targets, and `report_year` is the
-    year whose annual report it should freeze. `last_report` and `has_divided_targets` are set only
-    at the turn of the year, and only if the unit has that chore.
+    `targets_year` is the year for which the unit should now set targets. `last_report` and
+    `has_divided_targets` are set only at the turn of the year, and only if the unit has that step.
     """
 
     items: list[GoalPace]
     targets_year: int | None = None
-    report_year: int | None = None
     last_report: LastReport | None = None
     has_divided_targets: bool | None = None
 
@@ -212,6 +216,17 @@ class Officers:
     items: list[Officer]
 
 
+@dataclass(frozen=True, kw_only=True)
+class PastWeek:
+    """A branch's new members, conversations and activities in the last seven days."""
+
+    unit_name: str | None = None
+    recruited: int = 0
+    conversations: int = 0
+    activities: int = 0
+
+
+GET_PAST_WEEK = Call("metrics", "get_past_week", WeekRequest, PastWeek)
 GET_CAMPAIGN_WEEK = Call("campaign", "get_week", WeekRequest, Calendars)
 GET_MEMBERSHIP_WEEK = Call("membership", "get_week", WeekRequest, PeopleOfUnits)
 LIST_OFFICERS = Call("membership", "list_officers", OfficersRequest, Officers)

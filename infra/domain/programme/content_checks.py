@@ -98,6 +98,9 @@ def _templates(programme: Programme) -> Iterator[Fault]:
         if template.kind not in programme.activity_kinds:
             message = unknown("activity kind", template.kind, programme.activity_kinds)
             yield Fault(f"{key}.kind", message, TEMPLATES_FILE)
+        elif template.members_may_host and not programme.activity_kinds[template.kind].is_hostable:
+            message = "Members can host only open, local kinds of activity. Remove the line."
+            yield Fault(f"{key}.members_may_host", message, TEMPLATES_FILE)
         if any(last < first for first, last in template.months):
             message = "Ends before it begins. Write [[2, 5]] for February to May."
             yield Fault(f"{key}.months", message, TEMPLATES_FILE)

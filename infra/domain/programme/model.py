@@ -257,6 +257,10 @@ class ActivityKind:
     """Whether an activity of this kind is the party's yearly conference."""
 
     @property
+    def is_hostable(self) -> bool:
+        return not (self.is_closed or self.conference)
+
+    @property
     def is_closed(self) -> bool:
         """Whether activities of this kind are closed to the public."""
         return self.decides or self.board_only or self.members_only
@@ -319,6 +323,7 @@ class Template:
         default_factory=list
     )
     """The periods in which the annual plan schedules this activity, as [first, last] months."""
+    members_may_host: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.queries import is_within
+from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from infra.domain.tree import Tree
 from infra.events import outbox
 from infra.validation.fields import UnitCode
@@ -17,7 +18,6 @@ from services.access.events import AccessFact
 from services.access.links.canvasses import CanvassLink, end_links_of
 from services.access.links.consultations import revoke_links
 from services.access.roles.holders import held_roles
-from services.access.roles.scopes import SCOPES_OF_ROLES
 from services.access.sessions.models import PersonSession
 from services.access.sessions.use_cases import lock_member
 

@@ -121,6 +121,8 @@ def _fill_in(source: str) -> str:
         "language": PROGRAMME.language,
         "volunteer_address": ADDRESSES["volunteer"],
         "needs_javascript": " ".join(texts["needs_javascript"] for texts in CATALOGUES.values()),
+        "not_loaded": " ".join(texts["not_loaded"] for texts in CATALOGUES.values()),
+        "try_again": " / ".join(texts["try_again"] for texts in CATALOGUES.values()),
         "old_browser": escape(" ".join(texts["old_browser"] for texts in CATALOGUES.values())),
     }
     for name, value in values.items():

@@ -22,7 +22,7 @@ from services.access.pages import files
 from services.access.pages.branding import read_organisation
 from services.access.public_pages.cache import PageCache
 from services.access.public_pages.rendering import MISSING, PageKey, Renderer, choose_page
-from services.access.public_pages.wording import Wording, choose_language
+from services.access.public_pages.wording import Wording, choose_language, choose_preview_language
 
 CALL_TIMEOUT_SECONDS = 4.0
 """How long a page waits for a service, before it is shown without that service's part."""
@@ -73,19 +73,21 @@ class PublicPageEntrypoints(Service):
     def _serve(
         self, address: str, path: str, headers: PageHeaders, parameters: Mapping[str, str]
     ) -> Raw:
-        language = choose_language(parameters.get("lang"), headers.languages)
+        chosen = parameters.get("lang")
+        languages = choose_language(chosen, headers.languages), choose_preview_language(chosen)
         with self.database.read_only() as session:
             key = choose_page(self.unit_tree(session), address, *PATH.findall(path)[0])
         with suppress(NotFound):
-            return self.page_cache.get((key, language), partial(self._render, key, language))
-        return self.page_cache.get((MISSING, language), partial(self._render, MISSING, language))
+            return self.page_cache.get((key, languages), partial(self._render, key, *languages))
+        return self.page_cache.get((MISSING, languages), partial(self._render, MISSING, *languages))
 
-    def _render(self, key: PageKey, language: str) -> Raw:
+    def _render(self, key: PageKey, language: str, preview_language: str) -> Raw:
         with self.database.read_only() as session:
             tree, organisation = self.unit_tree(session), read_organisation(session)
         is_demo = self.settings.plays_demo
         renderer = Renderer(
             wording=Wording(language, is_demo=is_demo),
+            preview_wording=Wording(preview_language, is_demo=is_demo),
             tree=tree,
             organisation=organisation,
             site=self.settings.site,
@@ -97,7 +99,7 @@ class PublicPageEntrypoints(Service):
         html = render(renderer, *arguments)
         digest = b64encode(sha256(html.style.encode()).digest()).decode()
         policy = files.POLICY.replace("style-src 'self'", f"style-src 'self' 'sha256-{digest}'")
-        headers = {**files.HEADERS, "Content-Security-Policy": policy}
+        headers = {**files.HEADERS, "Content-Security-Policy": policy, "Vary": "Accept-Language"}
         page = Raw.tagged(html.text.encode(), files.CONTENT_TYPES[".html"], headers, compress=True)
         return page if html.status == 200 else replace(page, status=html.status, tag=None)
 

@@ -44,10 +44,11 @@ class Html:
 class Renderer:
     """Renders pages in one language. The two `ask_` functions return None if a service is down.
 
-    `site` is the installation's URL.
+    `site` is the installation's URL. `preview_wording` words the tags for link previews.
     """
 
     wording: Wording
+    preview_wording: Wording
     tree: Tree
     organisation: OrganisationResponse
     site: str
@@ -114,7 +115,7 @@ class Renderer:
         assets = f"/web/@{files.current_version(self.is_demo)}"
         style = _build_style(self.organisation.colour, assets)
         template = _load_templates().get_template(f"{name}.html")
-        text = template.render(
+        context = dict(
             vars(self) | content,
             assets=assets,
             style=style,
@@ -124,7 +125,10 @@ class Renderer:
             details=details or PublicDetails(),
             has_details=details is not None,
         )
-        return Html(text, style, status)
+        if self.preview_wording.language != self.wording.language:
+            reworded = context | {"wording": self.preview_wording, "t": self.preview_wording.text}
+            context["translated_preview"] = vars(template.make_module(reworded))["preview"]
+        return Html(template.render(context), style, status)
 
 
 PageKey = tuple[Callable[..., Html], tuple[object, ...]]

@@ -25,7 +25,7 @@ from services.access.pages.files import FOLDER
 def choose_language(chosen: str | None, accept_language: str) -> str:
     """Return the language of the page, by the same rule as `web/texts/language.js`.
 
-    A client that names no language, such as a crawler for link previews, gets the party's first.
+    A client that names no language, such as a search engine, gets the party's first.
     """
     accepted = parse_accept_header(accept_language, LanguageAccept)
     wishes = [tag.partition("-")[0].lower() for tag, quality in accepted if quality and tag != "*"]
@@ -33,6 +33,11 @@ def choose_language(chosen: str | None, accept_language: str) -> str:
     # A reader who knows none of the languages most likely knows English.
     wishes += ["en"] if wishes else []
     return next((each for each in wishes if each in CATALOGUES), PROGRAMME.language)
+
+
+def choose_preview_language(chosen: str | None) -> str:
+    """Return the language of a link's preview. Chat apps ask for English whoever will read it."""
+    return chosen if chosen and chosen in CATALOGUES else PROGRAMME.language
 
 
 class Wording:

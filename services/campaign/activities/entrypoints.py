@@ -112,6 +112,7 @@ from services.campaign.activities.signups import (
 from services.campaign.annual_plans.queries import check_entry
 from services.campaign.annual_plans.templates import check_template
 from services.campaign.consultations.board_answers import unanswered_by_unit
+from services.campaign.hosting.queries import get_hosting
 from services.campaign.known_members import (
     lock_merges,
     signed_in_member,
@@ -563,8 +564,13 @@ class ActivityEntrypoints(Service):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             calendars = mail_lookups.calendars_of(session, tree, body.unit)
+            hosting = get_hosting(session, tree, body.unit)
             return replace(
                 calendars,
+                waiting={
+                    "answer_hosts": len(hosting.offers),
+                    "replace_hosts": len(hosting.without_host),
+                },
                 unanswered=unanswered_by_unit(session, tree, body.unit),
                 proposals=summarise_inboxes(session, body.units(tree)),
             )

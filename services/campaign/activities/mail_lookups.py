@@ -10,7 +10,13 @@ from sqlalchemy.orm import Session
 from infra import clock
 from infra.database.queries import is_within
 from infra.domain.correspondence.occasions import OccasionDetails, Participants, SeriesDate
-from infra.domain.correspondence.weeks import AnnualMeeting, Calendar, Calendars, year_turn_ends_on
+from infra.domain.correspondence.weeks import (
+    AnnualMeeting,
+    Calendar,
+    Calendars,
+    Group,
+    year_turn_ends_on,
+)
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
@@ -109,11 +115,16 @@ def calendars_of(session: Session, tree: Tree, unit: str) -> Calendars:
     latest = past.order_by(Activity.held_on.desc()).limit(1).scalar_subquery()
     units = select(Unit.code, latest).where(is_within(Unit.code, tree, unit))
     last_on = {code: day for code, day in session.execute(units) if day}
+    unreported = select(func.count(), func.min(Activity.held_on)).where(
+        Activity.unit == unit, Activity.status == "planned", is_listed, ~is_coming
+    )
+    count, first_on = session.execute(unreported).one()
     return Calendars(
         items=[
             Calendar(unit=code, last_on=last_on.get(code), next_on=next_on.get(code))
             for code in sorted(last_on.keys() | next_on.keys())
         ],
+        unreported=Group(count=count, first_on=first_on) if count else None,
         annual_meeting=find_annual_meeting(session, unit, clock.today()),
     )
 

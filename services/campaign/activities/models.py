@@ -36,6 +36,7 @@ class Activity(Replayable):
 
     `leader_id` is the member who was asked to lead. `leader_is_public` is true if the leader has
     agreed to be named on the public page, under the privacy notice `leader_notice_version`.
+    `is_hosted` marks an activity from a member's offer, until an officer changes its leader.
 
     `board_only` marks a board meeting. The flag is stored on each activity, so that changing the
     rules for a kind of activity cannot reveal existing meetings.
@@ -69,6 +70,7 @@ class Activity(Replayable):
     leader_answer: Mapped[str | None] = mapped_column(String(10))
     leader_is_public: Mapped[bool] = mapped_column(server_default=false())
     leader_notice_version: Mapped[int | None]
+    is_hosted: Mapped[bool] = mapped_column(server_default=false())
     partners: Mapped[list[str]] = mapped_column(JSON)
     other_partners: Mapped[list[str]] = mapped_column(JSON)
     areas: Mapped[list[str]] = mapped_column(JSON)
@@ -118,7 +120,7 @@ class Activity(Replayable):
 
     def reset_leader_answer(self) -> None:
         self.leader_answer, self.leader_is_public = "asked" if self.leader_id else None, False
-        self.leader_notice_version = None
+        self.leader_notice_version, self.is_hosted = None, False
 
     def check_planned(self) -> None:
         if self.status != "planned":

@@ -1,7 +1,7 @@
 """Plans, changes, cancels and restores activities."""
 
 from collections.abc import Set
-from datetime import UTC, date, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -169,7 +169,7 @@ def _check_campaign(session: Session, tree: Tree, activity: Activity) -> None:
 
 def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
     check_not_reserved("title", activity.title)
-    _check_times(activity)
+    check_times(activity.starts_at, activity.ends_at)
     _check_place_and_link(activity)
     if activity.rules.conference and activity.unit != ROOT:
         raise invalid("unit", "Only the whole party has a conference.")
@@ -178,11 +178,11 @@ def _check_activity(session: Session, tree: Tree, activity: Activity) -> None:
         _check_areas(session, tree, activity)
 
 
-def _check_times(activity: Activity) -> None:
-    if activity.ends_at <= activity.starts_at:
+def check_times(starts_at: datetime, ends_at: datetime) -> None:
+    if ends_at <= starts_at:
         raise invalid("ends_at", "The activity ends before it starts. Use a later end.")
     # Compare calendar days, because a daylight saving change adds or removes an hour.
-    if clock.day_of(activity.ends_at) - clock.day_of(activity.starts_at) > MAX_DAYS:
+    if clock.day_of(ends_at) - clock.day_of(starts_at) > MAX_DAYS:
         raise invalid(
             "ends_at", f"The activity lasts more than {MAX_DAYS.days} days. Divide it into several."
         )

@@ -294,6 +294,14 @@ class AnnualPlanEntrypoints(Service):
         template.unshare()
         return describe_template(session, template)
 
+    @route("PUT", "/templates/<uuid:template_id>/hosting", "campaign:activities", guard="routine")
+    def set_template_hosting(
+        self, session: Session, template: Template, body: templates.TemplateHosting
+    ) -> TemplateResponse:
+        """Decide whether members may offer to host a template. Earlier offers are not affected."""
+        template.set_hosting(is_allowed=body.members_may_host)
+        return describe_template(session, template)
+
     @route("POST", "/templates/<uuid:template_id>/take-down", CHAIR_SCOPE)
     def take_down_template(
         self, session: Session, template: Template, body: TakedownRequest

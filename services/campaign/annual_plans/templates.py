@@ -16,6 +16,7 @@ from sqlalchemy import (
     Select,
     String,
     Text,
+    false,
     func,
     select,
     update,
@@ -28,6 +29,7 @@ from infra.database.idempotent_create import ID_IN_USE, Replayable, create_one
 from infra.database.paging import Page, page, page_of_rows
 from infra.database.queries import agrees, is_related, is_within, matches
 from infra.domain.date_checks import check_not_future
+from infra.domain.programme.current import PROGRAMME
 from infra.domain.takedowns import REMOVED
 from infra.domain.tree import ROOT, Tree
 from infra.errors import Conflict, Forbidden, NotFound, based_on_copy, invalid
@@ -44,7 +46,7 @@ from infra.validation.query_strings import DaysQuery, Paging, UnitPageQuery
 from infra.validation.schema import from_attributes
 from services.campaign.activities.events import MAX_KIND_LENGTH
 from services.campaign.activities.kinds import check_kind
-from services.campaign.activities.models import Activity
+from services.campaign.activities.models import PLAIN_KIND, Activity
 from services.campaign.activities.schemas import KindWord, Link
 from services.campaign.fields import FIRST_DAY, ImpersonalText
 
@@ -71,6 +73,13 @@ class Template(Replayable):
     version: Mapped[int]
     created_at: Mapped[datetime] = mapped_column(Instant)
     shared_at: Mapped[datetime | None] = mapped_column(Instant)
+    members_may_host: Mapped[bool] = mapped_column(server_default=false())
+
+    def set_hosting(self, *, is_allowed: bool) -> None:
+        rules = PROGRAMME.activity_kinds.get(self.kind, PLAIN_KIND) if self.kind else None
+        if is_allowed and not (rules and rules.is_hostable):
+            raise invalid("members_may_host", "Use a template for an open, local kind of activity.")
+        self.members_may_host = is_allowed
 
     def share(self) -> None:
         self.shared_at = self.shared_at or clock.now()
@@ -152,7 +161,13 @@ class VersionResponse(VersionRequest):
 
 
 @dataclass(frozen=True, kw_only=True)
-class TemplateRequest(VersionRequest):
+class TemplateHosting:
+    members_may_host: bool = False
+    """Whether members of the template's unit, and of those below it, may offer to host it."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class TemplateRequest(VersionRequest, TemplateHosting):
     unit: UnitCode
     kind: KindWord | None = None
     """The kind of activity that the template is for."""
@@ -259,6 +274,7 @@ def add_template(session: Session, tree: Tree, request: TemplateRequest) -> tupl
     template = Template(
         id=request.id, unit=request.unit, kind=request.kind, version=1, created_at=clock.now()
     )
+    template.set_hosting(is_allowed=request.members_may_host)
 
     def check() -> None:
         tree.check_active_on(request.unit, clock.today())
@@ -307,7 +323,12 @@ def take_down(session: Session, template: Template, part: str) -> None:
     reviews = update(TemplateReview).filter_by(template_id=template.id)
     session.execute(reviews.where(TemplateReview.text != REMOVED).values(text=REMOVED))
     if part == "all":
+        template.members_may_host = False
         versions = update(TemplateVersion).filter_by(template_id=template.id)
+        has_text = (TemplateVersion.title != REMOVED) | TemplateVersion.material.is_distinct_from(
+            REMOVED
+        )
+        versions = versions.where(has_text | (TemplateVersion.links.cast(Text) != "[]"))
         session.execute(versions.values(title=REMOVED, material=REMOVED, links=[]))
 
 

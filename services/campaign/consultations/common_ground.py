@@ -1,9 +1,10 @@
 """Decides what is published about a consultation's statements: what unites, and what divides.
 
-The ranking and both lists are computed from the rounded shares, so they reveal nothing more.
+The lists use only the rounded shares and the average ballot's length, so they reveal no answer.
 """
 
 from collections.abc import Sequence
+from math import hypot, sqrt
 from uuid import UUID
 
 from infra.domain.privacy.cell_suppression import MIN_PEOPLE
@@ -27,7 +28,11 @@ def summarise(statement_ids: Sequence[UUID], sums: Sums) -> StatementResult:
         groups = None
     shares = [_shares(each, index, total, groups) for index, each in enumerate(statement_ids)]
     shares.sort(key=_support, reverse=True)
-    uniting, dividing = _compare_groups(shares) if groups else _compare_plain_shares(shares)
+    coverage = sum(map(total.answered, range(len(shares)))) / max(total.people * len(shares), 1)
+    # A share must pass its limit by one standard error, which is at most this many points.
+    errors = [50 / sqrt(max(each.people * coverage, 1)) for each in groups or [total]]
+    compare = _compare_groups if groups else _compare_plain_shares
+    uniting, dividing = compare(shares, errors)
     return StatementResult(
         group_sizes=[group.people for group in groups] if groups else None,
         shares=shares,
@@ -73,7 +78,7 @@ def _support(shares: StatementShares) -> tuple[int, int]:
 
 
 def _compare_groups(
-    shares: list[StatementShares],
+    shares: list[StatementShares], errors: list[float]
 ) -> tuple[list[StatementShares], list[StatementShares]]:
     """Return the statements that unite the groups, and those that divide them."""
 
@@ -81,19 +86,25 @@ def _compare_groups(
         first, second = each.group_agree or (0, 0)
         return abs(first - second)
 
-    uniting = [each for each in shares if each.group_agree and min(each.group_agree) > 50]
-    dividing = [each for each in shares if gap(each) >= MIN_GAP_PERCENT and each not in uniting]
+    def unites(each: StatementShares) -> bool:
+        first, second = each.group_agree or (0, 0)
+        return min(first - errors[0], second - errors[1]) > 50
+
+    min_gap = MIN_GAP_PERCENT + hypot(*errors)
+    uniting = [each for each in shares if unites(each)]
+    dividing = [each for each in shares if gap(each) >= min_gap and not unites(each)]
     return uniting, sorted(dividing, key=gap, reverse=True)
 
 
 def _compare_plain_shares(
-    shares: list[StatementShares],
+    shares: list[StatementShares], errors: list[float]
 ) -> tuple[list[StatementShares], list[StatementShares]]:
     """Return the statements with a clear majority, and those with many people on each side."""
 
     def smaller_side(each: StatementShares) -> int:
         return min(each.agree or 0, each.disagree or 0)
 
-    dividing = [each for each in shares if smaller_side(each) >= MIN_SIDE_PERCENT]
-    uniting = [each for each in shares if (each.agree or 0) > 50 and each not in dividing]
+    dividing = [each for each in shares if smaller_side(each) >= MIN_SIDE_PERCENT + errors[0]]
+    one_sided = [each for each in shares if smaller_side(each) < MIN_SIDE_PERCENT]
+    uniting = [each for each in one_sided if (each.agree or 0) > 50 + errors[0]]
     return uniting, sorted(dividing, key=smaller_side, reverse=True)

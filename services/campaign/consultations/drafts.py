@@ -30,7 +30,7 @@ def add_statement(
     statements = consultation.statements
 
     def check() -> None:
-        consultation.check_draft()
+        consultation.touch_draft()
         if len(statements) >= MAX_STATEMENTS:
             raise invalid("text", f"The draft has {MAX_STATEMENTS} statements. Remove one first.")
         _check_new_text(consultation, text)
@@ -66,7 +66,7 @@ def remove_statement(consultation: Consultation, statement_id: UUID) -> None:
 
 
 def _find_statement(consultation: Consultation, statement_id: UUID) -> Statement:
-    consultation.check_draft()
+    consultation.touch_draft()
     for statement in consultation.statements:
         if statement.id == statement_id:
             return statement

@@ -67,7 +67,7 @@ class ConsultationEntrypoints(Service):
         self, session: Session, tree: Tree, consultation: Consultation, body: schemas.DraftChange
     ) -> schemas.ConsultationResponse:
         """Change a draft's question."""
-        consultation.check_draft()
+        consultation.touch_draft()
         consultation.question = body.question
         return describe_consultation(tree, consultation)
 
@@ -146,6 +146,20 @@ class ConsultationEntrypoints(Service):
         """Withdraw a consultation before it closes. Its answers are deleted."""
         use_cases.withdraw_consultation(session, consultation, body.reason)
         release_proposals(session, consultation)
+        return describe_consultation(tree, consultation)
+
+    @route(
+        "POST", "/consultations/<uuid:consultation_id>/extend", "campaign:write", guard="lasting"
+    )
+    def extend_consultation(
+        self,
+        session: Session,
+        tree: Tree,
+        consultation: Consultation,
+        body: schemas.ExtendConsultationRequest,
+    ) -> schemas.ConsultationResponse:
+        """Postpone an open consultation's close, once and by at most 30 days."""
+        consultation.extend(body.closes_at)
         return describe_consultation(tree, consultation)
 
     @route("POST", "/consultations/<uuid:consultation_id>/close", "campaign:write", guard="lasting")

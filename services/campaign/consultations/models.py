@@ -1,4 +1,4 @@
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -9,10 +9,12 @@ from infra import clock
 from infra.database import Base, Instant
 from infra.database.idempotent_create import Replayable
 from infra.domain.tree import Tree
-from infra.errors import Conflict
+from infra.errors import Conflict, invalid
 from services.campaign.consultations.schemas import BoardAnswer, Kind, Origin
 
 MAX_DURATION = timedelta(days=366)
+MAX_EXTENSION = timedelta(days=30)
+DRAFT_LIFETIME = timedelta(days=180)
 MIN_ANSWERS = 7
 """How many statements a ballot must answer, unless the consultation has fewer."""
 
@@ -51,7 +53,8 @@ class Consultation(Replayable):
     and `closed_at` are set when the corresponding events are published. Closing also stores
     `results`, `statement_result` and the day by which the board must answer.
 
-    Only a draft can be changed. Its scheduled times are the time of its creation.
+    Only a draft can be changed. Its scheduled times are the time of its creation. An extension
+    moves `closes_at`, and keeps the earlier time in `extended_from`.
 
     A withdrawn consultation has a `withdrawal_reason` and no results.
     """
@@ -66,6 +69,8 @@ class Consultation(Replayable):
     units_at_opening: Mapped[list[str] | None] = mapped_column(JSON(none_as_null=True))
     opens_at: Mapped[datetime] = mapped_column(Instant)
     closes_at: Mapped[datetime] = mapped_column(Instant)
+    extended_from: Mapped[datetime | None] = mapped_column(Instant)
+    edited_on: Mapped[date | None]
     opened_at: Mapped[datetime | None] = mapped_column(Instant)
     closed_at: Mapped[datetime | None] = mapped_column(Instant)
     results: Mapped[Results | None] = mapped_column(JSON(none_as_null=True), deferred=True)
@@ -115,12 +120,29 @@ class Consultation(Replayable):
         """Return whether a member was confirmed by the opening, which is required to answer."""
         return confirmed_at is not None and confirmed_at <= self.opening
 
-    def check_draft(self) -> None:
+    def touch_draft(self) -> None:
+        """Note a change, which postpones the draft's deletion. Raises Conflict if not a draft."""
         if self.status != "draft":
             raise Conflict(
                 "consultation_not_draft",
                 f"The consultation is {self.status}. Only a draft can be changed.",
             )
+        self.edited_on = clock.today()
+
+    def extend(self, closes_at: datetime) -> None:
+        """Postpone the close. A repeated request does nothing."""
+        if self.status != "open":
+            raise Conflict("consultation_not_open", "Only an open consultation can be extended.")
+        if self.extended_from is not None:
+            if closes_at == self.closes_at:
+                return
+            raise Conflict("already_recorded", "A consultation can be extended only once.")
+        # The members' links last only for MAX_DURATION.
+        if not self.closes_at < closes_at <= self.opens_at + MAX_DURATION:
+            raise invalid("closes_at", "Use a time after the close, within a year of the opening.")
+        if clock.day_of(closes_at) > clock.day_of(self.closes_at) + MAX_EXTENSION:
+            raise invalid("closes_at", f"Extend by at most {MAX_EXTENSION.days} days.")
+        self.extended_from, self.closes_at = self.closes_at, closes_at.astimezone(UTC)
 
     def withdraw(self, reason: str) -> bool:
         """Withdraw the consultation. Return False if this repeats an earlier withdrawal.

@@ -141,10 +141,12 @@ class Sums:
     def _is_divided(self) -> bool:
         """Whether the line is clearly stronger than unrelated answers would make it.
 
-        The limit is the upper edge of the Marchenko-Pastur distribution.
+        The limit is the upper edge of the Marchenko-Pastur distribution, for incomplete ballots.
         """
         _, scatter = self._means_and_scatter()
         deviations = np.sqrt(np.maximum(np.diag(scatter), NEGLIGIBLE))
         strength = np.linalg.eigvalsh(scatter / np.outer(deviations, deviations))[-1]
-        by_chance = (1 + np.sqrt(len(scatter) / np.diag(self._both_answered).mean())) ** 2
+        seen = np.maximum(np.diag(self._both_answered), 1.0)
+        ratio = (self._both_answered / np.outer(seen, seen)).sum(axis=1).mean()
+        by_chance = (1 + np.sqrt(ratio)) ** 2
         return bool(strength > CHANCE_MARGIN * by_chance)

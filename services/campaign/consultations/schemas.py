@@ -83,6 +83,11 @@ class OpenConsultationRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
+class ExtendConsultationRequest:
+    closes_at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class WithdrawConsultationRequest:
     """A request to withdraw a consultation.
 
@@ -155,6 +160,7 @@ class StatementResult:
     20 that chance does not explain. With groups, a statement is `uniting` if a majority in each
     group agrees, and otherwise `dividing` if they are at least 20 points apart. Without groups, it
     is `dividing` if at least 25 % are on each side, and otherwise `uniting` if a majority agrees.
+    A statement that passes such a limit by less than one standard error is in neither list.
     """
 
     group_sizes: list[int] | None
@@ -186,6 +192,7 @@ class ConsultationResponse(ConsultationContent):
     units: list[UnitCode]
     opens_at: datetime
     closes_at: datetime
+    extended_from: datetime | None
 
 
 @dataclass(frozen=True, kw_only=True)

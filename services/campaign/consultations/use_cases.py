@@ -94,9 +94,9 @@ def _is_replay(stored: Consultation, request: ConsultationRequest) -> bool:
 
 
 def _has_times(stored: Consultation, opens_at: datetime, closes_at: datetime) -> bool:
-    """Return whether the consultation was scheduled with these times, even if it closed early."""
+    """Return whether the consultation was scheduled with these times, even if its end has moved."""
     closed_early = stored.closed_at == stored.closes_at and stored.closes_at < closes_at
-    has_same_end = closed_early or stored.closes_at == closes_at
+    has_same_end = closed_early or closes_at == (stored.extended_from or stored.closes_at)
     return not stored.is_draft and stored.opens_at == opens_at and has_same_end
 
 
@@ -111,7 +111,7 @@ def open_draft(
     is_repeat = _has_times(consultation, request.opens_at, request.closes_at)
     if is_repeat and units == consultation.units and consultation.status != "withdrawn":
         return
-    consultation.check_draft()
+    consultation.touch_draft()
     tree.check_active_on(consultation.unit, clock.today())
     _ask_units(session, tree, consultation, units)
     _schedule(session, consultation, request.opens_at, request.closes_at)

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
+from sqlalchemy import delete, update
 from sqlalchemy.orm import Session
 
 from infra.database import AdvisoryLock, advisory_lock
@@ -27,6 +28,7 @@ from services.campaign.conversations.use_cases import (
     erase_volunteers,
     reassign_conversations,
 )
+from services.campaign.hosting.offers import HostOffer
 from services.campaign.known_members import (
     delete_known_members,
     has_left,
@@ -139,6 +141,7 @@ def _erase_records(session: Session, member_ids: Collection[UUID]) -> None:
     erase_respondents(session, with_duplicates)
     erase_seats(session, with_duplicates)
     release_leaders(session, member_ids)
+    session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))
     erase_volunteers(session, member_ids)
     erase_signups(session, member_ids)
     replace_creators(session, member_ids, None)
@@ -166,6 +169,9 @@ def move_to_survivor(session: Session, member_id: UUID) -> None:
     reassign_conversations(session, member_id, current_id)
     reassign_signups(session, member_id, current_id)
     reassign_leader(session, member_id, current_id)
+    # A mistaken merge must not publish the surviving member's name.
+    offers = update(HostOffer).filter_by(member_id=member_id)
+    session.execute(offers.values(member_id=current_id, leader_is_public=False))
     replace_creators(session, {member_id}, current_id)
     MemberCalendar.delete_all(session, {member_id})
     if has_left(session, current_id):
@@ -176,3 +182,4 @@ def _release(session: Session, member_ids: Collection[UUID]) -> None:
     release_areas_of(session, member_ids)
     release_signups(session, member_ids)
     release_leaders(session, member_ids, Activity.status != "held")
+    session.execute(delete(HostOffer).where(HostOffer.member_id.in_(member_ids)))

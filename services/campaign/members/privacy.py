@@ -19,6 +19,7 @@ from services.campaign.campaigns.campaigns import Campaign
 from services.campaign.consultations.ballots import Respondent
 from services.campaign.consultations.models import Consultation
 from services.campaign.conversations.models import Conversation, Participation
+from services.campaign.hosting.offers import HostOffer
 from services.campaign.known_members import (
     ImposedAddress,
     MemberConfirmation,
@@ -56,6 +57,12 @@ SECTIONS = {
     ),
     "offer_to_lead": Section(
         select(LeaderOffer.member_id, LeaderOffer.topics), LeaderOffer.member_id
+    ),
+    "host_offers": Section(
+        select(HostOffer.starts_at, HostOffer.ends_at, HostOffer.place, HostOffer.link)
+        .add_columns(HostOffer.unit, HostOffer.template_id, HostOffer.answer)
+        .add_columns(HostOffer.leader_is_public, HostOffer.notice_version),
+        HostOffer.member_id,
     ),
     # Topics and areas are left out, because they describe the voters and not the member.
     "conversations": Section(

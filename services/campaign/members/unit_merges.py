@@ -12,6 +12,7 @@ from services.campaign.activities.announcements import one_change
 from services.campaign.activities.models import Activity
 from services.campaign.activities.use_cases import cancel_activity, publish_activity
 from services.campaign.conversations.workplaces import Workplace
+from services.campaign.hosting.offers import HostOffer
 from services.campaign.proposals.models import Proposal
 from services.campaign.proposals.outcomes import hand_over_proposals
 
@@ -19,6 +20,7 @@ from services.campaign.proposals.outcomes import hand_over_proposals
 def hand_over(session: Session, merge: UnitMergeData) -> None:
     session.execute(update(Workplace).where(Workplace.unit == merge.code).values(unit=merge.into))
     Activity.before_lock(session)
+    session.execute(update(HostOffer).filter_by(unit=merge.code).values(unit=merge.into))
     coming = select(Activity).where(
         Activity.unit == merge.code,
         Activity.status == "planned",

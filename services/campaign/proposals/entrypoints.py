@@ -144,6 +144,13 @@ class ProposalEntrypoints(Service):
         """Join duplicates to a waiting proposal, so that they get its outcome, or separate them."""
         return ProposalCount(count=outcomes.join_proposals(session, tree, self.caller, body))
 
+    @route("POST", "/proposals/classify", "campaign:write", guard="routine")
+    def classify_proposals(
+        self, session: Session, tree: Tree, body: schemas.ProposalTopicRequest
+    ) -> ProposalCount:
+        """Set the topic of proposals. Those from the doors can arrive without one."""
+        return ProposalCount(count=outcomes.classify_proposals(session, tree, self.caller, body))
+
     @route("POST", "/proposals/delete", "campaign:write", guard="lasting")
     def delete_proposals(
         self, session: Session, tree: Tree, body: schemas.ProposalSelection
@@ -177,4 +184,4 @@ class ProposalEntrypoints(Service):
     @job(3600)
     def delete_expired_proposals(self) -> bool:
         with self.database.transaction() as session:
-            return submissions.delete_expired(session)
+            return outcomes.delete_abandoned_draft(session) or submissions.delete_expired(session)

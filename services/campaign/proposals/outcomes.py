@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.chunks import in_chunks
-from infra.database.job_records import take_batch, take_unless_failed
+from infra.database.job_records import take_batch, take_first, take_unless_failed
 from infra.domain.takedowns import REMOVED
 from infra.domain.tree import Tree
 from infra.errors import Conflict, based_on_copy, invalid
@@ -21,10 +21,16 @@ from infra.security.caller import Caller
 from infra.validation.schema import from_attributes
 from services.campaign.consultations.board_answers import owing_unit
 from services.campaign.consultations.drafts import add_statement
-from services.campaign.consultations.models import Consultation, Statement
+from services.campaign.consultations.models import (
+    DRAFT_LIFETIME,
+    AskedUnit,
+    Consultation,
+    Statement,
+)
 from services.campaign.proposals import schemas
 from services.campaign.proposals.events import MAX_IDS, ProposalAnswered, ProposalAuthorsAlerted
 from services.campaign.proposals.models import Proposal, lock_proposals
+from services.campaign.proposals.submissions import check_topic
 
 
 def answer_proposals(
@@ -71,10 +77,13 @@ def include_proposals(
     _check_waiting(new)
     originals = [each for each in new if each.original_id is None]
     for original in originals[:1] if request.text else originals:
-        statement = add_statement(
+        draft.touch_draft()
+        text = request.text or original.text
+        same = next((each for each in draft.statements if each.text == text), None)
+        statement = same or add_statement(
             session,
             draft,
-            request.text or original.text,
+            text,
             origin=original.source,
             origin_unit=None if original.source == "member" else original.unit,
             origin_on=original.meeting_on,
@@ -96,6 +105,16 @@ def join_proposals(
         raise invalid("ids", "The proposals wait for different units. Choose from one inbox.")
     for proposal in proposals:
         proposal.original_id = None if proposal.id == original_id else original_id
+    return len(proposals)
+
+
+def classify_proposals(
+    session: Session, tree: Tree, caller: Caller, request: schemas.ProposalTopicRequest
+) -> int:
+    proposals = _lock_reachable(session, tree, caller, request.ids)
+    check_topic(session, request.topic)
+    for proposal in proposals:
+        proposal.topic = request.topic
     return len(proposals)
 
 
@@ -128,6 +147,18 @@ def release_proposals(session: Session, consultation: Consultation) -> None:
         consultation.statements = [
             each for each in consultation.statements if each.origin == "board"
         ]
+
+
+def delete_abandoned_draft(session: Session) -> bool:
+    """Delete a draft that nobody edits, and release its proposals. Return whether there was one."""
+    cutoff, edited_on = clock.now() - DRAFT_LIFETIME, Consultation.edited_on
+    old = select(Consultation).where(Consultation.is_draft, Consultation.opens_at <= cutoff)
+    old = old.where(edited_on.is_(None) | (edited_on < clock.day_of(cutoff)))
+    if draft := take_first(session, old.with_for_update(skip_locked=True), Consultation.id):
+        release_proposals(session, draft)
+        session.execute(delete(AskedUnit).filter_by(consultation_id=draft.id))
+        session.delete(draft)
+    return draft is not None
 
 
 def hand_over_proposals(session: Session, closed_unit: str, to_unit: str) -> None:
@@ -194,7 +225,7 @@ def _separate_from_others(proposals: Sequence[Proposal]) -> None:
 def _check_waiting(proposals: Sequence[Proposal]) -> None:
     if any(each.status != "waiting" for each in proposals):
         raise Conflict(
-            "proposal_handled", "A proposal already has another outcome. Read the list again."
+            "proposal_handled", "A proposal has an outcome, or is in a draft. Read the list again."
         )
 
 

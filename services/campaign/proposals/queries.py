@@ -23,7 +23,8 @@ _ORDER = (Proposal.week, Proposal.id)
 
 
 def _is_in_inbox() -> ColumnElement[bool]:
-    return Proposal.is_waiting() & Proposal.original_id.is_(None)
+    """A proposal in a draft is still owed an outcome, so it stays until the consultation opens."""
+    return Proposal.handled_on.is_(None) & Proposal.original_id.is_(None)
 
 
 def list_proposals(session: Session, tree: Tree, query: ProposalsQuery) -> Page[ProposalResponse]:
@@ -33,7 +34,7 @@ def list_proposals(session: Session, tree: Tree, query: ProposalsQuery) -> Page[
     if query.view == "handled":
         above = set(tree.path(query.unit)) - {query.unit}
         is_passed = is_within(Proposal.unit, tree, query.unit) & Proposal.to_unit.in_(above)
-        handled = on_topic.where((is_addressed & ~Proposal.is_waiting()) | is_passed)
+        handled = on_topic.where((is_addressed & Proposal.handled_on.is_not(None)) | is_passed)
         return _describe(session, tree, page(session, handled, _ORDER, query), query.unit)
     waiting = on_topic.where(is_addressed, _is_in_inbox())
     inbox = page(session, waiting, _ORDER, query, ascending=True)

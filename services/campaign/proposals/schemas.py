@@ -30,6 +30,8 @@ class ProposalRequest:
 @dataclass(frozen=True, kw_only=True)
 class DoorProposalRequest(ProposalRequest):
     unit: UnitCode
+    topic: Annotated[str, Text(low=0, high=MAX_TOPIC_LENGTH)] = ""
+    """Empty if an officer is to choose the topic."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -42,7 +44,7 @@ class ProposalSummary:
     """A proposal and its origin. `week` is the Monday of the week in which it arrived."""
 
     id: UUID
-    topic: str
+    topic: Annotated[str, Text(low=0, high=MAX_TOPIC_LENGTH)]
     text: Annotated[str, Text(high=MAX_STATEMENT_LENGTH)]
     source: Source
     unit: UnitCode
@@ -95,6 +97,11 @@ class ProposalAnswerRequest(ProposalSelection):
 
     text: Annotated[str, ImpersonalText(high=MAX_ANSWER_LENGTH)]
     is_declined: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class ProposalTopicRequest(ProposalSelection):
+    topic: Annotated[str, Text(high=MAX_TOPIC_LENGTH)]
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -40,7 +40,7 @@ MAX_PER_WEEK = 500
 
 DELETE_BATCH_SIZE = 500
 
-_request_values = attrgetter("source", "unit", "topic", "text", "meeting_on")
+_request_values = attrgetter("source", "unit", "text", "meeting_on")
 
 
 def receive_from_member(
@@ -101,6 +101,11 @@ def _build(
     )
 
 
+def check_topic(session: Session, topic: str) -> None:
+    if not known_topics(session, [topic]):
+        raise invalid("topic", "There is no such topic. `GET /topics` lists them.")
+
+
 def _check_unit_limit(session: Session, proposal: Proposal) -> None:
     alike = {name: getattr(proposal, name) for name in ("unit", "week", "source")}
     if (session.scalar(select(func.count(Proposal.id)).filter_by(**alike)) or 0) >= MAX_PER_WEEK:
@@ -121,8 +126,8 @@ def _store(
 
     def check() -> None:
         tree.check_active_on(proposal.unit, clock.today())
-        if not known_topics(session, [proposal.topic]):
-            raise invalid("topic", "There is no such topic. `GET /topics` lists them.")
+        if proposal.topic:
+            check_topic(session, proposal.topic)
         admit(session, proposal)
 
     lock_proposals(session)
@@ -130,7 +135,10 @@ def _store(
         session,
         proposal,
         check=check,
-        is_replay=lambda stored: _request_values(stored) == _request_values(proposal),
+        is_replay=lambda stored: (
+            _request_values(stored) == _request_values(proposal)
+            and proposal.topic in ("", stored.topic)
+        ),
     )
     if is_new:
         outbox.append(session, ProposalReceived(unit=stored.unit, source=stored.source))

@@ -119,6 +119,19 @@ class AutomaticMailEntrypoints(MailBase):
         for event in new_events(session, events):
             notify_participant(session, event, "leader_request", event.data.member_id)
 
+    @subscribe("campaign.host_accepted.v1")
+    def confirm_hosts(self, session: Session, events: list[Event[schemas.LeaderData]]) -> None:
+        for event in new_events(session, events):
+            notify_participant(session, event, "host_accepted", event.data.member_id)
+
+    @subscribe("campaign.host_declined.v1")
+    def notify_declined_hosts(
+        self, session: Session, events: list[Event[schemas.DeclinedHostData]]
+    ) -> None:
+        for event in new_events(session, events):
+            ids, day = [event.data.member_id], event.data.day.isoformat()
+            queue_notice(session, event, "host_declined", ids, unit=event.data.unit, subject=day)
+
     @subscribe("campaign.activity_moved.v1")
     def announce_moved_activities(
         self, session: Session, events: list[Event[schemas.ActivityData]]
@@ -184,6 +197,11 @@ class AutomaticMailEntrypoints(MailBase):
             if data.chair_ids:
                 kind = "connection_suspended" if data.change == "suspended" else "connection_added"
                 queue_notice(session, event, kind, data.chair_ids, unit=ROOT, subject=data.name)
+
+    @subscribe("membership.mentor_alerted.v1")
+    def alert_mentors(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:
+        for event in new_events(session, events):
+            queue_notice(session, event, "new_mentee", [event.data.member_id])
 
     @subscribe("membership.report_recipient_alerted.v1")
     def alert_recipients(self, session: Session, events: list[Event[schemas.AlertData]]) -> None:

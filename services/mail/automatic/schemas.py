@@ -34,6 +34,13 @@ class LeaderData(ActivityData):
 
 
 @dataclass(frozen=True, kw_only=True)
+class DeclinedHostData:
+    member_id: UUID
+    unit: UnitCode
+    day: date
+
+
+@dataclass(frozen=True, kw_only=True)
 class SignupData(ActivitySeatData):
     waiting: bool
 

@@ -16,6 +16,7 @@ from infra.domain.correspondence.recipients import (
     RecipientsRequest,
     SendersRequest,
 )
+from infra.domain.correspondence.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
 from infra.domain.organisation.roles import boards_of_caller
 from infra.domain.organisation.units import UnitMergeData, resolve_merge
 from infra.domain.takedowns import CHAIR_SCOPE
@@ -131,6 +132,16 @@ class MailingEntrypoints(MailBase):
         units = self.lookups().ask(LIST_SENDERS, request).units
         with self.database.read_only() as session:
             return Page(news.list_news(session, tree, units), None)
+
+    @route("GET", "/me/past-week", "me")
+    def get_my_past_week(self, tree: Tree) -> PastWeek:
+        """Get the past week of the caller's branch. It is empty for an unconfirmed member."""
+        request = SendersRequest(member_id=self.caller.require_person().member_id)
+        for unit in self.lookups().ask(LIST_SENDERS, request).units:
+            # A smaller unit's figures could point to one person.
+            if tree.check_known(unit).kind == "branch":
+                return self.lookups().ask(GET_PAST_WEEK, WeekRequest(unit=unit))
+        return PastWeek()
 
     @route("GET", "/messages", "mail:send")
     def list_messages(

@@ -79,7 +79,9 @@ def suggest_reminder(database: Database, lookups: Lookups, unit: str) -> list[Th
         if not session.scalar(just_ordered):
             _count_page(session, preview, page)
     count = 0 if page.next else preview.recipients + preview.letters
-    return [Thing(kind="remind_of_fee", count=count)] if preview.is_due else []
+    if preview.is_due:
+        return [Thing(kind="remind_of_fee", count=count)]
+    return [Thing(kind="record_fees")] if page.stale else []
 
 
 def _count_page(session: Session, preview: FeeReminderPreview, page: DebtorPage) -> None:

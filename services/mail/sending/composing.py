@@ -127,6 +127,10 @@ class Composer:
             email.set_raw("List-Unsubscribe", f"<{site}/mail/unsubscribe?token={token}>")
             email.set_raw("List-Unsubscribe-Post", "List-Unsubscribe=One-Click")
         phrases = PHRASES[self.language]
+        if self.kind == "welcome":
+            # It may be the only mail about the membership, so no template can leave this out.
+            text += f"\n\n{phrases.own_page}:\n{site}/start"
+            text += f"\n\n{phrases.unwanted_membership}:\n{site}{ADDRESSES['meet']}"
         notice = (phrases.privacy_notice, f"{site}{ADDRESSES['privacy']}")
         if KINDS[self.kind].is_security:
             _set_security_body(email, self.language, text, _footer("", [notice]))

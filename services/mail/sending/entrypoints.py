@@ -170,5 +170,5 @@ class SendingEntrypoints(MailBase):
             tree = self.units.tree(session)
         lookups = self._lookups()
         party = lookups.party_name(self.settings.mail.party)
-        reader = ContentReader(lookups, tree, self.settings.site, party)
+        reader = ContentReader(self.database, lookups, tree, self.settings.site, party)
         return Sender(self.settings, self.database, reader, self.limiter).send_batch(priorities)

@@ -187,11 +187,13 @@ def _screen_applicants(reader: ContentReader, application_ids: Sequence[UUID]) -
         try:
             letter = reader.lookups.ask(GET_APPLICANT_LETTER, ApplicantRequest(application_id=each))
         except NotFound:
+            letter = None
+        # An applicant who has joined gets the welcome instead.
+        if letter is None or letter.has_joined:
             screening.suppress(each, "outdated")
         else:
             values = {"site": reader.site, "party": reader.party, "secret": letter.code or ""}
             values["code_link"] = _form_link(reader.site + ADDRESSES["join"], each, letter.code)
-            values["has_joined"] = "yes" if letter.has_joined else ""
             values["is_waiting"] = "yes" if letter.is_waiting else ""
             values["meet_link"] = reader.site + ADDRESSES["meet"]
             values["is_shared"] = "yes" if letter.is_shared else ""

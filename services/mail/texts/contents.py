@@ -3,11 +3,12 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
-from functools import cache
+from functools import partial
 from urllib.parse import quote
 from uuid import UUID
 
 from infra import clock
+from infra.database import Database
 from infra.domain.correspondence.languages import DEFAULT_LANGUAGE
 from infra.domain.correspondence.occasions import OccasionDetails, public_path_of
 from infra.domain.correspondence.recipients import Question, Recipient
@@ -21,8 +22,8 @@ from services.mail.messages.kinds import CANCELLATIONS, KINDS, WITH_ANSWER_LINKS
 from services.mail.messages.models import Message
 from services.mail.texts.monday_mail import format_things
 from services.mail.texts.phrases import PHRASES, Phrases
-from services.mail.this_week.queries import ABOVE_BRANCHES, read_week
-from services.mail.this_week.rules import MAILED_ABOVE_BRANCHES, Thing, sort_for_roles
+from services.mail.this_week.queries import is_mailed, list_for_reader, read_week
+from services.mail.this_week.skipped_steps import list_skipped
 
 
 @dataclass(frozen=True)
@@ -48,6 +49,7 @@ FOR_WAITING = ("waiting_list", "confirmation", "moved", "cancelled")
 class ContentReader:
     """Fetches the contents of messages. `site` is the site's URL, and `party` the party's name."""
 
+    database: Database
     lookups: Lookups
     tree: Tree
     site: str
@@ -61,7 +63,7 @@ class ContentReader:
         logs.
         """
         if message.kind == "week" and message.unit:
-            return not self._read_things(message, message.unit)
+            return not self._monday_contents(message, message.unit)
         if KINDS[message.kind].is_security or message.source is None or message.about_id is None:
             return False
         try:
@@ -84,13 +86,19 @@ class ContentReader:
         """Return each recipient's content, all in this reader's language."""
         ids = [recipient.person_id for recipient in recipients]
         if message.kind == "welcome":
-            welcome = cache(self._welcome_content)
-            return {each.person_id: _with_trial(welcome(each.unit), each) for each in recipients}
+            return {each.person_id: self._welcome_content(each) for each in recipients}
         if message.kind == "week" and message.unit:
-            return self._monday_contents(message, message.unit, ids)
+            contents = self._monday_contents(message, message.unit)
+            return {each: contents[each] for each in ids if each in contents}
         if message.kind == "fee_reminder":
             debtors = self.lookups.remaining(message.audience, ids)
             return dict.fromkeys(debtors, Content({"unit": self._unit_name(message.unit or "")}))
+        if message.kind == "new_mentee":
+            link = f"{self.site}/me/details"
+            return dict.fromkeys(ids, Content({"unit": self.party, "overview_link": link}))
+        if message.kind == "host_declined" and message.subject:
+            when = self.phrases.format_day(date.fromisoformat(message.subject))
+            return dict.fromkeys(ids, Content(self.sender_values(message) | {"when": when}))
         if message.kind == "subscription":
             # A prospect who has joined in the meantime has no token, and nothing to confirm.
             prospects = [each for each in recipients if each.subscription_token]
@@ -126,37 +134,41 @@ class ContentReader:
         link = f"{page}#m={recipient.subscription_token}"
         return Content({"unit": self._unit_name(recipient.unit), "link": link})
 
-    def _welcome_content(self, unit: str) -> Content:
+    def _welcome_content(self, recipient: Recipient) -> Content:
+        unit = recipient.unit
         activity = self.lookups.welcome_occasion("campaign", unit)
+        if activity:
+            signed_up = self.lookups.participants("campaign", activity.id)
+            if recipient.person_id in (*signed_up.seated, *signed_up.waiting):
+                activity = None
         introduction = self.lookups.welcome_occasion("training", unit)
         values = (self._invitation_values(activity) if activity else {}) | {
-            "unit": self._unit_name(unit)
+            "unit": self._unit_name(unit),
+            # The paragraph of the recipient's trial arm.
+            "text": recipient.welcome_text or "",
         }
         if introduction is None or introduction.link is None:
             return Content(values)
         values["introduction_link"] = self._with_site(introduction).link or ""
         return Content(values, offered_id=introduction.id)
 
-    def _read_things(self, message: Message, unit: str) -> list[Thing]:
+    def _monday_contents(self, message: Message, unit: str) -> Contents:
+        """Return the Monday mail's content for each officer who has something to do."""
         if message.due_at + WEEK_MAX_WAIT < clock.now():
-            return []
+            return {}
         week = read_week(self.lookups, self.tree, unit)
         if week.missing:
             raise Unavailable(f"{week.missing[0]} does not answer. Try again in a few seconds.")
-        if self.tree.check_known(unit).kind in ABOVE_BRANCHES:
-            return [thing for thing in week.things if thing.kind in MAILED_ABOVE_BRANCHES]
-        return [] if week.not_started else week.things
-
-    def _monday_contents(self, message: Message, unit: str, ids: list[UUID]) -> Contents:
-        """Return each officer's Monday mail content, unless their unit has nothing to do."""
-        to_do, officers = self._read_things(message, unit), self.lookups.officers(unit)
-        link = f"{self.site}/?unit={quote(unit)}"
+        if week.not_started:
+            return {}
+        with self.database.read_only() as session:
+            skipped = list_skipped(session, unit)
+        kind, link = self.tree.check_known(unit).kind, f"{self.site}/?unit={quote(unit)}"
+        officers = [each for each in self.lookups.officers(unit) if each.unit == unit]
         contents: Contents = {}
-        for member_id in ids:
-            roles = {
-                each.role for each in officers if (each.member_id, each.unit) == (member_id, unit)
-            }
-            if roles and (own := sort_for_roles(to_do, roles)):
+        for member_id in {each.member_id for each in officers}:
+            roles = {each.role for each in officers if each.member_id == member_id}
+            if own := list_for_reader(week, skipped, partial(is_mailed, kind, roles)).things:
                 things = format_things(own, self.phrases, self.site, unit)
                 values = {"unit": self._unit_name(unit), "things": things, "overview_link": link}
                 contents[member_id] = Content(values)
@@ -197,7 +209,7 @@ class ContentReader:
         if kind == "activity":
             invitation = self._activity_invitation(message, occasion)
             return {each.person_id: _with_token(invitation, each) for each in recipients}
-        if kind == "leader_request":
+        if kind in ("leader_request", "host_accepted"):
             values = self._with_dates(self._invitation_values(occasion), occasion, occasions)
             return dict.fromkeys(ids, Content(values | {"overview_link": f"{self.site}/me"}))
         if kind == "course":
@@ -370,8 +382,3 @@ def _with_token(invitation: Content, recipient: Recipient) -> Content:
         return invitation
     link = f"{invitation.values['signup_link']}#i={recipient.invitation_token}"
     return replace(invitation, values={**invitation.values, "signup_link": link})
-
-
-def _with_trial(welcome: Content, recipient: Recipient) -> Content:
-    """Add the paragraph that the recipient's trial arm puts in the welcome, if there is one."""
-    return replace(welcome, values={**welcome.values, "text": recipient.welcome_text or ""})

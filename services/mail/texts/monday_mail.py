@@ -26,7 +26,7 @@ PAGES = {
     "end_lapses": "/fees?list=lapsed&",
     "answer_consultation": "/consultations?",
     "handle_proposals": "/consultations/proposals?",
-    "call": "/calls?list=prospects&",
+    "report_activities": "/activities?list=unreported&own=1&",
     "knock": "/doors?",
     "talk": "/doors/reports?",
     "teach": "/courses?",
@@ -35,17 +35,16 @@ PAGES = {
 
 
 def format_things(things: Sequence[Thing], phrases: Phrases, site: str, unit: str) -> str:
-    """Format the first three suggested actions, with links for those that the reader may take."""
+    """Format the first three suggested actions, each with its reason and a link."""
     texts, paragraphs = TEXTS[phrases.language], []
     for number, thing in enumerate(things[:MAX_THINGS], start=1):
         name = thing.kind
         title = texts[name].get("one" if thing.count == 1 else "title", texts[name]["title"])
         lines = [f"{number}. {title}", _reason(thing, texts)]
         lines = [line.format_map(_values(thing, phrases)) for line in lines]
-        if thing.may_act:
-            page = PAGES.get(thing.remedy or name, "/?").format(year=thing.year)
-            button = texts[name][thing.remedy or "button"]
-            lines.append(f"{button}: {site}{page}unit={quote(unit)}")
+        page = PAGES.get(thing.remedy or name, "/?").format(year=thing.year)
+        button = texts[name][thing.remedy or "button"]
+        lines.append(f"{button}: {site}{page}unit={quote(unit)}")
         paragraphs.append("\n".join(lines))
     return "\n\n".join(paragraphs)
 

@@ -38,6 +38,8 @@ class Phrases:
     sent_by: str
     choose_mail: str
     withdraw_consent: str
+    own_page: str
+    unwanted_membership: str
     privacy_notice: str
 
     @property

@@ -1,26 +1,30 @@
 """Gathers the data for a unit's weekly to-do list, with only one call to each service."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
 from infra import clock
 from infra.domain.correspondence import weeks
 from infra.domain.correspondence.weeks import Calendar, Calendars, WeekRequest
+from infra.domain.organisation.role_scopes import scopes_of_roles
 from infra.domain.organisation.roles import LEADERS
 from infra.domain.tree import Tree
 from services.mail.lookups import Lookups, WeekCall, gather_week
 from services.mail.this_week.rules import (
+    MAILED_ABOVE_BRANCHES,
+    MAILED_IN_BRANCHES,
     Facts,
     Source,
     Thing,
     UndoneOfUnit,
     UndoneResponse,
     WeekResponse,
-    sort_for_roles,
+    by_urgency,
+    may_do,
     things_to_do,
 )
-from services.mail.this_week.year_turn import Chore, list_chores
+from services.mail.this_week.year_turn import list_steps
 
 WEEK_CALLS: Mapping[Source, WeekCall] = {
     "membership": weeks.GET_MEMBERSHIP_WEEK,
@@ -29,14 +33,17 @@ WEEK_CALLS: Mapping[Source, WeekCall] = {
     "metrics": weeks.GET_METRICS_WEEK,
 }
 ABOVE_BRANCHES = ("party", "district")
-BRANCH_WORK = ("call_newcomers", "call_prospects", "offer_course", "catch_up")
+BRANCH_WORK = (
+    *("call_newcomers", "call_prospects", "call_members", "offer_course", "catch_up"),
+    *("remind_of_fee", "reinstate_members"),
+)
 
 Responses = dict[Source, Any]
 """Each service's response, or None if it was unavailable."""
 
 
 def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = ()) -> WeekResponse:
-    """Return a unit's suggested actions and yearly chores, for a reader with these roles.
+    """Return all of a unit's things and yearly steps, from which `list_for_reader` chooses.
 
     Counting the work of all branches is slow, so a district's or the party's week includes it only
     if the reader has a role other than a leader's, such as welcome officer.
@@ -49,36 +56,46 @@ def read_week(lookups: Lookups, tree: Tree, unit: str, roles: Collection[str] = 
     responses = _fetch_all(lookups, request, sources)
     facts = _facts(tree, unit, responses)
     missing = _missing(responses)
-    chores: list[Chore] = []
+    steps: list[Thing] = []
     if not missing and not facts.not_started:
-        chores = list_chores(
-            facts.today, responses["membership"], responses["campaign"], responses["metrics"]
+        steps = list_steps(
+            facts, responses["membership"], responses["campaign"], responses["metrics"]
         )
     return WeekResponse(
-        things=things_to_do(facts), chores=chores, not_started=facts.not_started, missing=missing
+        things=things_to_do(facts), year_turn=steps, not_started=facts.not_started, missing=missing
     )
 
 
-def adapt_week(week: WeekResponse, unit_kind: str, roles: Collection[str]) -> WeekResponse:
-    """Return the week as the overview shows it to somebody with these roles.
+def list_for_reader(
+    week: WeekResponse, skipped: list[str], is_listed: Callable[[Thing], bool]
+) -> WeekResponse:
+    """Return one reader's list, on which their next open step stands for the turn of the year."""
+    steps = [
+        replace(each, state="skipped") if each.kind in skipped and each.state != "done" else each
+        for each in filter(is_listed, week.year_turn)
+    ]
+    unfinished = {each.kind for each in steps if each.state != "done"}
+    things = [each for each in week.things if is_listed(each) and each.kind not in unfinished]
+    things += [each for each in steps if each.state == "open"][:1]
+    return replace(week, things=by_urgency(things), year_turn=steps, skipped=skipped)
+
+
+def is_shown(unit_kind: str, roles: Collection[str], thing: Thing) -> bool:
+    """Whether the overview shows a thing to an officer with these roles.
 
     Above the branches, the branches' own work is shown only to the officers who specialise in it,
     such as a district's welcome officer, so that the leaders see their own level's actions.
     """
-    things = week.things
-    if unit_kind in ABOVE_BRANCHES:
-        own = {each.kind for each in sort_for_roles(things, _specialities(roles)) if each.may_act}
-        things = [each for each in things if each.kind not in BRANCH_WORK or each.kind in own]
-    is_leader = any(role in LEADERS for role in roles)
-    return replace(
-        week, things=sort_for_roles(things, roles), chores=week.chores if is_leader else []
-    )
+    if unit_kind in ABOVE_BRANCHES and thing.kind in BRANCH_WORK:
+        roles = _specialities(roles)
+    return may_do(thing, scopes_of_roles(roles))
 
 
-def offers_fee_reminder(unit_kind: str, roles: Collection[str]) -> bool:
-    """Whether to look for members to remind. Above the branches, leaders do not wait for that."""
-    roles = _specialities(roles) if unit_kind in ABOVE_BRANCHES else roles
-    return sort_for_roles([Thing(kind="remind_of_fee")], roles)[0].may_act
+def is_mailed(unit_kind: str, roles: Collection[str], thing: Thing) -> bool:
+    """Whether Monday's mail has a thing. Last year's activities belong to the annual report."""
+    kinds = MAILED_ABOVE_BRANCHES if unit_kind in ABOVE_BRANCHES else MAILED_IN_BRANCHES
+    precedes_report = thing.kind == "report_activities" and thing.state is not None
+    return (thing.kind in kinds or precedes_report) and is_shown(unit_kind, roles, thing)
 
 
 def read_undone(lookups: Lookups, tree: Tree, unit: str) -> UndoneResponse:
@@ -132,7 +149,8 @@ def _facts(tree: Tree, unit: str, responses: Responses) -> Facts:
         proposals=calendars and calendars.proposals.get(unit),
         goals=goals.items if goals else (),
         targets_year=goals and goals.targets_year,
-        report_year=goals and goals.report_year,
+        unreported=calendars and calendars.unreported,
+        waiting=(people.waiting if people else {}) | (calendars.waiting if calendars else {}),
     )
 
 

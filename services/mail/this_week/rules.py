@@ -1,10 +1,10 @@
 """The rules that suggest a unit's actions for the week. They read no database and no clock."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from math import ceil
-from typing import Literal
+from typing import Literal, get_args
 from uuid import UUID
 
 from infra.domain.correspondence.weeks import (
@@ -18,31 +18,42 @@ from infra.domain.correspondence.weeks import (
     Seats,
 )
 from infra.domain.programme.current import PROGRAMME
-from infra.domain.programme.vocabulary import LEADERSHIP
 from infra.validation.fields import UnitCode
-from services.mail.this_week.year_turn import Chore
 
 Kind = Literal[
     "check_expelled",
+    "confirm_board",
+    "confirm_departure",
+    "call_newcomers",
+    "decide_applications",
+    "replace_hosts",
+    "answer_hosts",
+    "reinstate_members",
+    "report_activities",
+    "record_fees",
+    "remind_of_fee",
+    "end_lapses",
     "freeze_report",
     "set_targets",
-    "call_newcomers",
-    "call_prospects",
+    "hold_meeting",
+    "enter_board",
+    "answer_consultation",
     "invite_to_course",
     "plan_course",
     "offer_course",
-    "fill_role",
-    "confirm_board",
-    "confirm_boards_below",
-    "confirm_departure",
-    "remind_of_fee",
-    "end_lapses",
-    "answer_consultation",
+    "call_prospects",
     "handle_proposals",
     "plan_activity",
+    "call_members",
+    "fill_role",
+    "read_nominations",
+    "confirm_boards_below",
     "support_branches",
     "catch_up",
 ]
+"""The kinds of things to do, the most urgent first."""
+
+State = Literal["open", "later", "done", "skipped"]
 Source = Literal["membership", "campaign", "training", "metrics"]
 
 
@@ -55,7 +66,7 @@ class Thing:
     date, such as a deadline, and `year` is the year of the report or the targets.
 
     `is_undone` means overdue: the action has waited for more than a week, or is past its deadline.
-    `may_act` says whether one of the reader's roles allows it.
+    Only a step of the turn of the year has a `state`, which is `later` if it cannot be done yet.
     """
 
     kind: Kind
@@ -64,24 +75,26 @@ class Thing:
     year: int | None = None
     role: str | None = None
     member_id: UUID | None = None
+    activity_id: UUID | None = None
     branches: list[UnitCode] = field(default_factory=list)
     seats: Seats | None = None
     goal: GoalPace | None = None
     remedy: Remedy | None = None
     is_undone: bool = False
-    may_act: bool = False
+    state: State | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
 class WeekResponse:
     """A unit's suggested actions, the most urgent first. The services in `missing` did not answer.
 
-    `not_started` is true for a unit without members. `chores` are those of the turn of the year,
-    which only a leader gets, and only while every service answers.
+    `not_started` is true for a unit without members. `year_turn` has all steps of the turn of the
+    year, while every service answers. `skipped` also names the skipped steps of the first day.
     """
 
     things: list[Thing]
-    chores: list[Chore]
+    year_turn: list[Thing]
+    skipped: list[str] = field(default_factory=list)
     not_started: bool
     missing: list[Source]
 
@@ -111,38 +124,56 @@ BEHIND_SHARE = 0.9
 MIN_WEEKS_TO_CATCH_UP = 4
 """Catching up on a goal is suggested only if at least this many weeks of the year remain."""
 
-RESPONSIBILITIES_OF_ACTIONS: Mapping[Kind | Remedy, Collection[str]] = {
-    "check_expelled": ("register",),
-    "freeze_report": (LEADERSHIP,),
-    "set_targets": (LEADERSHIP,),
-    "call_newcomers": ("welcome",),
-    "call_prospects": ("welcome",),
-    "invite_to_course": ("training",),
-    "plan_course": ("training",),
-    "offer_course": ("training",),
-    "fill_role": (LEADERSHIP,),
-    "confirm_board": (LEADERSHIP,),
-    "confirm_boards_below": (LEADERSHIP,),
-    "confirm_departure": (LEADERSHIP,),
-    "remind_of_fee": ("fees", "register"),
-    "end_lapses": ("register",),
-    "answer_consultation": ("campaigns",),
-    "handle_proposals": ("campaigns",),
-    "plan_activity": ("activities", "union"),
-    "support_branches": (LEADERSHIP,),
-    "call": ("welcome",),
-    "knock": ("campaigns", "union"),
-    "talk": ("campaigns", "union"),
-    "plan": ("activities", "union"),
-    "teach": ("training",),
+SCOPES_OF_ACTIONS: Mapping[Kind | Remedy, str] = {
+    "check_expelled": "membership:personal",
+    "confirm_board": "membership:appoint",
+    "confirm_departure": "membership:appoint",
+    "call_newcomers": "membership:welcome",
+    "decide_applications": "membership:write",
+    "replace_hosts": "campaign:activities",
+    "answer_hosts": "campaign:activities",
+    "reinstate_members": "membership:fees",
+    "report_activities": "campaign:activities",
+    "record_fees": "membership:fees",
+    "remind_of_fee": "membership:fees",
+    "end_lapses": "membership:write",
+    "freeze_report": "metrics:targets",
+    "set_targets": "metrics:targets",
+    "hold_meeting": "membership:appoint",
+    "enter_board": "membership:appoint",
+    "answer_consultation": "membership:organise mail:send",
+    "invite_to_course": "training:write",
+    "plan_course": "training:write",
+    "offer_course": "training:write",
+    "call_prospects": "membership:welcome",
+    "handle_proposals": "membership:organise mail:send",
+    "plan_activity": "campaign:activities",
+    "call_members": "membership:welcome",
+    "fill_role": "membership:appoint",
+    "read_nominations": "membership:nominations",
+    "confirm_boards_below": "membership:appoint",
+    "support_branches": "metrics:targets",
+    "knock": "campaign:write",
+    "talk": "campaign:write",
+    "plan": "campaign:activities",
+    "teach": "training:write",
 }
-"""Maps each kind of suggested action to the permission sets (responsibilities) that allow it."""
+"""The scopes of the screen on which each thing is done."""
+
+SAME_ACTIONS: Mapping[Remedy | None, Kind] = {"plan": "plan_activity", "teach": "plan_course"}
+"""The things that would be repeated by the advice on how to catch up on a goal."""
 
 MAILED_ABOVE_BRANCHES: Collection[Kind] = (
     *("freeze_report", "set_targets", "answer_consultation", "handle_proposals"),
     *("confirm_board", "confirm_boards_below", "confirm_departure"),
 )
 """The only actions that Monday's mail tells the leaders of the party and the districts about."""
+
+MAILED_IN_BRANCHES: Collection[Kind] = (
+    *MAILED_ABOVE_BRANCHES,
+    *("check_expelled", "call_newcomers", "call_prospects", "invite_to_course", "plan_course"),
+    *("fill_role", "end_lapses", "plan_activity", "catch_up"),
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -163,7 +194,9 @@ class Facts:
     proposals: Group | None = None
     goals: Sequence[GoalPace] = ()
     targets_year: int | None = None
-    report_year: int | None = None
+    unreported: Group | None = None
+    waiting: Mapping[str, int] = field(default_factory=dict)
+    """The counts for the kinds that need no rule, because they are listed whenever any wait."""
 
     @property
     def not_started(self) -> bool:
@@ -176,9 +209,11 @@ def check_expelled(facts: Facts) -> Thing | None:
     return Thing(kind="check_expelled", count=count) if count else None
 
 
-def freeze_report(facts: Facts) -> Thing | None:
-    """Suggest freezing the annual report of the year that has just ended."""
-    return Thing(kind="freeze_report", year=facts.report_year) if facts.report_year else None
+def report_activities(facts: Facts) -> Thing | None:
+    """Suggest reporting the activities that have ended."""
+    if not (ended := facts.unreported):
+        return None
+    return Thing(kind="report_activities", count=ended.count, day=ended.first_on)
 
 
 def set_targets(facts: Facts) -> Thing | None:
@@ -314,7 +349,7 @@ RULES = (
     check_expelled,
     confirm_board,
     confirm_departure,
-    freeze_report,
+    report_activities,
     set_targets,
     call_newcomers,
     answer_consultation,
@@ -328,31 +363,24 @@ RULES = (
     support_branches,
     catch_up,
 )
-"""The rules, the most urgent first."""
 
 
 def things_to_do(facts: Facts) -> list[Thing]:
-    """Return a unit's suggested actions. A unit without members is only told to call prospects."""
+    """Return a unit's things to do. A unit without members only hears of those who wait for it."""
     rules = (call_prospects,) if facts.not_started else RULES
-    return [thing for rule in rules if (thing := rule(facts))]
+    things = [thing for rule in rules if (thing := rule(facts))]
+    counted = filter(facts.waiting.get, get_args(Kind))
+    things += [Thing(kind=kind, count=facts.waiting[kind]) for kind in counted]
+    kinds = {each.kind for each in things}
+    return by_urgency(each for each in things if SAME_ACTIONS.get(each.remedy) not in kinds)
 
 
-def sort_for_roles(things: Sequence[Thing], roles: Collection[str]) -> list[Thing]:
-    """Set `may_act` on the actions that these roles allow, and put those actions first.
+def by_urgency(things: Iterable[Thing]) -> list[Thing]:
+    return sorted(things, key=lambda thing: get_args(Kind).index(thing.kind))
 
-    Only those who keep the register get `check_expelled`. Another officer could use its count to
-    test who has been expelled.
-    """
-    responsibilities = {
-        responsibility for role in roles for responsibility in PROGRAMME.responsibilities_of(role)
-    }
-    marked = []
-    for thing in things:
-        sufficient = RESPONSIBILITIES_OF_ACTIONS[thing.remedy or thing.kind]
-        may_act = not responsibilities.isdisjoint(sufficient)
-        if may_act or thing.kind != "check_expelled":
-            marked.append(replace(thing, may_act=may_act))
-    return sorted(marked, key=lambda thing: not thing.may_act)
+
+def may_do(thing: Thing, scopes: Collection[str]) -> bool:
+    return all(each in scopes for each in SCOPES_OF_ACTIONS[thing.remedy or thing.kind].split())
 
 
 def _remedy(counts: str) -> Remedy:

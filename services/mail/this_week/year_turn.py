@@ -1,61 +1,64 @@
-"""Lists a unit's chores at the turn of the year, and says which of them are done."""
+"""Lists a unit's steps at the turn of the year, and says which of them are done."""
 
-from dataclasses import dataclass
+from dataclasses import replace
 from datetime import date, timedelta
-from typing import Literal
-from uuid import UUID
 
 from infra.domain.correspondence.weeks import Calendars, GoalPaces, PeopleOfUnits, year_turn_ends_on
+from infra.domain.programme.current import PROGRAMME
+from services.mail.this_week.rules import Facts, State, Thing, end_lapses, report_activities
 
 RUNNING_TERM = timedelta(days=183)
 """A term that ends sooner than this after the annual meeting was up for election there."""
 
 
-@dataclass(frozen=True, kw_only=True)
-class Chore:
-    """One of a unit's yearly chores.
+def list_steps(
+    facts: Facts, people: PeopleOfUnits, calendars: Calendars, goals: GoalPaces
+) -> list[Thing]:
+    """Return the steps that apply to a unit from January to April, in the order of doing them.
 
-    `day` is when the report was frozen, or the day of the annual meeting, whose id is
-    `activity_id`. `count` is the number of lapsed memberships.
+    The targets and the board are left out while they are urgent enough to have a line of their own.
     """
-
-    kind: Literal["report", "targets", "lapses", "meeting", "board"]
-    is_done: bool
-    day: date | None = None
-    activity_id: UUID | None = None
-    count: int = 0
-
-
-def list_chores(
-    today: date, people: PeopleOfUnits, calendars: Calendars, goals: GoalPaces
-) -> list[Chore]:
-    """Return the chores that apply to a unit from January to April, in the order of doing them.
-
-    The unit is the first one in `people`. The rest of the year has no chores.
-    """
+    today, report = facts.today, goals.last_report
     if today > year_turn_ends_on(today):
         return []
-    chores = []
-    if report := goals.last_report:
-        chores.append(Chore(kind="report", is_done=bool(report.frozen_on), day=report.frozen_on))
-    if goals.has_divided_targets is not None:
-        chores.append(Chore(kind="targets", is_done=goals.has_divided_targets))
-    if lapsed := people.items[0].lapsed:
-        chores.append(Chore(kind="lapses", is_done=False, count=lapsed.count))
+    steps = []
+    if (ended := report_activities(facts)) and ended.day and ended.day.year < today.year:
+        steps.append(replace(ended, state="open"))
+    elif report:
+        steps.append(Thing(kind="report_activities", state="done"))
+    if lapses := end_lapses(facts):
+        steps.append(replace(lapses, state="open"))
     elif people.records_fees:
-        chores.append(Chore(kind="lapses", is_done=True))
-    return [*chores, *_election(today, people.first_term_ends_on, calendars)]
+        steps.append(Thing(kind="end_lapses", state="done"))
+    if report:
+        state: State = "done" if report.frozen_on else "open"
+        steps.append(Thing(kind="freeze_report", year=today.year - 1, state=state))
+    if goals.has_divided_targets is not None and not goals.targets_year:
+        state = "done" if goals.has_divided_targets else "open"
+        steps.append(Thing(kind="set_targets", year=today.year, state=state))
+    if calendars.annual_meeting or _expects_election(today, people.first_term_ends_on, goals):
+        meeting, board = _election(today, people.first_term_ends_on, calendars)
+        steps += [meeting] if people.items[0].expired_terms else [meeting, board]
+    return steps
 
 
-def _election(today: date, term_ends_on: date | None, calendars: Calendars) -> list[Chore]:
-    """Return the annual meeting and the new board, unless nothing suggests a spring election."""
-    meeting = calendars.annual_meeting
-    if meeting is None:
-        if term_ends_on is None or term_ends_on > year_turn_ends_on(today):
-            return []
-        return [Chore(kind="meeting", is_done=False), Chore(kind="board", is_done=False)]
-    has_new_terms = term_ends_on is not None and term_ends_on > meeting.day + RUNNING_TERM
-    return [
-        Chore(kind="meeting", is_done=meeting.is_held, day=meeting.day, activity_id=meeting.id),
-        Chore(kind="board", is_done=has_new_terms and meeting.day <= today),
-    ]
+def _expects_election(today: date, term_ends_on: date | None, goals: GoalPaces) -> bool:
+    """Whether a term ends this spring. Without terms, a unit that is not new is also asked."""
+    if term_ends_on:
+        return term_ends_on <= year_turn_ends_on(today)
+    kinds = PROGRAMME.activity_kinds.values()
+    return goals.last_report is not None and any(kind.elects for kind in kinds)
+
+
+def _election(today: date, term_ends_on: date | None, calendars: Calendars) -> tuple[Thing, Thing]:
+    """Return the steps of the annual meeting and of the new board."""
+    hold, enter = Thing(kind="hold_meeting", state="open"), Thing(kind="enter_board", state="open")
+    if not (meeting := calendars.annual_meeting):
+        return hold, enter
+    hold = replace(hold, day=meeting.day, activity_id=meeting.id)
+    if meeting.day > today:
+        return replace(hold, state="later"), replace(enter, state="later")
+    if term_ends_on and term_ends_on > meeting.day + RUNNING_TERM:
+        enter = replace(enter, state="done")
+    # After its day, an unreported meeting is among the activities to report.
+    return replace(hold, state="done" if meeting.is_held or meeting.day < today else "open"), enter

@@ -11,6 +11,7 @@ from marshmallow.validate import Length
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from infra import context
 from infra.domain.date_checks import check_not_before, check_not_future
 from infra.domain.organisation.roles import FIRST_LEADER, LEADERS
 from infra.domain.programme.current import PROGRAMME
@@ -19,6 +20,7 @@ from infra.domain.tree import ROOT, Tree, check_open_unit
 from infra.errors import Conflict, Invalid, invalid
 from infra.validation.fields import UnitCode, Word
 from infra.validation.text_fields import Label
+from services.membership.member_details.contact_flags import is_flagged
 from services.membership.member_details.member import Member
 from services.membership.roles.events import SPHERES
 from services.membership.roles.held_roles import (
@@ -28,6 +30,7 @@ from services.membership.roles.held_roles import (
     single_role_of,
     start_role,
 )
+from services.membership.roles.holders import is_shared
 from services.membership.roles.models import HeldRole
 from services.membership.roles.terms import renew_term
 
@@ -92,7 +95,25 @@ def record_board(session: Session, tree: Tree, request: BoardRequest) -> list[He
                 raise invalid("member_id", "The member is listed twice for this role. Remove one.")
             board.append(_fill_seat(session, tree, seat, held_role))
     end_roles(session, party_chairs, request.elected_on)
+    if not any(_can_lead(session, each) for each in (*board, *present)):
+        with _errors_of_seat([each.role for each in board].index(FIRST_LEADER)):
+            raise Conflict(
+                "chair_not_invitable",
+                "No chair can be invited to sign in. First set the member's `email` to a working "
+                "address that no other member has.",
+            )
     return board
+
+
+def _can_lead(session: Session, held_role: HeldRole) -> bool:
+    """Return whether this is a chair or vice chair who is the caller, or who can be invited."""
+    if held_role.role not in LEADERS or held_role.ended_on:
+        return False
+    member = session.get_one(Member, held_role.member_id)
+    if context.current().caller == str(member.id):
+        return True
+    is_unusable = is_shared(session, member.id) or is_flagged(session, member)
+    return member.email_index is not None and not is_unusable
 
 
 def _lock_roles(session: Session, request: BoardRequest) -> Sequence[HeldRole]:

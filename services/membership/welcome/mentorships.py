@@ -92,6 +92,13 @@ class MentorshipStarted(MembershipFact, subject="mentorship/{mentorship_id}"):
 
 
 @dataclass(frozen=True, kw_only=True)
+class MentorAlerted(MembershipFact, subject="member/{member_id}"):
+    """A mentor is to be told that they have a new mentee, whom the event does not name."""
+
+    member_id: UUID
+
+
+@dataclass(frozen=True, kw_only=True)
 class MentorshipEnded(MembershipFact, subject="mentorship/{mentorship_id}"):
     """A mentorship ended."""
 
@@ -160,7 +167,7 @@ def start_mentorship(
         is_replay=lambda stored: matches_request(stored, request),
     )
     if new:
-        outbox.append(session, _started(mentorship))
+        outbox.append(session, _started(mentorship), MentorAlerted(member_id=request.mentor_id))
     return mentorship, new
 
 

@@ -202,8 +202,8 @@ class GoalReader:
             pace = self._judge_survey(goal, unit, measures, targets, pace)
         local_target = targets.local(goal, unit) or None
         lapsed = lapses.count_lapsed(goal, measures)
+        origin = targets.origin(goal, unit) if target else None
         if lapsed and target and pace.status in ("met", "on_pace"):
-            origin = targets.origin(goal, unit)
             status = lapses.status_without_lapsed(goal, measures, target, origin, self.period)
             pace = replace(pace, status=status)
         return schemas.GoalResponse(
@@ -213,6 +213,7 @@ class GoalReader:
             kind=goal.kind.value,
             value=value,
             target=target or None,
+            target_from=origin,
             carried_from=targets.carried_from(goal, unit) if target else None,
             local_target=local_target,
             local_carried_from=targets.carried_from(goal, unit, local=True)

@@ -62,7 +62,7 @@ from services.metrics.goals.targets.schemas import (
     TargetsStatus,
     WithdrawalQuery,
 )
-from services.metrics.reports.annual_report import find_last_report, year_to_freeze
+from services.metrics.reports.annual_report import find_last_report
 from services.metrics.trends.forecasts import forecast_goal
 
 EXPORTED_GOAL = (
@@ -268,11 +268,10 @@ class GoalEntrypoints(WithLag):
         with self.database.read_only() as session:
             tree = self.authorise_unit(session, body.unit)
             reader = GoalReader(session, tree, Period(today.year, today))
-            report_year = year_to_freeze(session, tree, body.unit, today)
             is_year_turn = today <= year_turn_ends_on(today)
             report = find_last_report(session, tree, body.unit, today) if is_year_turn else None
             if not queries.is_set_up(reader):
-                return GoalPaces(items=[], report_year=report_year, last_report=report)
+                return GoalPaces(items=[], last_report=report)
             divided = None
             if is_year_turn:
                 divided = queries.has_divided_targets(reader, body.unit, today.year)
@@ -285,7 +284,6 @@ class GoalEntrypoints(WithLag):
         return GoalPaces(
             items=[_pace_of(each) for each in goals if each.target and each.status != "too_early"],
             targets_year=targets_year,
-            report_year=report_year,
             last_report=report,
             has_divided_targets=divided,
         )

@@ -12,6 +12,7 @@ from infra.domain.tree import ROOT
 from infra.validation.fields import Day, QueryCount, UnitCode, Word
 from services.metrics.goals.pace import STATUSES
 from services.metrics.goals.programme import GOALS
+from services.metrics.goals.targets.models import ORIGINS
 
 FIRST_YEAR, LAST_YEAR = 2000, 2100
 
@@ -64,6 +65,8 @@ class GoalResponse:
     """The result so far: a count, or a share from 0 to 1. Null if a share has no data."""
     target: Number
     """The year's target, if any. For a `ceiling`, it is an upper limit."""
+    target_from: Annotated[str | None, Word(*ORIGINS)]
+    """`set` or `carried_over` if the target was assigned, or else the basis of its default."""
     carried_from: int | None
     """The earlier year for which `target` was set, if it has carried over."""
     local_target: Number

@@ -1,12 +1,15 @@
-from datetime import date
+from datetime import date, timedelta
 
 from sqlalchemy.orm import Session
 
 from infra import clock
+from infra.domain.correspondence.weeks import GET_PAST_WEEK, PastWeek, WeekRequest
+from infra.domain.programme.counters import COUNTERS
 from infra.domain.programme.vocabulary import PANEL_MEASURES
 from infra.domain.tree import Tree
 from infra.formats import csv
 from infra.http import Raw, route
+from infra.rpc.internal import internal
 from infra.service import Service
 from services.metrics.goals import departures
 from services.metrics.goals.board import GoalReader
@@ -15,7 +18,7 @@ from services.metrics.goals.pace import requested_period
 from services.metrics.goals.programme import Goal, get_goal
 from services.metrics.trends import schemas
 from services.metrics.trends.panel_waves import panel_waves
-from services.metrics.trends.series import goal_series, series_table
+from services.metrics.trends.series import goal_series, series_table, values_by_day
 from services.metrics.trends.units_behind import units_behind_target
 
 
@@ -66,6 +69,18 @@ class TrendEntrypoints(Service):
         reader = GoalReader(session, tree, period)
         departures.check_read(self.caller, goal.counts, tree.path(query.unit))
         return units_behind_target(reader, goal, query, with_peers=with_peers)
+
+    @internal(GET_PAST_WEEK, "metrics:mail")
+    def internal_get_past_week(self, body: WeekRequest) -> PastWeek:
+        """Sum a unit's last seven days, for its members' home page."""
+        days = (clock.today() - timedelta(days=6), clock.today())
+        with self.database.read_only() as session:
+            unit = self.authorise_unit(session, body.unit).check_known(body.unit)
+            sums = {
+                key: sum(values_by_day(session, unit.code, COUNTERS[key].measures, *days).values())
+                for key in ("recruited", "conversations", "activities")
+            }
+        return PastWeek(unit_name=unit.name, **sums)
 
     def _series(
         self, session: Session, tree: Tree, key: str, query: schemas.SeriesQuery

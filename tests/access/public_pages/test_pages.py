@@ -67,6 +67,20 @@ def test_each_page_has_its_own_preview_with_markup_as_text(embedded: System) -> 
         assert re.fullmatch(r"http://.+\.png", preview["image"])
         assert "<script>" not in page.text
         assert "Set-Cookie" not in page.headers
+        assert preview_of(fetch(embedded, path, **{"Accept-Language": "en-US"})) == preview
+
+
+def test_only_the_url_changes_the_language_of_a_preview(embedded: System) -> None:
+    for query, title, url_ending in (
+        ("", "Bli medlem", BRANCH),
+        ("?lang=en", CATALOGUES["en"]["public_pages"]["meet.wish.join"], "?lang=en"),
+        ("?lang=xx", "Bli medlem", BRANCH),
+    ):
+        page = fetch(embedded, f"/bli-medlem/{BRANCH}{query}", **{"Accept-Language": "en-US"})
+        assert preview_of(page)["title"] == title
+        assert preview_of(page)["url"].endswith(url_ending)
+        assert '<html lang="en"' in page.text
+        assert page.headers["Vary"] == "Accept-Language, Accept-Encoding"
 
 
 def test_unknown_and_non_public_things_get_the_same_page(embedded: System) -> None:
@@ -124,6 +138,7 @@ def make_renderer(branch: str = BRANCH) -> Renderer:
     tree = Tree(Node(code, "Knivsta", kind, up, None, True, today()) for code, kind, up in units)
     return Renderer(
         wording=Wording("en", is_demo=False),
+        preview_wording=Wording("sv", is_demo=False),
         tree=tree,
         organisation=OrganisationResponse(name="Party", colour="#ffd500", logo=None),
         site="https://party.example",

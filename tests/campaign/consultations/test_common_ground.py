@@ -105,12 +105,35 @@ def test_small_camp_does_not_split_the_majority(seed: int) -> None:
 
 
 def test_statement_unites_only_with_a_majority_in_each_group() -> None:
-    result = result_of(camps(["aa"] * 80, ["ap"] * 10 + ["aa"] * 2 + ["da"] * 8))
+    result = result_of(camps(["aa"] * 80, ["ap"] * 10 + ["aa"] * 3 + ["da"] * 7))
 
     assert (shares_of(result, 7).agree, shares_of(result, 7).group_agree) == (90, [95, 50])
     assert indexes(result.uniting) == [6]
     assert sorted(indexes(result.dividing)[:6]) == [0, 1, 2, 3, 4, 5]
     assert indexes(result.dividing)[6:] == [7]
+
+
+def test_shares_within_a_standard_error_of_the_limit_get_no_verdict() -> None:
+    few = ["aa"] * 3 + ["pd"] * 2
+    assert (result_of(few).uniting, result_of(few).dividing) == ([], [])
+    assert indexes(result_of(few * 6).uniting + result_of(few * 6).dividing) == [0, 1]
+    grouped = result_of(camps(["a"] * 64 + ["p"] * 16, ["a"] * 12 + ["p"] * 8))
+    assert shares_of(grouped, 6).group_agree == [80, 60]
+    assert 6 not in indexes(grouped.uniting + grouped.dividing)
+
+
+def test_short_ballots_can_show_groups_but_not_by_chance() -> None:
+    rng, real, found = Random(0), real_ballots("klimarat"), 0
+    for _ in range(30):
+        ballots = []
+        for ballot in rng.sample(real, 100):
+            seen = [index for index, letter in enumerate(ballot) if letter != "."]
+            kept = rng.sample(seen, min(rng.randint(7, 15), len(seen)))
+            ballots.append([each if index in kept else "." for index, each in enumerate(ballot)])
+        found += result_of(ballots).group_sizes is not None
+        columns = [rng.sample(column, 100) for column in zip(*ballots, strict=True)]
+        assert result_of(list(zip(*columns, strict=True))).group_sizes is None
+    assert found >= 6
 
 
 def test_nothing_unites_camps_that_agree_on_nothing() -> None:
@@ -142,7 +165,7 @@ def test_result_is_the_same_whatever_four_people_answered(has_groups: bool) -> N
 
 
 def test_plain_shares_count_only_those_who_answered_a_statement() -> None:
-    result = result_of(["aad", "aad", "aad", "add", "pdd", ".dd", ".a."])
+    result = result_of(["aad", "aad", "aad", "add", "pdd", ".dd", ".a."] * 2)
 
     first = shares_of(result, 0)
     assert (first.agree, first.disagree, first.passed) == (80, 0, 20)

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.domain.organisation import units
-from infra.errors import Conflict
+from infra.errors import Conflict, Invalid
 from infra.security.encryption import Cipher
 from services.campaign.consultations.results import list_consultations
 from services.campaign.consultations.schedule import close_early, open_or_close_one
@@ -147,3 +147,32 @@ def test_undecryptable_consultation_stops_no_other_and_can_be_withdrawn(
     assert later.closed_at is not None
     withdraw_consultation(session, broken, "Går inte att räkna.")
     assert run_job(close) == []
+
+
+def test_extension_postpones_the_close_once(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    consultation, last = make_consultation(session), NOW + timedelta(days=30)
+    for refused in (NOW + HOUR, last + timedelta(days=1)):
+        with pytest.raises(Invalid):
+            consultation.extend(refused)
+    for _ in range(2):
+        consultation.extend(last)
+    with pytest.raises(Conflict):
+        consultation.extend(last + HOUR)
+    assert make_consultation(session, id=consultation.id).closes_at == last
+
+    monkeypatch.setattr(clock, "now", lambda: last - HOUR)
+    make_answers(session, consultation.id, "0001", [1])
+    assert advance_all(session) == 0
+    monkeypatch.setattr(clock, "now", lambda: last)
+    assert advance_all(session) == 1
+
+
+def test_extension_neither_outlasts_the_links_nor_reopens(session: Session) -> None:
+    consultation = make_consultation(session, closes_at=NOW + timedelta(days=360))
+    with pytest.raises(Invalid):
+        consultation.extend(NOW + timedelta(days=367))
+    close_early(session, units.load_tree(session), CIPHER, consultation)
+    with pytest.raises(Conflict):
+        consultation.extend(NOW + HOUR)

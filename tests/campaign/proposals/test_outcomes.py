@@ -139,7 +139,7 @@ def test_branch_sees_no_other_branchs_duplicate_and_no_draft_above(session: Sess
 
     [seen] = listed(session, view="handled")
     assert (seen.status, seen.duplicates, seen.wording) == ("included", [], None)
-    assert {each.wording for each in listed(session, "skane", "handled")} == {"Utkast."}
+    assert {each.wording for each in listed(session, "skane")} == {"Utkast."}
 
 
 def test_included_proposals_become_statements_with_their_origin(session: Session) -> None:
@@ -156,7 +156,7 @@ def test_included_proposals_become_statements_with_their_origin(session: Session
         ("Senare bussar.", "doors", "1280"),
         ("Mindre klasser.", "member", None),
     ]
-    assert {each.status for each in listed(session, view="handled")} == {"included"}
+    assert {each.status for each in listed(session)} == {"included"}
     with pytest.raises(Conflict):
         submissions.delete_own(session, CIPHER, ANNA, written)
 
@@ -178,7 +178,38 @@ def test_proposal_waits_again_when_its_statement_is_removed(session: Session) ->
     proposal_id, draft = propose(session), new_draft(session)
     include(session, draft, proposal_id)
     drafts.remove_statement(draft, draft.statements[0].id)
-    assert [each.id for each in listed(session)] == [proposal_id]
+    assert [each.status for each in listed(session)] == ["waiting"]
+
+
+def test_equal_proposals_share_a_statement_and_are_owed_until_it_opens(session: Session) -> None:
+    draft = new_draft(session)
+    include(session, draft, hear(session), hear(session))
+    assert (len(draft.statements), listed(session, view="handled")) == (1, [])
+    assert queries.summarise_inboxes(session, ["1280"])["1280"].count == 2
+
+    open_and_announce(session, draft)
+
+    assert queries.summarise_inboxes(session, ["1280"]) == {}
+    with pytest.raises(Conflict):
+        include(session, draft, hear(session))
+
+
+def test_untouched_draft_is_deleted_and_returns_its_proposals(
+    session: Session, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    start, draft, _ = clock.now(), new_draft(session), new_draft(session)
+    opened = new_draft(session)
+    include(session, opened, hear(session))
+    open_and_announce(session, opened)
+
+    def count_deleted(days: int) -> int:
+        monkeypatch.setattr(clock, "now", lambda: start + timedelta(days=days))
+        return sum(outcomes.delete_abandoned_draft(session) for _ in range(3))
+
+    assert count_deleted(179) == 0
+    include(session, draft, propose(session))
+    assert [count_deleted(days) for days in (181, 359, 360)] == [1, 0, 1]
+    assert [each.status for each in listed(session)] == ["waiting"]
 
 
 def test_proposal_from_withdrawn_consultation_is_counted_once(session: Session) -> None:
@@ -228,3 +259,19 @@ def test_proposal_cannot_be_included_while_it_is_passed_up(postgresql: Database)
         erase_authors(session, CIPHER, [ANNA])
         outcomes.pass_up_from_closed_units(session, load_tree(session))
         assert (own(session), len(listed(session, "skane"))) == ([], 1)
+
+
+def test_officer_chooses_the_topic_that_a_volunteer_left_out(session: Session) -> None:
+    tree, heard = load_tree(session), schemas.DoorProposalRequest(unit="1280", text="Fler lärare.")
+    proposal, _ = submissions.receive_from_doors(session, tree, heard)
+    request = schemas.ProposalTopicRequest(ids=[proposal.id], topic="skola")
+    with pytest.raises(Forbidden):
+        outcomes.classify_proposals(session, tree, officer("1281"), request)
+    with pytest.raises(Invalid):
+        outcomes.classify_proposals(session, tree, officer("1280"), replace(request, topic="x"))
+
+    outcomes.classify_proposals(session, tree, officer("1280"), request)
+
+    _, is_new = submissions.receive_from_doors(session, tree, heard)
+    assert not is_new
+    assert [each.topic for each in listed(session)] == ["skola"]

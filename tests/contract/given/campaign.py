@@ -135,6 +135,31 @@ class CampaignFactory(Factory):
         assert self.api.send(op, {"activity_id": activity_id}, {"accepts": True}).ok
         return activity_id
 
+    def host_offer_body(self) -> Body:
+        """Return an offer to host, and make room for it among the officer's waiting offers."""
+        own = self.api.send(self.api.operation("campaign GET /me/hosting")).json()
+        for offer in own["offers"][:-1]:
+            self.write("POST", f"/host-offers/{offer['id']}/answer", {"answer": "declined"})
+        start = clock.now() + timedelta(days=3)
+        return {
+            "id": str(uuid4()),
+            "template_id": self.template_id,
+            "starts_at": clock.rfc3339(start),
+            "ends_at": clock.rfc3339(start + timedelta(hours=1)),
+            "place": "Biblioteket",
+            "leader_is_public": True,
+        }
+
+    def host_offer(self) -> str:
+        op = self.api.operation("campaign POST /me/host-offers")
+        return str(self.api.send(op, body=self.host_offer_body()).json()["id"])
+
+    def hosted_activity(self) -> str:
+        self.write("POST", f"/host-offers/{self.host_offer()}/answer", {"answer": "accepted"})
+        op = self.api.operation("campaign GET /me/led-activities")
+        led = self.api.send(op, query={"limit": "500"}).json()["items"]
+        return str([each for each in led if each["is_hosted"]][-1]["id"])
+
     def leader_offer(self) -> None:
         """Give a new member a public office, and let them offer to lead activities."""
         member_id = self.given.membership.member()
@@ -253,7 +278,12 @@ def _attendance(given: Given) -> Body:
 
 
 def _template(given: Given) -> Body:
-    return {"unit": given.home, "kind": "theme_meeting", **_version(given)}
+    return {
+        "unit": given.home,
+        "kind": "theme_meeting",
+        "members_may_host": True,
+        **_version(given),
+    }
 
 
 def _version(_: Given) -> Body:
@@ -572,6 +602,10 @@ EXAMPLES = {
         path={"consultation_id": lambda given: given.campaign.closed_consultation()},
         conflict={"text": "Vi driver vården."},
     ),
+    "campaign POST /consultations/{consultation_id}/extend": Example(
+        lambda _: {"closes_at": f"{TODAY + timedelta(days=40)}T10:00:00Z"},
+        conflict={"closes_at": f"{TODAY + timedelta(days=41)}T10:00:00Z"},
+    ),
     "campaign POST /consultations/{consultation_id}/close": Example(empty, replay="harmless"),
     "campaign POST /consultations/{consultation_id}/withdraw": Example(
         lambda _: {"reason": "Frågan var felstavad."}, conflict={"reason": "Något annat."}
@@ -621,6 +655,23 @@ EXAMPLES = {
         path={"conversation_id": lambda given: given.campaign.own_conversation()},
         replay="harmless",
     ),
+    "campaign POST /me/host-offers": Example(
+        lambda given: given.campaign.host_offer_body(), conflict={"place": "Torget"}
+    ),
+    "campaign DELETE /me/host-offers/{offer_id}": Example(
+        path={"offer_id": lambda given: given.campaign.host_offer()}, replay="differs"
+    ),
+    "campaign POST /host-offers/{offer_id}/answer": Example(
+        lambda _: {"answer": "accepted"},
+        path={"offer_id": lambda given: given.campaign.host_offer()},
+        conflict={"answer": "declined"},
+    ),
+    "campaign POST /me/led-activities/{activity_id}/cancel": Example(
+        path={"activity_id": lambda given: given.campaign.hosted_activity()}, replay="harmless"
+    ),
+    "campaign PUT /templates/{template_id}/hosting": Example(
+        lambda _: {"members_may_host": True}, replay="harmless"
+    ),
     "campaign PUT /me/leader-offer": Example(
         lambda _: {"is_offered": False, "topics": ["skola"]}, replay="harmless"
     ),
@@ -657,6 +708,9 @@ EXAMPLES = {
     ),
     "campaign POST /proposals/delete": Example(_selection, replay="differs"),
     "campaign POST /proposals/include": Example(_inclusion, replay="harmless"),
+    "campaign POST /proposals/classify": Example(
+        lambda given: {**_selection(given), "topic": "bostad"}, replay="harmless"
+    ),
     "campaign POST /proposals/join": Example(
         lambda given: {**_selection(given), "original_id": given.campaign.proposal()},
         replay="harmless",

@@ -105,5 +105,8 @@ EXAMPLES = {
     "mail DELETE /templates/{kind}": Example(replay="harmless"),
     "mail PUT /templates/{kind}": Example(_mail_template, replay="harmless"),
     "mail POST /templates/{kind}/preview": Example(_mail_template, replay="harmless"),
+    "mail PUT /week/steps": Example(
+        lambda given: {"unit": given.home, "step": "mentor", "is_skipped": True}, replay="harmless"
+    ),
     "mail POST /unsubscribe": Example(replay="harmless"),
 }

@@ -5,12 +5,16 @@ import zlib
 from io import BytesIO
 
 import pytest
-from PIL import ExifTags, Image
+from PIL import ExifTags, Image, ImageCms
 
 from infra.formats.images import ImageError, convert_image
 from tests.support.images import SVG, as_file, plain_file
 
 SIZES = [(120, 60), (60, 30)]
+
+SRGB = ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB")).tobytes()
+RED_AS_BLUE = SRGB.replace(b"rXYZ", b"swap").replace(b"bXYZ", b"rXYZ").replace(b"swap", b"bXYZ")
+"""A colour profile in which red and blue have changed places."""
 
 
 def converted(file: bytes) -> Image.Image:
@@ -45,8 +49,23 @@ def test_picture_is_turned_upright_and_loses_all_metadata(file_format: str) -> N
     assert b"secret" not in b"".join(files)
 
 
-def test_transparent_parts_become_white() -> None:
-    assert rough_colour(converted(as_file(Image.new("RGBA", (9, 9)))), 0, 0) == [1, 1, 1]
+@pytest.mark.parametrize(
+    ("file_format", "mode"), [("JPEG", "RGB"), ("WEBP", "RGB"), ("PNG", "RGBA"), ("PNG", "P")]
+)
+def test_colour_profile_is_applied(file_format: str, mode: str) -> None:
+    file = as_file(Image.new(mode, (9, 9), "red"), file_format, icc_profile=RED_AS_BLUE)
+    assert rough_colour(converted(file), 0, 0) == [0, 0, 1]
+
+
+def test_grey_with_sixteen_bits_stays_grey() -> None:
+    file = as_file(Image.new("I;16", (9, 9), 128 * 257))
+    assert converted(file).getpixel((0, 0)) == (128, 128, 128)
+
+
+@pytest.mark.parametrize("profile", [None, RED_AS_BLUE], ids=["plain", "profile"])
+def test_transparent_parts_become_white(profile: bytes | None) -> None:
+    file = as_file(Image.new("RGBA", (9, 9)), icc_profile=profile)
+    assert rough_colour(converted(file), 0, 0) == [1, 1, 1]
 
 
 @pytest.mark.parametrize("size", [(1, 1), (1, 5000), (5000, 1)])

@@ -8,7 +8,13 @@ import pytest
 from infra import clock
 from infra.events.event import Event
 from services.mail.automatic.entrypoints import AutomaticMailEntrypoints
-from services.mail.automatic.schemas import AddressData, ConnectionData, PasskeyData, ReadingData
+from services.mail.automatic.schemas import (
+    AddressData,
+    AlertData,
+    ConnectionData,
+    PasskeyData,
+    ReadingData,
+)
 from tests.mail.office import Office
 from tests.servers.smtp import SmtpServer
 
@@ -16,6 +22,7 @@ pytestmark = pytest.mark.slow
 
 HANDLERS = {
     AddressData: AutomaticMailEntrypoints.warn_former_addresses,
+    AlertData: AutomaticMailEntrypoints.alert_mentors,
     ConnectionData: AutomaticMailEntrypoints.report_connections,
     PasskeyData: AutomaticMailEntrypoints.warn_of_passkeys,
     ReadingData: AutomaticMailEntrypoints.warn_chairs,
@@ -109,3 +116,10 @@ def test_large_read_is_reported_to_each_chair(office: Office, smtp: SmtpServer) 
         [mail] = smtp.received(chair.email)
         assert "fredag 1 maj 2026" in mail.text
         assert "https://samtal.party.example/roles/log?unit=1281" in mail.text
+
+
+def test_mentor_gets_one_link_to_their_own_page(office: Office, smtp: SmtpServer) -> None:
+    mentor = office.person()
+    handle(office, AlertData(member_id=mentor.person_id))
+    [mail] = smtp.received(mentor.email)
+    assert "vem det är:\nhttps://samtal.party.example/me/details" in mail.text

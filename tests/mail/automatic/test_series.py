@@ -39,7 +39,9 @@ class Series:
         return new_message(id=uuid4(), kind=kind, source="campaign", **about)
 
     def read(self, kind: str, *numbers: int) -> Content | None:
-        reader = ContentReader(self.office.others, TREE, "https://party.example", "Partiet")
+        reader = ContentReader(
+            self.office.database, self.office.others, TREE, "https://party.example", "Partiet"
+        )
         return reader.read(self.message(kind, *numbers), [self.person]).get(self.person.person_id)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
@@ -133,3 +134,10 @@ def test_reminder_honours_opt_outs_and_gives_letters_only_to_debtors(mail: MailS
     assert register.send("PATCH", f"/members/{debtor.id}", address, purpose=PURPOSE).ok
     for each in (first, second):
         assert mail.post("mail", f"/messages/{each}/resend", {})["recipients"] == 0
+
+
+def test_old_records_ask_for_payments_instead_of_a_reminder(office: Office) -> None:
+    lookups = Mock()
+    lookups.debtor_page.return_value = Mock(ids=[], reachable=[], to_end=[], next=None, stale=3)
+    [thing] = suggest_reminder(office.database, lookups, "1280")
+    assert thing.kind == "record_fees"

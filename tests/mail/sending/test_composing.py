@@ -29,6 +29,7 @@ def test_trial_paragraph_follows_greeting_in_any_template(office: Office) -> Non
     content, template = Content({"text": "Fika {{ unit }}"}), Wording("Hej", "Hej!\n\nVälkommen.")
     text = compose(office, "welcome", content, template).text
     assert text.startswith("Hej!\n\nFika {{ unit }}\n\nVälkommen.")
+    assert "så tar vi bort medlemskapet" in text
 
 
 def test_message_uses_language_of_each_recipient(office: Office, smtp: SmtpServer) -> None:
@@ -103,3 +104,13 @@ def test_calendar_file_updates_entry_by_uid(
 def test_long_swedish_subject_keeps_its_spaces(office: Office) -> None:
     subject = "Inbjudan: omsorg arbetarekommun, Folkets arbetarekommun, – ”skolan” – på årsmötet"
     assert compose(office, "mailing", Content({"subject": subject})).subject == subject
+
+
+def test_welcome_does_not_suggest_an_activity_that_the_member_is_signed_up_for(
+    office: Office, smtp: SmtpServer
+) -> None:
+    person = office.person()
+    office.write("welcome")
+    office.send()
+    [welcome] = smtp.received(person.email)
+    assert office.others.details.title not in welcome.text

@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy import select
 
 from infra.domain.correspondence.recipients import Authority, AuthorityRequest
+from infra.domain.organisation.role_scopes import SCOPES_OF_RESPONSIBILITIES
 from infra.security.scopes import CONNECTION_SCOPES
-from services.access.roles.scopes import SCOPES_OF_RESPONSIBILITIES
 from services.mail.messages.models import Message
 from services.mail.sending.orders import MAY_INVITE, MAY_SEND, confirm_message
 from services.mail.sending.preparation import prepare_messages

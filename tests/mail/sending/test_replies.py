@@ -51,7 +51,9 @@ def test_message_without_contact_address_asks_for_no_reply(
 
 
 def test_messages_with_secrets_get_no_contact_address(office: Office) -> None:
-    reader = ContentReader(office.others, TREE, "https://samtal.party.example", "Partiet")
+    reader = ContentReader(
+        office.database, office.others, TREE, "https://samtal.party.example", "Partiet"
+    )
     person = office.person(reply_to=MALMO)
     for kind in (*WITH_ANSWER_LINKS, *(name for name, kind in KINDS.items() if kind.is_security)):
         values = read_reply_values(reader, new_message(id=uuid4(), kind=kind), [person])

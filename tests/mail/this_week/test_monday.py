@@ -78,6 +78,7 @@ def test_officer_gets_one_mail_with_own_links(
 ) -> None:
     chair = appoint(office, sources, "chair", "registrar")
     planner = appoint(office, sources, "programme_officer", language="en")
+    treasurer = appoint(office, sources, "treasurer")
     for _ in range(2):
         write(office, sources)
         assert office.send()
@@ -86,8 +87,9 @@ def test_officer_gets_one_mail_with_own_links(
     assert "sedan 21 december 2026" in swedish.text
     assert "/calls?list=newcomers&unit=1280" in swedish.text
     assert "1. Set the next activity\n" in english.text
-    assert "2. Call 3 new members\n" in english.text
+    assert "new members" not in english.text
     assert "/calls" not in english.text
+    assert smtp.received(treasurer.email) == []
 
 
 def test_party_chair_is_mailed_only_about_the_years_chores(
@@ -98,7 +100,9 @@ def test_party_chair_is_mailed_only_about_the_years_chores(
     sources.facts = weeks.PeopleFacts(
         unit="SE", newcomers=weeks.Group(count=3, first_on=DAY), vacancies=[]
     )
-    for goals in (sources.goals, weeks.GoalPaces(items=[], targets_year=2027, report_year=2026)):
+    travel(days=(date(2027, 1, 4) - clock.today()).days)
+    report = weeks.LastReport(frozen_on=None)
+    for goals in (sources.goals, weeks.GoalPaces(items=[], targets_year=2027, last_report=report)):
         sources.goals = goals
         travel(days=7)
         write(office, sources)
@@ -195,23 +199,24 @@ def test_passed_deadline_is_not_worded_as_a_coming_one(language, words: str, sea
 def test_monday_mail_formats_every_kind_of_thing(language) -> None:
     seats = weeks.Seats(place="Lund", starts_on=DAY, free=None)
     things = {
-        "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats, may_act=True),
-        " 4\n": Thing(kind="plan_course", count=4, day=DAY, may_act=True),
-        "list=expelled": Thing(kind="check_expelled", count=2, may_act=True),
-        "21 ": Thing(kind="call_prospects", count=1, day=DAY, may_act=True),
-        "2026": Thing(kind="plan_activity", day=DAY, may_act=True),
-        "/roles/new-board?unit=1280": Thing(kind="confirm_board", day=DAY, may_act=True),
-        "1. 7 ": Thing(kind="confirm_boards_below", count=7, may_act=True),
-        " 8 ": Thing(kind="confirm_departure", count=8, day=DAY, may_act=True),
+        "Lund": Thing(kind="invite_to_course", count=4, day=DAY, seats=seats),
+        " 4\n": Thing(kind="plan_course", count=4, day=DAY),
+        "list=unreported": Thing(kind="report_activities", count=2, day=DAY),
+        "list=expelled": Thing(kind="check_expelled", count=2),
+        "21 ": Thing(kind="call_prospects", count=1, day=DAY),
+        "2026": Thing(kind="plan_activity", day=DAY),
+        "/roles/new-board?unit=1280": Thing(kind="confirm_board", day=DAY),
+        "1. 7 ": Thing(kind="confirm_boards_below", count=7),
+        " 8 ": Thing(kind="confirm_departure", count=8, day=DAY),
         PHRASES[language].roles["union_leader"]: Thing(kind="fill_role", role="union_leader"),
     }
     goal = weeks.GoalPace(
         key="conversations", counts="conversations", value=61, target=90, expected=80
     )
-    behind = Thing(kind="catch_up", count=3, goal=goal, may_act=True)
-    facts = ("61", "90", "3", PROGRAMME.goals[goal.key].name[language], "unit=1280")
+    behind = Thing(kind="catch_up", count=3, goal=goal)
+    facts = ("61", "90", "3", PROGRAMME.goals[goal.key].name[language])
     for fact, remedy in zip(facts, get_args(weeks.Remedy), strict=True):
         things[fact] = replace(behind, remedy=remedy)
-    things["2024"] = replace(behind, remedy="call", goal=replace(goal, carried_from=2024))
+    things["2024"] = replace(behind, remedy="knock", goal=replace(goal, carried_from=2024))
     for fact, thing in things.items():
         assert fact in format_things([thing], PHRASES[language], "https://party.example", "1280")

@@ -4,15 +4,17 @@ from datetime import timedelta
 from typing import Any
 
 from infra.clock import now, rfc3339
+from services.access.roles.scopes import scopes_of
 from tests.access.client import ok
 from tests.conftest import System
 from tests.mail.factories import create_member
+from tests.support.branches import unused_branch
 from tests.support.people import somebody
 
 
 def things(system: System, unit: str, reader: str) -> dict[str, Any]:
     system.settle()
-    token = system.token("membership:read", unit=reader)
+    token = system.token(scopes_of(["chair"]), unit=reader)
     week = ok(system.call("GET", "mail", f"/week?unit={unit}", token=token))
     assert week["missing"] == []
     return {each["kind"]: each for each in week["things"]}
@@ -47,3 +49,14 @@ def test_district_sees_undone_things_until_branch_acts(embedded: System) -> None
     activity |= {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
     ok(embedded.call("POST", "campaign", "/activities", activity))
     assert undone() == {"call_newcomers": 1}
+
+
+def test_ended_activity_is_listed_only_for_those_who_can_report_it(embedded: System) -> None:
+    unit, start = unused_branch(), now() - timedelta(days=1)
+    create_member(embedded, unit, 2)
+    activity = {"unit": unit, "kind": "social", "title": "Fika", "mode": "physical"}
+    activity |= {"starts_at": rfc3339(start), "ends_at": rfc3339(start + timedelta(hours=1))}
+    ok(embedded.call("POST", "campaign", "/activities", activity))
+    assert things(embedded, unit, unit)["report_activities"]["count"] == 1
+    token = embedded.token("membership:read", unit=unit)
+    assert ok(embedded.call("GET", "mail", f"/week?unit={unit}", token=token))["things"] == []

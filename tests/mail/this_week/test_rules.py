@@ -12,10 +12,9 @@ from infra.domain.correspondence.weeks import (
     Remedy,
     Seats,
 )
-from infra.domain.programme.current import PROGRAMME
-from services.access.roles.scopes import SCOPES_OF_ROLES
+from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
 from services.mail.this_week import rules
-from services.mail.this_week.rules import Facts, Kind, Thing, sort_for_roles, things_to_do
+from services.mail.this_week.rules import Facts, Kind, Thing, may_do, things_to_do
 
 TODAY = date(2026, 9, 28)
 SEATS = Seats(place="Linköping", starts_on=date(2026, 10, 17), free=6)
@@ -134,20 +133,34 @@ def test_chair_is_asked_about_expired_terms_and_waiting_departures() -> None:
     assert kinds(people=people(leaving=group(0))) == [("confirm_departure", False)]
 
 
-def test_own_things_come_first() -> None:
-    things = sort_for_roles(
-        [Thing(kind="call_newcomers"), Thing(kind="plan_activity")], ["union_leader"]
-    )
-    assert [(e.kind, e.may_act) for e in things] == [
-        ("plan_activity", True),
-        ("call_newcomers", False),
-    ]
+@pytest.mark.parametrize(
+    ("role", "own"),
+    [
+        ("treasurer", ["reinstate_members"]),
+        ("registrar", ["decide_applications", "reinstate_members"]),
+        ("secretary", ["report_activities"]),
+        ("nominating_committee", ["read_nominations"]),
+        ("welcome_officer", ["call_members"]),
+        ("study_organiser", []),
+    ],
+)
+def test_each_role_gets_the_counts_that_it_can_act_on(role: str, own: list[str]) -> None:
+    counted = ("read_nominations", "reinstate_members", "decide_applications", "call_members")
+    facts = Facts(today=TODAY, unreported=group(-1), waiting=dict.fromkeys(counted, 2))
+    assert [each.kind for each in things_to_do(facts) if may_do(each, SCOPES_OF_ROLES[role])] == own
+
+
+def test_goal_does_not_repeat_the_advice_to_plan() -> None:
+    goal = GoalPace(key="new", counts="activities", value=1, target=20, expected=10)
+    calendar = Calendar(unit="0581", last_on=TODAY, next_on=None)
+    assert kinds(goals=[goal], calendar=calendar) == [("plan_activity", False)]
 
 
 @pytest.mark.parametrize(("role", "is_told"), [("registrar", True), ("welcome_officer", False)])
 def test_match_with_expelled_member_is_only_for_registrars(role: str, is_told: bool) -> None:
     things = things_to_do(Facts(today=TODAY, people=people(like_expelled=2)))
-    told = [(each.kind, each.count, each.is_undone) for each in sort_for_roles(things, [role])]
+    things = [each for each in things if may_do(each, SCOPES_OF_ROLES[role])]
+    told = [(each.kind, each.count, each.is_undone) for each in things]
     assert told == ([("check_expelled", 2, False)] if is_told else [])
 
 
@@ -165,35 +178,6 @@ def test_proposals_are_undone_after_the_period_for_an_answer(weeks: int, is_undo
     assert things == [Thing(kind="handle_proposals", count=2, is_undone=is_undone)]
 
 
-def test_buttons_go_to_the_roles_with_their_scope() -> None:
-    def roles_with(scope: str) -> set[str]:
-        """A screen opens for its own scope only, not for a broader one."""
-        return {role for role, scopes in SCOPES_OF_ROLES.items() if scope in scopes}
-
-    needed = {
-        "membership:welcome": ("call_newcomers", "call_prospects", "call"),
-        "training:write": ("invite_to_course", "plan_course", "offer_course", "teach"),
-        "membership:personal": ("check_expelled",),
-        "membership:appoint": (
-            "fill_role",
-            "confirm_board",
-            "confirm_boards_below",
-            "confirm_departure",
-        ),
-        "campaign:activities": ("plan_activity", "plan"),
-        "campaign:write": ("knock", "talk"),
-        "membership:organise": ("answer_consultation", "handle_proposals"),
-        "membership:fees": ("remind_of_fee",),
-        "membership:write": ("end_lapses",),
-        "metrics:targets": ("support_branches", "set_targets", "freeze_report"),
-    }
-    able = {
-        name: {
-            role
-            for role in SCOPES_OF_ROLES
-            if PROGRAMME.responsibilities_of(role) & set(responsibilities)
-        }
-        for name, responsibilities in rules.RESPONSIBILITIES_OF_ACTIONS.items()
-    }
-    assert {*able, "catch_up"} == {*get_args(Kind), *get_args(Remedy)}
-    assert able == {name: roles_with(scope) for scope, names in needed.items() for name in names}
+def test_every_action_has_scopes_that_a_chair_holds() -> None:
+    assert {*rules.SCOPES_OF_ACTIONS, "catch_up"} == {*get_args(Kind), *get_args(Remedy)}
+    assert set(" ".join(rules.SCOPES_OF_ACTIONS.values()).split()) <= SCOPES_OF_ROLES["chair"]

@@ -1,62 +1,73 @@
-"""The chores of the year's turn, and who sees which part of the week."""
+"""The steps of the year's turn, and who sees which part of the week."""
 
 from datetime import date
+from functools import partial
 from typing import Any
 from unittest.mock import Mock
 from uuid import uuid4
 
 import pytest
+from sqlalchemy.orm import Session
 
 from infra.domain.correspondence import weeks
 from infra.errors import Invalid
 from infra.rpc.call import CallFailed
 from infra.rpc.client import Rpc
 from services.mail.lookups import Lookups
-from services.mail.this_week.queries import adapt_week, read_week
-from services.mail.this_week.rules import Thing, WeekResponse
-from services.mail.this_week.year_turn import Chore, list_chores
+from services.mail.this_week.queries import is_mailed, is_shown, list_for_reader, read_week
+from services.mail.this_week.rules import Facts, Thing, WeekResponse
+from services.mail.this_week.skipped_steps import StepChoice, list_skipped, save_step_choice
+from services.mail.this_week.year_turn import list_steps
 from tests.mail.office import TREE
 
 TODAY = date(2027, 3, 20)
 
 
-def chores(
+def steps(
     today: date = TODAY,
     lapsed: weeks.Group | None = None,
     meeting: weeks.AnnualMeeting | None = None,
     goals: dict[str, Any] | None = None,
+    unreported: weeks.Group | None = None,
     **people: Any,
 ) -> dict[str, bool]:
     facts = weeks.PeopleFacts(unit="0581", vacancies=[], lapsed=lapsed)
-    listed = list_chores(
-        today,
+    listed = list_steps(
+        Facts(today=today, people=facts, unreported=unreported),
         weeks.PeopleOfUnits(items=[facts], **people),
         weeks.Calendars(items=[], annual_meeting=meeting),
         weeks.GoalPaces(items=[], **goals or {}),
     )
-    return {each.kind: each.is_done for each in listed}
+    return {each.kind: each.state == "done" for each in listed}
 
 
-def test_new_unit_has_no_chores() -> None:
-    assert chores() == {}
+def test_new_unit_has_no_steps() -> None:
+    assert steps() == {}
 
 
-def test_chores_are_listed_from_january_to_april() -> None:
+def test_steps_are_listed_from_january_to_april() -> None:
     goals = {"last_report": weeks.LastReport(frozen_on=None), "has_divided_targets": True}
     for today in (date(2027, 1, 1), date(2027, 4, 30)):
-        assert chores(today, goals=goals) == {"report": False, "targets": True}
-    assert chores(date(2027, 5, 1), goals=goals) == chores(date(2027, 12, 31), goals=goals) == {}
+        assert steps(today, goals=goals, first_term_ends_on=date(2028, 3, 31)) == {
+            "report_activities": True,
+            "freeze_report": False,
+            "set_targets": True,
+        }
+    assert steps(date(2027, 5, 1), goals=goals) == steps(date(2027, 12, 31), goals=goals) == {}
 
 
-def test_lapses_are_a_chore_only_where_fees_are_recorded() -> None:
+def test_lapses_are_a_step_only_where_fees_are_recorded() -> None:
     lapsed = weeks.Group(count=3, first_on=date(2025, 12, 31))
-    assert chores(lapsed=lapsed, records_fees=True) == {"lapses": False}
-    assert chores(records_fees=True) == {"lapses": True}
+    assert steps(lapsed=lapsed, records_fees=True) == {"end_lapses": False}
+    assert steps(records_fees=True) == {"end_lapses": True}
 
 
 def test_terms_that_end_in_spring_ask_for_an_annual_meeting() -> None:
-    assert chores(first_term_ends_on=date(2027, 3, 31)) == {"meeting": False, "board": False}
-    assert chores(first_term_ends_on=date(2027, 10, 31)) == {}
+    assert steps(first_term_ends_on=date(2027, 3, 31)) == {
+        "hold_meeting": False,
+        "enter_board": False,
+    }
+    assert steps(first_term_ends_on=date(2027, 10, 31)) == {}
 
 
 @pytest.mark.parametrize(
@@ -72,23 +83,23 @@ def test_board_is_entered_once_its_terms_run_past_the_meeting(
     day: int, term_ends_on: date | None, is_entered: bool
 ) -> None:
     meeting = weeks.AnnualMeeting(id=uuid4(), day=date(2027, 3, day), is_held=day == 18)
-    listed = chores(meeting=meeting, first_term_ends_on=term_ends_on)
-    assert listed == {"meeting": day == 18, "board": is_entered}
+    listed = steps(meeting=meeting, first_term_ends_on=term_ends_on)
+    assert listed == {"hold_meeting": day == 18, "enter_board": is_entered}
 
 
-WEEK = WeekResponse(
-    things=[Thing(kind="call_newcomers"), Thing(kind="support_branches")],
-    chores=[Chore(kind="report", is_done=False)],
-    not_started=False,
-    missing=[],
-)
+def test_activities_and_lapses_come_before_the_report() -> None:
+    old = weeks.Group(count=2, first_on=date(2026, 12, 21))
+    goals = {"last_report": weeks.LastReport(frozen_on=None)}
+    order = ["report_activities", "end_lapses", "freeze_report", "hold_meeting", "enter_board"]
+    listed = steps(lapsed=old, unreported=old, goals=goals)
+    assert list(listed.items()) == [(kind, False) for kind in order]
 
 
 @pytest.mark.parametrize(
     ("unit_kind", "roles", "sees_calls"),
     [
         ("branch", ["chair"], True),
-        ("branch", ["treasurer"], True),
+        ("branch", ["treasurer"], False),
         ("party", ["chair"], False),
         ("district", ["treasurer"], False),
         ("district", ["chair", "welcome_officer"], True),
@@ -97,8 +108,8 @@ WEEK = WeekResponse(
 def test_only_specialists_above_the_branches_see_the_branches_work(
     unit_kind: str, roles: list[str], sees_calls: bool
 ) -> None:
-    kinds = {each.kind for each in adapt_week(WEEK, unit_kind, roles).things}
-    assert kinds == {"support_branches", *(["call_newcomers"] if sees_calls else [])}
+    assert is_shown(unit_kind, roles, Thing(kind="call_newcomers")) == sees_calls
+    assert is_shown(unit_kind, roles, Thing(kind="support_branches")) == ("chair" in roles)
 
 
 @pytest.mark.parametrize(
@@ -127,6 +138,32 @@ def test_refusal_by_an_older_service_is_not_logged(monkeypatch: pytest.MonkeyPat
     log.error.assert_not_called()
 
 
-def test_only_leaders_get_the_chores() -> None:
-    assert adapt_week(WEEK, "branch", ["vice_chair"]).chores == WEEK.chores
-    assert adapt_week(WEEK, "branch", ["treasurer"]).chores == []
+@pytest.mark.parametrize("is_listed", [is_shown, is_mailed])
+@pytest.mark.parametrize(
+    ("role", "skipped", "listed"),
+    [
+        ("chair", [], ["report_activities"]),
+        ("chair", ["report_activities"], ["end_lapses"]),
+        ("chair", ["report_activities", "end_lapses"], []),
+        ("registrar", [], ["end_lapses"]),
+        ("treasurer", [], []),
+    ],
+)
+def test_reader_gets_their_next_open_step_once(
+    is_listed, role: str, skipped: list[str], listed: list[str]
+) -> None:
+    things = [Thing(kind="report_activities"), Thing(kind="end_lapses")]
+    turn = [Thing(kind=each.kind, state="open") for each in things]
+    turn += [Thing(kind="freeze_report", state="done"), Thing(kind="enter_board", state="later")]
+    week = WeekResponse(things=things, year_turn=turn, not_started=False, missing=[])
+    own = list_for_reader(week, skipped, partial(is_listed, "branch", [role]))
+    assert [each.kind for each in own.things] == listed
+
+
+def test_step_is_skipped_for_one_unit_and_year(session: Session, travel) -> None:
+    for is_skipped in (True, False, True, True):
+        save_step_choice(session, StepChoice(unit="1280", step="mentor", is_skipped=is_skipped))
+        assert list_skipped(session, "1280") == (["mentor"] if is_skipped else [])
+    assert list_skipped(session, "1281") == []
+    travel(days=366)
+    assert list_skipped(session, "1280") == []

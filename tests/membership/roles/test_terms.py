@@ -202,6 +202,21 @@ def test_bad_board_is_refused_at_the_field_and_saves_nothing(
     assert (held(database), published_events(database)) == (before, [])
 
 
+@pytest.mark.parametrize("email", [None, "familjen@example.se"])
+def test_board_needs_a_chair_or_vice_chair_who_can_be_invited(
+    database: Database, vault: Vault, email: str | None
+) -> None:
+    chair = holder(database, vault, "chair")
+    new, _ = (seed_member(database, vault, email=email) for _ in range(2))
+
+    with pytest.raises(Conflict, match="No chair can be invited") as refusal:
+        elect(database, seat(chair.member_id, "treasurer"), seat(new), outgoing=[chair.id])
+
+    assert list(refusal.value.errors) == ["seats.1.member_id"]
+    assert held(database) == {(chair.member_id, "chair")}
+    elect(database, seat(chair.member_id, "vice_chair"), seat(new), outgoing=[chair.id])
+
+
 def test_officer_has_one_record_and_not_a_role_and_a_title(
     database: Database, vault: Vault
 ) -> None:
@@ -227,7 +242,8 @@ def test_only_leaders_get_the_weekly_mail_above_the_branches(
 
 
 def test_new_board_needs_a_fresh_passkey_and_the_unit(membership: Client) -> None:
-    chair = {"member_id": membership.post_member()["id"], "role": "chair"}
+    member = membership.post_member(email=f"{uuid4().hex}@example.se")
+    chair = {"member_id": member["id"], "role": "chair"}
     body = {"unit": "1280", "elected_on": str(day(0)), "seats": [chair]}
 
     def send(unit: str, hours_ago: int) -> tuple[int, Any]:

@@ -77,7 +77,7 @@ def test_history_leaves_out_undone_mentorship(
         assert [each.kind for each in task_history(session, [request.mentee_id])] == kinds
 
 
-def test_mentorship_events_contain_no_member_ids(database: Database, vault: Vault) -> None:
+def test_mentorship_events_do_not_name_the_mentee(database: Database, vault: Vault) -> None:
     request = mentorship_request(seed_mentor(database, vault), seed_member(database, vault))
 
     mentorship, new = create_mentorship(database, request)
@@ -87,6 +87,7 @@ def test_mentorship_events_contain_no_member_ids(database: Database, vault: Vaul
     payload = {"mentorship_id": str(request.id), "unit": "1280"}
     assert published_events(database) == [
         ("mentorship_started", {**payload, "started_on": "2024-06-01"}),
+        ("mentor_alerted", {"member_id": str(request.mentor_id)}),
         ("mentorship_ended", {**payload, "ended_on": "2024-09-01"}),
     ]
 
@@ -102,7 +103,7 @@ def test_repeated_request_is_idempotent(database: Database, vault: Vault) -> Non
         create_mentorship(database, replace(request, started_on=LATER))
     with pytest.raises(Conflict):
         end(database, mentorship, TOMORROW - timedelta(days=1))
-    assert len(published_events(database)) == 2
+    assert len(published_events(database)) == 3
 
 
 def test_member_cannot_be_own_mentor(database: Database, vault: Vault) -> None:

@@ -69,6 +69,7 @@ def tree(tmp_path: Path) -> Path:
         shutil.copytree(PROJECT / folder, tmp_path / folder)
     for name in ("docs/events.md", "docs/asyncapi.yaml"):
         shutil.copy(PROJECT / name, tmp_path / name)
+    shutil.copytree(PROJECT / "web/help", tmp_path / "web/help")
     return tmp_path
 
 

@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import delete, select
 from sqlalchemy.orm import Session
 
 from infra import clock
@@ -126,14 +126,19 @@ def test_member_is_known_where_nothing_is_owed(
     assert last_membership_ends(session, [MEMBER]) == {MEMBER: date.max}
 
 
-def test_first_course_keeps_its_changes_at_the_next_start(session: Session) -> None:
+def test_next_start_adds_new_courses_and_keeps_changed_ones(session: Session) -> None:
     create_first_courses(session)
     education = session.get_one(Course, first_course_id("member_education"))
     change_course(session, education, CourseChange(title="Grundkurs"))
+    session.execute(delete(Course).where(Course.id != education.id))
     session.flush()
 
     create_first_courses(session)
 
-    assert session.execute(select(Course.kind, Course.title)).all() == [
-        ("member_education", "Grundkurs")
+    assert session.execute(select(Course.kind, Course.title).order_by(Course.kind)).all() == [
+        ("conversation_campaign", "Samtal vid dörren"),
+        ("leader_education", "Ledarutbildning: att leda tillsammans"),
+        ("member_education", "Grundkurs"),
+        ("social_media", "Samtal på nätet"),
+        ("union_political", "Studier tillsammans med facket"),
     ]

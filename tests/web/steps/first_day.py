@@ -5,11 +5,15 @@ from playwright.sync_api import Page, expect
 from tests.conftest import System
 from tests.web.controls import click, follow
 
+FIRST_STEPS = "a[href*=first_day]"
+"""The overview's link to all steps of the first day."""
+
 
 def expect_steps_done(page: Page, system: System, count: int, *, total: int = 8) -> None:
     system.settle()
-    follow(page, "Översikt")
-    expect(page.locator(".first-day")).to_contain_text(f"{count} av {total} steg klara")
+    page.goto("/")
+    page.locator(FIRST_STEPS).click()
+    expect(page.locator(".all-steps")).to_contain_text(f"{count} av {total} steg klara")
 
 
 def set_contact_address(page: Page, before: str = "Kontaktadress saknas") -> None:

@@ -18,8 +18,6 @@ import { leaveFor } from "../../parts/notice.js";
 import { addressFacts, readAddress } from "../../subjects/roles/address.js";
 import { shown } from "../../subjects/roles/cells.js";
 import { nameOf, PURPOSE, readOwnSeats } from "../../subjects/roles/holders.js";
-import { loadWeek } from "../../subjects/week/week.js";
-import { yearTurnCard } from "../../subjects/week/year_turn.js";
 import { isTextKey, t } from "../../texts/app/index.js";
 import { addDays, thisYear, today } from "../../texts/formats.js";
 import { programme } from "../../texts/programme.js";
@@ -57,6 +55,15 @@ function electedId({ decision, holder, successor }) {
   return decision === "new" ? successor?.id : undefined;
 }
 
+/** @param {Row} row */
+function lacksAddress({ successor }) {
+  const address = successor?.address?.value;
+  return Boolean(address && (!address.email || address.is_shared || address.has_bounced));
+}
+
+/** @param {string} electedOn */
+const sendsInvitations = (electedOn) => electedOn >= addDays(today(), -INVITATION_DAYS);
+
 /** @param {Seat} seat */
 function isUpForElection({ role, holder }) {
   if (holder?.title) return holder.sphere !== "public";
@@ -91,11 +98,13 @@ function successorField(fields, row, unit) {
     row.successor = { id: member.id, name: shown(member.contact.name), address };
     redraw();
   };
-  const { name = t("board.choose"), address } = row.successor ?? {};
+  const { id, name = t("board.choose"), address } = row.successor ?? {};
+  const rereadOnReturn = () => addEventListener("focus", () => address?.reload(), { once: true });
+  const remedy = html`<a href=${addressOf(`/members/${id}`)} target="_blank" @click=${rereadOnReturn}>${t("board.add_address")}</a>`;
   return html`<div class="successor stack">
     <div class="buttons"><span class="soft">${label}</span><button class="ds-button" type="button" data-variant="secondary" id=${field.id}
       aria-label="${name}: ${titleOf(row)}" aria-describedby=${field.describedBy} @click=${choose}>${icon("search")}${name}</button></div>
-    ${field.error}${address ? part(address, addressFacts) : nothing}</div>`;
+    ${field.error}${address ? part(address, addressFacts) : nothing}${lacksAddress(row) ? remedy : nothing}</div>`;
 }
 
 /** @type {(fields: Fields, row: Row, unit: Place) => Content} */
@@ -160,27 +169,31 @@ function summary(rows, electedOn) {
   const count = (decision) => rows.filter((row) => row.decision === decision).length;
   const officers = rows.filter(givesRights);
   const staying = new Set(officers.map(electedId));
-  const invited = officers.flatMap(({ decision, successor }) =>
-    decision === "new" && successor ? successor.name : [],
-  );
+  const incoming = officers.filter(({ decision }) => decision === "new");
+  const invited = incoming.filter((row) => !lacksAddress(row)).flatMap(({ successor }) => successor?.name ?? []);
+  const uninvited = incoming.filter(lacksAddress).flatMap(({ successor }) => successor?.name ?? []);
   const leaving = officers.flatMap(({ holder }) => (holder && !staying.has(holder.member_id) ? nameOf(holder) : []));
   /** @param {string[]} names */
   const listed = (names) => ({ names: new Intl.ListFormat(document.documentElement.lang).format(new Set(names)) });
-  const isRecent = electedOn >= addDays(today(), -INVITATION_DAYS);
   return html`<div aria-live="polite">
     <p><b>${t("board.counts", { same: count("same"), fresh: count("new"), vacant: count("vacant") })}</b></p>
-    ${invited.length ? html`<p>${t(isRecent ? "board.invited" : "board.invite_later", listed(invited))}</p>` : nothing}
+    ${invited.length ? html`<p>${t(sendsInvitations(electedOn) ? "board.invited" : "board.invite_later", listed(invited))}</p>` : nothing}
+    ${uninvited.length ? html`<p>${t("board.not_invited", listed(uninvited))}</p>` : nothing}
     ${leaving.length ? html`<p>${t("board.lose_access", listed(leaving))}</p>` : nothing}</div>`;
 }
 
-/** Raises Invalid for a board without a chair, or with a seat for which nobody is chosen. @param {Row[]} rows */
-function checkBoard(rows) {
+/** Raises Invalid for a board that no chair could open, or with a seat for which nobody is chosen. @type {(rows: Row[], electedOn: string) => void} */
+function checkBoard(rows, electedOn) {
   const errors = rows
     .filter((row) => row.decision === "new" && !row.successor)
     .map(({ key }) => [`member_id-${key}`, t("board.refused.unchosen")]);
   const chairs = rows.filter(({ role }) => role === FIRST_LEADER);
   if (chairs.every(({ decision }) => decision === "vacant"))
     errors.push([`decision-${chairs[0]?.key}`, t("board.refused.no_chair")]);
+  const leaders = rows.filter(({ role }) => responsibilitiesOf(role).includes("leadership"));
+  const present = leaders.flatMap(({ holder }) => holder?.member_id ?? []);
+  const isHandover = present.some(isSelf) && !leaders.some((row) => present.includes(electedId(row) ?? ""));
+  if (isHandover && !sendsInvitations(electedOn)) errors.push(["elected_on", t("board.refused.late")]);
   if (errors.length) throw new Invalid(Object.fromEntries(errors));
 }
 
@@ -199,7 +212,7 @@ function atField(error, sent) {
 
 /** @type {(rows: Row[], unit: Place, values: Values) => Promise<never>} */
 async function saveBoard(rows, unit, values) {
-  checkBoard(rows);
+  checkBoard(rows, values.text("elected_on"));
   const sent = rows.filter(electedId);
   const seats = sent.map((row) => ({
     member_id: electedId(row) ?? "",
@@ -214,13 +227,13 @@ async function saveBoard(rows, unit, values) {
     throw atField(error, sent);
   });
   const isOwn = ending.some(({ member_id }) => isSelf(member_id));
-  return leaveFor(isOwn ? "/" : addressOf("/roles"), t("board.saved"));
+  // The overview would lead a former officer on to their own page, and the notice would be lost.
+  return leaveFor(isOwn ? "/me" : addressOf("/roles"), t("board.saved"));
 }
 
 /** @type {Screen} */
 export default function newBoard(context) {
   const { unit } = context;
-  const week = loadWeek(unit.code);
   const seats = loadOnce(async () => (await readOwnSeats(unit)).filter(isUpForElection).map(rowOf));
   let electedOn = today();
   const onChange = (/** @type {string} */ value) => {
@@ -245,9 +258,5 @@ export default function newBoard(context) {
   });
   const back = { label: t("place.board"), address: addressOf("/roles") };
   const content = () => part(seats, () => form.view());
-  return () =>
-    page(
-      { title: t("board.new"), subtitle: t("board.about"), back },
-      html`<div class="new-board">${card({}, content())}${yearTurnCard(context, week.value?.chores)}</div>`,
-    );
+  return () => page({ title: t("board.new"), subtitle: t("board.about"), back }, card({}, content()));
 }

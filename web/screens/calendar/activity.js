@@ -13,6 +13,7 @@ import { changeActivity, copyActivity } from "../../subjects/activities/activity
 import { descriptionOf } from "../../subjects/activities/description.js";
 import { cancelReasonOf, gradeOf, hasRule, kindOf, placeOf } from "../../subjects/activities/details.js";
 import { leaderName, partnersOf, readLeaders } from "../../subjects/activities/hosts.js";
+import { materialOf } from "../../subjects/activities/material.js";
 import { readDates, seriesCard } from "../../subjects/activities/series.js";
 import { hoursOf } from "../../subjects/activities/times.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
@@ -28,7 +29,6 @@ import { cancelActivity, evaluate, removeReport, restoreActivity } from "./outco
 import { readParticipants } from "./people.js";
 import { activityPicture } from "./picture.js";
 import { signupsCard } from "./signups.js";
-import { materialOf } from "./templates/material.js";
 
 /** @typedef {Campaign["ActivitySummary"]} Activity */
 

@@ -2,7 +2,16 @@
 import { get } from "../../api/client.js";
 
 /** Returns how many of the unit's activities wait for a report. @param {Unit} unit */
-export async function count(unit) {
+export async function countUnreported(unit) {
   const years = await get("/campaign/activities/counts", { query: { unit: unit.code, own: true } });
   return years.items.reduce((sum, year) => sum + year.unreported, 0);
+}
+
+/** Returns how much waits at the top of the calendar: reports, offers to host, and activities without a host. @param {Unit} unit */
+export async function count(unit) {
+  const [unreported, hosting] = await Promise.all([
+    countUnreported(unit),
+    get("/campaign/hosting", { query: { unit: unit.code } }),
+  ]);
+  return unreported + hosting.offers.length + hosting.without_host.length;
 }

@@ -18,7 +18,8 @@ import { t } from "../../texts/app/index.js";
 import { formatDate, formatNumber, today } from "../../texts/formats.js";
 import { reportAttendance } from "./attendance.js";
 import { openSubscription } from "./calendar.js";
-import { count as countUnreported } from "./count.js";
+import { countUnreported } from "./count.js";
+import { hostingCards } from "./hosting.js";
 import { monthView, wideScreen } from "./month.js";
 
 const STAGES = /** @type {const} */ (["upcoming", "unreported", "held", "cancelled"]);
@@ -33,6 +34,7 @@ export default function calendar(context) {
   const { session, unit, query } = context;
   const isMonth = !query.has("list") && (query.has("month") || wideScreen.matches);
   const reminders = query.has("list") || query.has("month") ? () => nothing : reminderCard(unit);
+  const hosting = query.has("list") || query.has("month") ? () => nothing : hostingCards(unit);
   const { view, saveButton } = isMonth ? { view: monthView(context), saveButton: null } : stageList(context);
   const plan = button(t("activities.plan"), () => planActivity(unit), { variant: "primary", icon: "plus" });
   // The unit's calendar has the annual plan too.
@@ -43,7 +45,7 @@ export default function calendar(context) {
     // A phone's heading has no room for the switch.
     const [inHeading, below] = wideScreen.matches ? [viewSwitch(isMonth), nothing] : [nothing, viewSwitch(isMonth)];
     const heading = { title: t("place.calendar"), actions: html`${inHeading}${plan}` };
-    return page({ ...heading, more: [subscribe, saveButton?.()] }, html`${reminders()}${below}${view()}`);
+    return page({ ...heading, more: [subscribe, saveButton?.()] }, html`${hosting()}${reminders()}${below}${view()}`);
   };
 }
 

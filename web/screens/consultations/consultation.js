@@ -18,13 +18,14 @@ import { originLine } from "../../subjects/consultations/statements.js";
 import { formatMoment, nameOfUnit, people, resultBars } from "../../subjects/consultations/views.js";
 import { takedownButton } from "../../subjects/takedown.js";
 import { t } from "../../texts/app/index.js";
-import { formatDay, formatNumber, formatShare, today } from "../../texts/formats.js";
+import { addDays, dayOf, formatDay, formatNumber, formatShare, instantOf, today } from "../../texts/formats.js";
 import { draftPage } from "./draft.js";
 import { dueTag } from "./status.js";
 
 /** @typedef {Awaited<ReturnType<typeof readConsultation>>} Consultation */
 
 const REFRESH_MS = 20_000;
+const MAX_EXTENSION_DAYS = 30;
 
 /**
  * Returns the consultation, with its result.
@@ -74,6 +75,23 @@ const withdraw = ({ id }) =>
       return { done: t("consultations.withdrawn") };
     },
   });
+
+/** @param {Consultation} consultation */
+function extend({ id, closes_at }) {
+  const later = (/** @type {number} */ days) => addDays(dayOf(closes_at), days);
+  const lastDay = { type: "date", value: later(7), min: later(1), max: later(MAX_EXTENSION_DAYS) };
+  return openForm({
+    title: t("consultations.extend"),
+    submit: t("consultations.extend"),
+    fields: (fields) => html`<p>${t("consultations.extend_about", { days: MAX_EXTENSION_DAYS })}</p>
+      ${fields.input("closes_at", t("consultations.last_day"), lastDay)}`,
+    save: async (values) => {
+      const body = { closes_at: instantOf(values.text("closes_at"), "23:59") };
+      await post("/campaign/consultations/{consultation_id}/extend", { path: { consultation_id: id }, body });
+      return { done: t("consultations.extended") };
+    },
+  });
+}
 
 /** @param {Consultation} consultation */
 function closeEarly({ id, closes_at }) {
@@ -131,7 +149,7 @@ function resultActions(consultation) {
 
 /** @type {(consultation: Consultation, isMailed: boolean | undefined) => Content} */
 function actionsOf(consultation, isMailed) {
-  const { id, status, isOwn, results } = consultation;
+  const { id, status, isOwn, results, extended_from } = consultation;
   if (status === "closed" && results.is_final) return resultActions(consultation);
   if (!isOwn) return nothing;
   const send = button(t("consultations.mail"), () => mail(consultation), { variant: "primary", icon: "mail" });
@@ -139,6 +157,7 @@ function actionsOf(consultation, isMailed) {
     isMailed ? button(t("consultations.see_mail"), addressOf(`/mailings/${id}`)) : nothing,
     isMailed === false && status !== "closed" ? send : nothing,
     moreMenu([
+      status === "open" && !extended_from && button(t("consultations.extend"), () => extend(consultation)),
       status === "open" && button(t("consultations.close"), () => closeEarly(consultation)),
       button(t("consultations.withdraw"), () => withdraw(consultation), { isDestructive: true }),
       takedown(consultation),

@@ -158,15 +158,16 @@ function proposalRow(draft, { id, text, topic, unit_name }) {
  */
 export function draftPage(unit, topic) {
   const proposals = loadPages((cursor) =>
-    get("/campaign/proposals", { query: { unit, view: "waiting", topic, limit: 20, cursor } }),
+    get("/campaign/proposals", { query: { unit, view: "waiting", topic, limit: 20 + MAX_STATEMENTS, cursor } }),
   );
   /** @param {Draft} draft */
   const waiting = (draft) =>
-    part(proposals, ({ items, more }) =>
-      items.length
-        ? html`${rows(items.map((proposal) => proposalRow(draft, proposal)))}${more ? button(t("table.more"), more) : nothing}`
-        : empty(t("draft.no_proposals")),
-    );
+    part(proposals, ({ items, more }) => {
+      const free = items.filter(({ status }) => status === "waiting");
+      return free.length || more
+        ? html`${rows(free.map((proposal) => proposalRow(draft, proposal)))}${more ? button(t("table.more"), more) : nothing}`
+        : empty(t("draft.no_proposals"));
+    });
   const title = topic ? t("draft.proposals_on", { topic: topicName(topic) }) : t("draft.proposals");
   const allTopics = topic && html`<a href=${addressWith({ topic: null })}>${t("draft.all_topics")}</a>`;
   return (/** @type {Draft} */ draft) =>

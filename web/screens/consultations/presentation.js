@@ -15,6 +15,7 @@ import {
   sharesWithKey,
   tooFew,
   verdictText,
+  verdictTitle,
 } from "../../subjects/consultations/result.js";
 import { nameOfUnit, resultBars } from "../../subjects/consultations/views.js";
 import { t } from "../../texts/app/index.js";
@@ -44,7 +45,7 @@ function slidesOf(results) {
   const result = arrange({ ...results, statement_result });
   if (!result.hasShares) return [slide(tooFew()), ...reply];
   const section = (/** @type {"uniting" | "dividing"} */ name, /** @type {Content} */ content) =>
-    card({ title: t(`result.${name}`) }, html`<p class="soft">${verdictText(name, result)}</p>${content}`);
+    card({ title: verdictTitle(name, result) }, html`<p class="soft">${verdictText(name, result)}</p>${content}`);
   const uniting = result.uniting.length ? agreementList(result.uniting.slice(0, STATEMENTS_SHOWN)) : nothing;
   const questions = result.dividing.slice(0, STATEMENTS_SHOWN).map((row, index, { length: count }) => ({
     above: t("presentation.question", { number: index + 1, count }),

@@ -74,7 +74,7 @@ export function unitsBelow({ board, goal, request, load }) {
     const sum = isShare(goal) ? nothing : total(count, t("goals.sum", { count, day: formatDay(board.as_of) }));
     if (!listed.length) return html`${sum}<p class="soft">${t("goals.nothing_below")}</p>`;
     const rest = html`<p>${t("goals.remainder", { unit: board.name })}:
-      ${figure({ ...goal, value: own_part.value, target: own_part.target || null, carried_from: null })}</p>`;
+      ${figure({ ...goal, value: own_part.value, target: own_part.target || null, target_from: null, carried_from: null })}</p>`;
     const hasRest = own_part.value || own_part.target;
     const hidden = counted.length - listed.length;
     const note = html`<p class="soft">${t("goals.without_members")}: ${formatNumber(hidden)}</p>`;

@@ -158,7 +158,7 @@ function showDetails(activity) {
         [t("own_activities.free_seats"), activity.is_cancelled ? null : activity.free_seats],
         [t("own_activities.status"), statusOf(activity)],
       ])}
-      ${hostLines(activity).map((line) => html`<p>${line}</p>`)}
+      ${[...hostLines(activity), ...nameLines(activity)].map((line) => html`<p>${line}</p>`)}
       ${descriptionOf(activity)
         .split(/\n+/)
         .map((text) => (text ? html`<p>${text}</p>` : nothing))}
@@ -166,6 +166,10 @@ function showDetails(activity) {
       <div class="buttons">${actionOf(activity, close)}${path && share?.(t("friends.title"), { path, title })}</div>`,
   );
 }
+
+/** The lines to read before signing up. @param {Activity} activity */
+const nameLines = ({ has_leader, is_leader, signup }) =>
+  has_leader && !is_leader && !signup ? [t("hosting.sees_name")] : [];
 
 /** @typedef {Parameters<typeof rows>[0][number]} Row */
 
@@ -183,7 +187,7 @@ function row(activity) {
     lead: dateBadge(activity.starts_at),
     title: titleOf(activity),
     about: html`${when}<br>${[placeOf(activity), host].filter(Boolean).join(" · ")}
-      ${hostLines(activity).map((line) => html`<br>${line}`)}
+      ${[...hostLines(activity), ...nameLines(activity)].map((line) => html`<br>${line}`)}
       ${activity.link && !activity.is_cancelled ? html`<br>${linkOf(activity)}` : nothing}
       ${status ? html`<br>${status}` : nothing}`,
     end: actionOf(activity),
@@ -200,7 +204,7 @@ export function shortRow(activity) {
   return {
     lead: coverTile(series_id ?? id, "messages-square"),
     title: titleOf(activity),
-    about: all_day ? day : `${day} ${formatTime(starts_at)}`,
+    about: [all_day ? day : `${day} ${formatTime(starts_at)}`, ...nameLines(activity)].join(" · "),
     end: statusOf(activity) ?? actionOf({ ...activity, isNext: false }),
   };
 }

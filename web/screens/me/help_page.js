@@ -11,7 +11,7 @@ import { columns } from "./cards.js";
 import { conversationsCard } from "./conversations.js";
 import { friendsCard } from "./friends.js";
 import { guideCards } from "./guides.js";
-import { offerCard } from "./leading.js";
+import { hostingCard } from "./hosting.js";
 import { nominateCard } from "./nominate.js";
 import { onlineCards } from "./online.js";
 import { tasksCard, willingnessCard } from "./tasks.js";
@@ -24,7 +24,7 @@ export default function help() {
   const friends = friendsCard();
   const [ownGuides, guides] = guideCards();
   /** @type {Card[]} */
-  const first = [canvassCard(), offerCard(), tasksCard(ownGuides), friends, onlineCards(), conversationsCard()];
+  const first = [canvassCard(), hostingCard(), tasksCard(ownGuides), friends, onlineCards(), conversationsCard()];
   /** @type {Card[]} */
   const second = [guides, willingness, nominateCard()];
   return () =>

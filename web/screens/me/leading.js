@@ -141,7 +141,7 @@ function changeOffer(stored) {
 }
 
 /** Only a member who holds a public office sees this. @returns {Card} */
-export function offerCard() {
+export function leaderOffer() {
   const offer = load(() => get("/campaign/me/leader-offer", {}));
   /** @param {Campaign["OwnOffer"]} stored */
   const withdraw = (stored) =>
@@ -153,11 +153,10 @@ export function offerCard() {
     const stored = offer.value;
     if (!stored?.can_offer) return nothing;
     const topics = stored.topics.map(topicName).join(", ") || t("leaders.any_topic");
-    const content = stored.is_offered
+    return stored.is_offered
       ? html`<p>${t("leading.offered", { topics })}</p><div class="buttons">
           ${button(t("leading.change_topics"), () => changeOffer(stored))}
           ${button(t("leading.withdraw"), () => withdraw(stored), { variant: "tertiary" })}</div>`
       : html`<p>${t("leading.offer_about")}</p><div class="buttons">${button(t("leading.offer"), () => changeOffer(stored))}</div>`;
-    return card({ title: t("leading.offer_title") }, content);
   };
 }

@@ -3,16 +3,21 @@
 /** @import { Screen } from "../../types.js" */
 /** @import { Fields } from "../../parts/fields.js" */
 import { get, post } from "../../api/client.js";
+import { coverPage } from "../../parts/cover.js";
 import { Form } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, deadEnd, empty, page, rows, tag } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { act, askAndAct } from "../../parts/notice.js";
+import { shareButton } from "../../parts/share.js";
 import { switches } from "../../parts/switches.js";
+import { startTimeOf } from "../../subjects/activities/times.js";
 import { readContactAddress } from "../../subjects/mail/contact_address.js";
 import { askLine } from "../../subjects/members/contacts.js";
 import { meetingCard } from "../../subjects/proposals/form.js";
 import { t } from "../../texts/app/index.js";
+import { capitalise, formatLongDay } from "../../texts/formats.js";
+import { loadHosting, showPlan } from "./hosting.js";
 import { activityFacts, answer, canTick, explain, guideLink, postAnswer, readLedActivities } from "./leading.js";
 
 /** @typedef {Campaign["LedActivity"]} Activity */
@@ -79,9 +84,38 @@ function statusOf({ status, leader_answer }) {
   return status === "held" ? tag(t("activities.status.held"), "success") : t(`leading.status.${leader_answer}`);
 }
 
+/** @param {Activity} activity */
+function cancel({ id }) {
+  const question = { title: t("hosting.cancel"), consequence: t("hosting.cancel_about"), action: t("hosting.cancel") };
+  const change = async () => {
+    await post("/campaign/me/led-activities/{activity_id}/cancel", { path: { activity_id: id } });
+    return { done: t("hosting.cancelled") };
+  };
+  return askAndAct(question, change, explain);
+}
+
+/** A host also invites people, reads the plan and can cancel. @type {(activity: Activity, hosting: Campaign["OwnHosting"] | undefined, content: unknown) => unknown} */
+function hostView(activity, hosting, content) {
+  const { id, title, public_path: path } = activity;
+  const template = hosting?.templates.find((each) => each.id === activity.template_id);
+  const when = `${capitalise(formatLongDay(activity.starts_at))} ${startTimeOf(activity)}`;
+  const below = `${when} · ${activity.place ?? t(`activities.mode.${activity.mode}`)}`;
+  const canInvite = path && Date.parse(activity.ends_at) > Date.now();
+  return coverPage(
+    { title, tabTitle: t("activities.activity"), above: t("hosting.you_host"), below, seed: id, icon: "users" },
+    html`<div class="buttons">
+        ${canInvite ? shareButton(t("hosting.invite"), { title, url: location.origin + path }, "primary") : nothing}
+        ${template ? button(t("hosting.read_plan"), () => showPlan(template), { icon: "list-checks" }) : nothing}
+      </div>
+      ${content}
+      <div class="buttons">${button(t("hosting.cancel"), () => cancel(activity), { variant: "tertiary" })}</div>`,
+  );
+}
+
 /** @type {Screen} */
 export default function ledActivityPage({ path }) {
   const activity_id = path.id?.toLowerCase() ?? "";
+  const hosting = loadHosting();
   const led = load(async () => {
     const activity = (await readLedActivities()).find(({ id }) => id === activity_id);
     if (!activity) return null;
@@ -129,6 +163,7 @@ export default function ledActivityPage({ path }) {
     const activity = led.value?.activity;
     if (!activity) return page(heading, content);
     const [isPlanned, hasAccepted] = [activity.status === "planned", activity.leader_answer === "accepted"];
+    if (activity.is_hosted && isPlanned && hasAccepted) return hostView(activity, hosting.value, content);
     const actions =
       isPlanned && !hasAccepted && button(t("leading.answer"), () => answer(activity), { variant: "primary" });
     const more = isPlanned && hasAccepted ? [button(t("leading.step_down"), () => stepDown(activity))] : [];

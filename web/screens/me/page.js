@@ -17,6 +17,8 @@ import { closestContactCard } from "./contacts.js";
 import { paymentCard } from "./fee.js";
 import { askFriendRow } from "./friends.js";
 import { recipientCard } from "./harassment.js";
+import { hostRows, loadHosting } from "./hosting.js";
+import { newAnswerRows, pastWeek } from "./impact.js";
 import { leadingCard } from "./leading.js";
 import { nextStepCard } from "./next_step.js";
 import { unconfirmedNotice } from "./unconfirmed.js";
@@ -33,19 +35,23 @@ const questionRow = ({ id, question }) => ({
   end: button(t("answer.title"), `/me/consultations/${id}`, { about: question }),
 });
 
-/** A consultation that waits for an answer, the next activities, and something to share. @returns {Card} */
+/** A consultation that waits for an answer, a board's new answer, the next activities, and something to share. @returns {Card} */
 function comingCard() {
   const [activities, askFriend] = [loadActivities(), askFriendRow()];
+  const answerRows = newAnswerRows();
+  const hosting = loadHosting();
   const consultations = load(() => get("/campaign/me/consultations", {}));
   return () => {
     const waiting = consultations.value?.items.find(
       (each) => each.status === "open" && !each.has_answered && !each.has_imposed_address,
     );
-    const coming = [...(waiting ? [questionRow(waiting)] : []), ...(activities.value ?? []).map(shortRow)];
+    const answered = answerRows(consultations.value?.items ?? []);
+    const coming = [...(waiting ? [questionRow(waiting)] : []), ...answered, ...(activities.value ?? []).map(shortRow)];
+    const host = hostRows(hosting.value);
     const none = part(activities, (all) =>
-      all.length ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`,
+      all.length || host.length ? nothing : html`<p class="soft">${t("own_activities.none")}</p>`,
     );
-    return card({}, html`${rows([...coming.slice(0, COMING_ROWS), askFriend()])}${none}`);
+    return card({}, html`${rows([...[...coming, ...host].slice(0, COMING_ROWS), askFriend()])}${none}`);
   };
 }
 
@@ -56,6 +62,7 @@ export default function home({ session }) {
     const { unit: code } = await get("/membership/me", {});
     return (await get("/membership/units/{code}/picture", { path: { code } })).picture;
   });
+  const week = pastWeek();
   const fee = load(() => get("/membership/joining/fee", {}));
   const hasPayButton = () => own.value?.is_asked_to_pay && fee.value?.payment_url;
   /** @type {Card[]} */
@@ -69,7 +76,7 @@ export default function home({ session }) {
     const heading = {
       title: name ? t("me.hello", { name }) : t("me.title"),
       tabTitle: t("me.title"),
-      below: me?.unit_name,
+      below: week() ?? me?.unit_name,
     };
     return coverPage(
       { ...heading, seed: "home", icon: "users", picture: picture.value },

@@ -110,7 +110,6 @@ function heading(list) {
     more: [
       ...forWholeList(list).more,
       isRegistrar && button(t("members.to_import"), addressOf("/members/import")),
-      list.may("membership:fees") && button(t("fees.title"), addressOf("/fees")),
       list.may("membership:roll") && button(t("roll.title"), addressOf("/members/voting-roll")),
       hasOfficials && button(t("members.officials"), addressOf("/members/union-officials")),
     ],

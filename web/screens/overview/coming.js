@@ -4,8 +4,8 @@
 import { get } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
 import { coverTile } from "../../parts/cover.js";
-import { html, nothing } from "../../parts/html.js";
-import { button, card, empty, rows } from "../../parts/layout.js";
+import { html } from "../../parts/html.js";
+import { card, empty, rows } from "../../parts/layout.js";
 import { load, part } from "../../parts/loading.js";
 import { startTimeOf } from "../../subjects/activities/times.js";
 import { t } from "../../texts/app/index.js";
@@ -53,15 +53,14 @@ export function comingCard({ session, unit }, isAbove) {
   });
   const canPlan = session.scopes.includes("campaign:activities");
   const all = canPlan && html`<a href=${addressOf("/activities")}>${t("overview.all_activities")}</a>`;
-  const plan = canPlan ? button(t("overview.plan"), addressOf("/activities")) : nothing;
   /** @param {Campaign["ListedActivity"][]} items */
   const view = (items) =>
     items.length
       ? rows(items.slice(0, MAX_ROWS).map((activity) => activityRow(activity, unit.code)))
-      : empty(t("overview.nothing_planned"), plan);
-  // The checklist and the week already ask a new branch to plan something.
-  return ({ hasChecklist = false }) =>
-    (isAbove || hasChecklist) && !activities.value?.length && !activities.error
+      : empty(t("overview.nothing_planned"));
+  // The list of things to do already tells those who can plan that nothing is planned.
+  return () =>
+    (isAbove || canPlan) && !activities.value?.length && !activities.error
       ? null
       : card({ title: t("overview.coming"), actions: all }, part(activities, view));
 }

@@ -129,10 +129,8 @@ export function mainFigures(board) {
   }
   /** @param {Board} shown */
   function figures(shown) {
-    // A goal about members says this by itself.
-    const count = goalsOf(shown).some((goal) => goal.counts === "members") ? 0 : shown.lapsed;
     return html`<div class="columns main-goals">${goalsOf(shown).map((goal) => figure(shown, goal))}</div>
-      ${lagNotice(shown)}${count ? html`<p class="soft">${t("overview.lapsed", { count })}</p>` : nothing}`;
+      ${lagNotice(shown)}`;
   }
   return {
     view: () => html`<div class="figures">${part(board, figures)}</div>`,

@@ -71,7 +71,7 @@ async function readChairsStep(unit) {
 }
 
 /** @type {(chair: string | null | undefined) => Promise<Step[]>} */
-export async function readPartySteps(chair) {
+async function readPartySteps(chair) {
   const [register, joining, recipients, chairs, targets, contact, notice] = await Promise.all([
     hasRegister(chair),
     get("/membership/joining/rule", {}),
@@ -95,10 +95,6 @@ export async function readPartySteps(chair) {
   ];
 }
 
-/** Returns no steps for a district that is no longer new. @type {(unit: string) => Promise<Step[]>} */
-export const readDistrictSteps = async (unit) =>
-  (await isEstablished(unit)) ? [] : Promise.all([readChairsStep(unit), readContactStep(unit)]);
-
 /** Whether the branch has planned a course, or its members can take member education elsewhere. @param {string} unit */
 async function hasCourse(unit) {
   const [own, upcoming] = await Promise.all([
@@ -115,9 +111,8 @@ function isInProgramme({ key }) {
   return key !== "course" || "member_education" in programme.obligations;
 }
 
-/** Returns no steps for a branch that is no longer new. @type {(unit: string) => Promise<Step[]>} */
-export async function readBranchSteps(unit) {
-  if (await isEstablished(unit)) return [];
+/** @type {(unit: string) => Promise<Step[]>} */
+async function readBranchSteps(unit) {
   const [need, activities, course, counts, contact, holders] = await Promise.all([
     get("/membership/units/{code}/support-need", { path: { code: unit } }),
     getAll("/campaign/activities", { query: { unit } }),
@@ -147,4 +142,11 @@ export async function readBranchSteps(unit) {
   if (holders.some(isUninvited))
     steps.splice(2, 0, { key: "invitations", isDone: false, address: addressOf("/roles") });
   return steps.filter(isInProgramme);
+}
+
+/** Returns no steps for a district or a branch that is no longer new. @param {import("../../types.js").Context} context */
+export async function readSteps({ session, unit: { code, kind } }) {
+  if (code === PARTY) return readPartySteps(session.subject);
+  if ((kind !== "district" && kind !== "branch") || (await isEstablished(code))) return [];
+  return kind === "branch" ? readBranchSteps(code) : Promise.all([readChairsStep(code), readContactStep(code)]);
 }

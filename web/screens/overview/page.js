@@ -2,25 +2,23 @@
 
 /** @import { Content, Context, Screen } from "../../types.js" */
 import { get } from "../../api/client.js";
-import { addressOf, isKept } from "../../parts/address.js";
+import { isKept } from "../../parts/address.js";
 import { cover } from "../../parts/cover.js";
 import { loadStyles, redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
-import { button, page } from "../../parts/layout.js";
+import { helpButton, page } from "../../parts/layout.js";
 import { load } from "../../parts/loading.js";
 import { isMeasured, notMeasured } from "../../subjects/goals/goal_card.js";
 import { loadBoard, updateControl } from "../../subjects/goals/live_board.js";
-import { loadWeek, weekCard } from "../../subjects/week/week.js";
-import { yearTurnCard } from "../../subjects/week/year_turn.js";
+import { loadWeek } from "../../subjects/week/week.js";
 import { t } from "../../texts/app/index.js";
 import { capitalise, formatLongDay } from "../../texts/formats.js";
-import { programme } from "../../texts/programme.js";
 import { comingCard } from "./coming.js";
 import { mainFigures } from "./figures.js";
-import { firstDay } from "./first_day.js";
 import { pathCard, topicsCard } from "./people.js";
 import { searchButton } from "./search.js";
 import { supportCard } from "./support.js";
+import { allSteps, toDoCard } from "./to_do.js";
 import { unplannedBranches } from "./unplanned.js";
 
 await loadStyles(new URL("overview.css", import.meta.url));
@@ -31,22 +29,16 @@ narrow.addEventListener("change", redraw);
 
 /**
  * The drawn cards. One that the reader may not see, or that has nothing to show, is missing or null.
- * @typedef {Partial<Record<"figures" | "week" | "year" | "checklist" | "support" | "coming" | "path" | "topics", Content>>} Cards
+ * @typedef {Partial<Record<"figures" | "week" | "support" | "coming" | "path" | "topics", Content>>} Cards
  */
 
-/** The week and the yearly chores come before the checklist, or stand beside it. @type {(cards: Cards, isAbove: boolean) => Content} */
-function arrange({ figures, week, year, checklist, support, coming, path, topics }, isAbove) {
-  if (narrow.matches) return [week, year, checklist, figures, support, coming, path, topics];
-  const isWeekAside = isAbove || checklist;
-  const isComingAside = isWeekAside || !year;
-  // The map leaves room below it, while the week already fills the narrow column.
-  const isYearAside = !isAbove || checklist;
-  const wide = [checklist, support, !isWeekAside && week, !isYearAside && year, !isComingAside && coming, path];
-  const aside = [isWeekAside && week, isYearAside && year, isComingAside && coming, topics];
+/** @type {(cards: Cards, isAbove: boolean) => Content} */
+function arrange({ figures, week, support, coming, path, topics }, isAbove) {
+  if (narrow.matches) return [week, figures, support, coming, path, topics];
   return html`${figures}
     <div class="overview-columns">
-      <div class="stack">${wide.map((card) => card || null)}</div>
-      <div class="stack">${aside.map((card) => card || null)}</div>
+      <div class="stack">${isAbove ? support : [week, path]}</div>
+      <div class="stack">${isAbove ? [week, coming] : [coming, topics]}</div>
     </div>`;
 }
 
@@ -57,11 +49,9 @@ function arrange({ figures, week, year, checklist, support, coming, path, topics
  * @returns {(pastWeek: string | null) => Content}
  */
 function loadBanner(context, isOwn) {
-  const { session, unit } = context;
+  const { unit } = context;
   const look = load(() => get("/membership/units/{code}/picture", { path: { code: unit.code }, token: null }));
-  const guide = addressOf("/guides", { guide: "all" });
-  const help = button(t("frame.help"), guide, { icon: "circle-help", isIconOnly: true, variant: "tertiary" });
-  const buttons = [isOwn && searchButton(context), session.method && programme.guides.length && help].filter(Boolean);
+  const search = isOwn ? searchButton(context) : null;
   return (pastWeek) => {
     const day = capitalise(formatLongDay(Date.now()));
     return cover(
@@ -70,7 +60,7 @@ function loadBanner(context, isOwn) {
         <h1 class="ds-sr-only">${t("overview.title")}</h1>
         <p class="soft">${pastWeek && !narrow.matches ? `${unit.name} · ${day}` : day}</p>
         <p class="news">${pastWeek ?? unit.name}</p>
-        <div class="buttons">${buttons}</div>
+        <div class="buttons">${search}${helpButton({ isIconOnly: true })}</div>
       </div>`,
     );
   };
@@ -81,7 +71,9 @@ export default function overview(context) {
   const { session, unit, query } = context;
   const title = t("overview.title");
   if (!isMeasured(unit)) return () => page({ title }, notMeasured());
-  if (query.get("list") === "unplanned") return unplannedBranches(context);
+  const list = query.get("list");
+  if (list === "first_day" || list === "year_turn") return allSteps(context, list);
+  if (list === "unplanned") return unplannedBranches(context);
   // Everybody may read every unit's goals, but the rest only in their own units.
   const isOwn = unit.code === session.unit.code || isKept(unit.code);
   const mayRead = (/** @type {string} */ scope) => isOwn && session.scopes.includes(scope);
@@ -90,22 +82,18 @@ export default function overview(context) {
   const week = mayRead("membership:read") ? loadWeek(unit.code) : null;
   const banner = loadBanner(context, isOwn);
   const figures = mainFigures(board);
-  const things = week && weekCard(unit, week);
-  // This card has the slowest request, which should not queue behind the checklist's many small ones.
+  // This card has the slowest request, which should not queue behind the first day's many small ones.
   const support = isAbove ? supportCard(context, board, week) : null;
-  const steps = mayRead("access:settings") ? firstDay(context) : null;
+  const things = week && toDoCard(context, week);
   const coming = mayRead("campaign:calendar") ? comingCard(context, isAbove) : null;
   const path = !isAbove && mayRead("membership:read") ? pathCard(context) : null;
   const topics = !isAbove && mayRead("campaign:read") ? topicsCard(context) : null;
   return () => {
-    const checklist = steps?.();
     const cards = {
       figures: figures.view(),
-      week: things?.({ hasMainButton: !checklist }),
-      year: yearTurnCard(context, week?.value?.chores),
-      checklist,
+      week: things?.(),
       support: support?.(),
-      coming: coming?.({ hasChecklist: Boolean(checklist) }),
+      coming: coming?.(),
       path: path?.(),
       topics: topics?.(),
     };

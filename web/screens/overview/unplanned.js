@@ -17,7 +17,7 @@ async function readUnplanned(unit) {
     get("/mail/week", { query: { unit } }),
     get("/metrics/member-counts", { query: { unit, level: "branch" } }),
   ]);
-  const codes = new Set(things.flatMap((thing) => thing.branches ?? []));
+  const codes = new Set(things.find(({ kind }) => kind === "support_branches")?.branches);
   return { missing, branches: children.filter((each) => codes.has(each.unit)).sort((a, b) => b.members - a.members) };
 }
 
@@ -48,5 +48,8 @@ export function unplannedBranches({ unit }) {
     html`${missingNotice(missing)}${branches.length || !missing.length ? table.view(branches) : nothing}`;
   const back = { label: t("overview.title"), address: addressOf("/") };
   return () =>
-    page({ title: t("week.unplanned"), subtitle: t("week.why.quiet"), back }, card({}, part(unplanned, view)));
+    page(
+      { title: t("week.unplanned"), subtitle: t("week.why.support_branches"), back },
+      card({}, part(unplanned, view)),
+    );
 }

@@ -4,7 +4,7 @@ import { firstAnswer, token } from "../../canvass/link.js";
 import { refreshLogo } from "../../canvass/logo.js";
 import { t } from "../../texts/start/index.js";
 import { showLink } from "./canvass.js";
-import { show } from "./shell.js";
+import { show, showOffline } from "./shell.js";
 
 document.title = `${t("start.title")} – Samtal`;
 document.body.replaceChildren();
@@ -12,7 +12,10 @@ addEventListener("hashchange", () => location.reload());
 // Back from the provider's page, the buttons work again.
 addEventListener("pageshow", (event) => event.persisted && location.reload());
 if (token === undefined) {
-  await (await import("./person/page.js")).showSignIn();
+  await import("./person/page.js").then(
+    ({ showSignIn }) => showSignIn(),
+    () => showOffline(() => location.reload()),
+  );
 } else {
   await showLink(firstAnswer);
   // The phone may lose its coverage right after the start.

@@ -4,6 +4,7 @@
 /** @import { Fields, Values } from "../../parts/fields.js" */
 import { getAll, patch, post, put } from "../../api/client.js";
 import { newId } from "../../api/requests.js";
+import { openDialog } from "../../parts/dialog.js";
 import { difference, openForm } from "../../parts/form.js";
 import { html, nothing } from "../../parts/html.js";
 import { button, card, empty, page } from "../../parts/layout.js";
@@ -40,7 +41,7 @@ export default function catalogue({ unit }) {
       },
       { label: t("courses.owner"), cell: (each) => unitName(each.unit ?? "") },
       { label: t("courses.grade"), cell: ({ grade }) => grade && formatNumber(grade), isNumber: true },
-      { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : nothing) },
+      { cell: (each) => (each.unit === unit.code ? changeButton(each, courses) : aboutButton(each)) },
     ],
   });
   return () => {
@@ -60,6 +61,12 @@ export default function catalogue({ unit }) {
 /** @param {Course} course */
 const titleCell = ({ title, always_open }) =>
   html`${title}${always_open ? html`<small class="detail">${t("invite.any_time")}</small>` : nothing}`;
+
+/** @param {Course} course */
+function aboutButton({ title, description }) {
+  const show = () => openDialog(title, () => html`<p class="prose">${description}</p>`);
+  return description ? button(t("courses.description"), show, { variant: "tertiary", about: title }) : nothing;
+}
 
 /** @type {(course: Course, courses: {value: Course[] | undefined}) => unknown} */
 const changeButton = (course, { value: all }) =>

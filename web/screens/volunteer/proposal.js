@@ -2,8 +2,6 @@
 
 import { ApiError, newId, sendSigned } from "../../api/requests.js";
 import { html } from "../../lib/lit-html/lit-html.js";
-import { translate } from "../../texts/language.js";
-import { programme } from "../../texts/programme.js";
 import { t } from "../../texts/volunteer/index.js";
 import { keepSession } from "./sender.js";
 
@@ -25,7 +23,7 @@ export const proposalButton = (ask) =>
 
 /** @type {(unit: string, values: FormData) => Promise<string>} */
 async function send(unit, values) {
-  const body = { retry_id: retryId, unit, topic: values.get("topic"), text: String(values.get("text")).trim() };
+  const body = { retry_id: retryId, unit, text: String(values.get("text")).trim() };
   try {
     await sendSigned(keepSession, "/campaign/door-proposals", body);
   } catch (error) {
@@ -41,8 +39,6 @@ async function send(unit, values) {
 
 /** @type {(unit: string, ask: Ask) => unknown} */
 export function proposalForm(unit, ask) {
-  const topics = Object.entries(programme.topics).map(([word, names]) => ({ word, name: translate(names) || word }));
-  topics.sort((a, b) => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1));
   /** @param {SubmitEvent & {target: HTMLFormElement}} event */
   const submit = (event) => {
     event.preventDefault();
@@ -54,12 +50,6 @@ export function proposalForm(unit, ask) {
       <label for="heard"><strong>${t("proposal.text")}</strong></label>
       <p id="heard-hint">${t("proposal.hint")}</p>
       <textarea id="heard" name="text" rows="3" maxlength="300" required aria-describedby="heard-hint"></textarea>
-      <div class="field">
-        <label for="topic">${t("after.topic")}</label>
-        <select id="topic" name="topic" required>
-          <option value="">–</option>${topics.map(({ word, name }) => html`<option value=${word}>${name}</option>`)}
-        </select>
-      </div>
     </div>
     <button class="primary">${t("proposal.send")}</button>
     <button type="button" @click=${() => ask(() => setForm(null))}>${t("proposal.cancel")}</button>

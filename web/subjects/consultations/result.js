@@ -97,6 +97,10 @@ export const agreementList = (rows, note = () => nothing) => html`
     ${rows.map((row) => html`<li><p><b>${percent(row.agree)}</b> <span class="soft">${t("result.share.agree")}</span></p><div><p>${row.text}</p>${note(row)}</div></li>`)}
   </ul>`;
 
+/** Without groups, a small minority cannot be seen, so a majority is not said to unite. @type {(name: "uniting" | "dividing", result: Result) => string} */
+export const verdictTitle = (name, { groupSizes }) =>
+  t(name === "uniting" && !groupSizes ? "result.most_agree" : `result.${name}`);
+
 /** Says what it takes to unite or to divide, or that no statement does. @type {(name: "uniting" | "dividing", result: Result) => string} */
 export function verdictText(name, result) {
   const basis = result.groupSizes ? "groups" : "plain";
@@ -114,14 +118,16 @@ const folded = (title, about, content) => html`
     <div class="stack">${content}</div>
   </details>`;
 
-/** @param {Row} row */
-const verdictTag = ({ verdict }) =>
-  verdict ? tag(t(`result.${verdict}_tag`), verdict === "uniting" ? "success" : "neutral") : nothing;
+/** @type {(row: Row, result: Result) => Content} */
+function verdictTag({ verdict }, { groupSizes }) {
+  if (verdict === "uniting") return tag(t(groupSizes ? "result.uniting_tag" : "result.most_agree"), "success");
+  return verdict ? tag(t("result.dividing_tag"), "neutral") : nothing;
+}
 
 /** Every statement, who answered, and the method. @type {(result: Result, note?: (row: Row) => Content) => Content} */
 function closing(result, note = () => nothing) {
-  const steps = /** @type {const} */ (["sums", "groups", "conditions", "verdicts", "hidden"]);
-  const all = shareList(result.all, result, (row) => [verdictTag(row), note(row)]);
+  const steps = /** @type {const} */ (["sums", "groups", "conditions", "verdicts", "margin", "hidden"]);
+  const all = shareList(result.all, result, (row) => [verdictTag(row, result), note(row)]);
   return html`${folded(t("result.all", { count: result.all.length }), nothing, [groupKey(result), all])}
     ${folded(
       t("result.method"),
@@ -138,7 +144,7 @@ export function fullResult(counted) {
   const result = arrange(counted);
   const section = (/** @type {"uniting" | "dividing"} */ name) => html`
     <section class="card verdict" data-verdict=${name}>
-      <header><div><h2>${t(`result.${name}`)}</h2><p class="soft">${verdictText(name, result)}</p></div>
+      <header><div><h2>${verdictTitle(name, result)}</h2><p class="soft">${verdictText(name, result)}</p></div>
         ${result[name].length ? groupKey(result) : nothing}</header>
       ${result[name].length ? shareList(result[name].slice(0, SHOWN_FIRST), result) : nothing}${restNote(result[name])}
     </section>`;
@@ -162,7 +168,7 @@ export function memberResult(counted, reply, ownIds) {
   const divides = html`<p class="soft">${verdictText("dividing", result)}</p>
     ${dividing.length ? [groupKey(result), shareList(dividing, result, own)] : nothing}`;
   return [
-    card({ title: t("result.uniting") }, unites),
+    card({ title: verdictTitle("uniting", result) }, unites),
     reply,
     folded(t("result.dividing"), `· ${t("result.statements", { count: dividing.length })}`, divides),
     closing(result, own),

@@ -136,6 +136,12 @@ export function formatValue(goal, value) {
 export const carriedNote = (year) =>
   year ? html`<small class="detail">${t("goals.carried_over", { year: String(year) })}</small>` : nothing;
 
+/** Marks a count that the programme sets as the target, or a target from an earlier year. @param {Goal} goal */
+const sourceNote = (goal) =>
+  goal.target_from === "programme" && !isShare(goal)
+    ? html`<small class="detail">${t("targets.from.programme")}</small>`
+    : carriedNote(goal.carried_from);
+
 /** Returns the key of the text that introduces a goal's target. @param {{key: string, kind: string}} goal */
 export function targetText({ key, kind }) {
   if (kind === "ceiling") return "goals.at_most";
@@ -162,7 +168,7 @@ const describeTarget = (goal) =>
 export function figure(goal, { isLarge = false, target = describeTarget(goal) } = {}) {
   const hasComma = goal.value !== null && (isShare(goal) || !isLarge);
   const after = target && `${hasComma ? "," : ""} ${target}`;
-  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}${carriedNote(goal.carried_from)}</span>`;
+  return html`<span class="figure"><b>${formatValue(goal, goal.value)}</b>${after}${sourceNote(goal)}</span>`;
 }
 
 /** What to call those whose deadline has not passed. @param {{counts: string}} goal */

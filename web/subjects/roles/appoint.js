@@ -96,7 +96,7 @@ export function openAppointment(member, top, role) {
 }
 
 /**
- * The sentences follow the scopes in services/access/roles/scopes.py.
+ * The sentences follow the scopes in infra/domain/organisation/role_scopes.py.
  * @param {string} name
  * @param {string} role
  * @param {Place} unit

@@ -1,13 +1,12 @@
-/** Three things this week, each with a button that opens its list or its form. The rules are in services/mail/this_week/rules.py. */
+/** The words and the button of each thing to do. The rules are in services/mail/this_week/rules.py. */
 
 /** @import { Content, IconName, Unit } from "../../types.js" */
 import { get } from "../../api/client.js";
 import { addressOf } from "../../parts/address.js";
-import { redraw } from "../../parts/drawing.js";
 import { html, nothing } from "../../parts/html.js";
 import { icon } from "../../parts/icon.js";
-import { button, card, empty, rows } from "../../parts/layout.js";
-import { load, part } from "../../parts/loading.js";
+import { button } from "../../parts/layout.js";
+import { load } from "../../parts/loading.js";
 import { unitName } from "../../parts/unit_name.js";
 import { t } from "../../texts/app/index.js";
 import { formatDate, formatDay, formatNumber, thisYear, today } from "../../texts/formats.js";
@@ -16,12 +15,20 @@ import { nameOf } from "../goals/goal_card.js";
 
 /** @typedef {Mail["Thing"]} Thing */
 
-const MAX_THINGS = 3;
 const MAX_NAMED_UNITS = 5;
 /** @type {Record<Thing["kind"], IconName>} */
 const ICONS = {
   check_expelled: "users",
-  freeze_report: "calendar-days",
+  decide_applications: "user-plus",
+  answer_hosts: "hand-helping",
+  replace_hosts: "calendar-days",
+  reinstate_members: "user-check",
+  read_nominations: "inbox",
+  report_activities: "calendar-check",
+  hold_meeting: "gavel",
+  enter_board: "key-round",
+  call_members: "phone",
+  freeze_report: "file-text",
   set_targets: "target",
   call_newcomers: "phone",
   call_prospects: "phone",
@@ -32,6 +39,7 @@ const ICONS = {
   confirm_board: "key-round",
   confirm_boards_below: "network",
   confirm_departure: "key-round",
+  record_fees: "pen-line",
   remind_of_fee: "mail",
   end_lapses: "users",
   answer_consultation: "megaphone",
@@ -51,6 +59,7 @@ const dayText = (day) =>
 /** @param {Thing} thing */
 export function titleOf(thing) {
   const { kind, count = 0, role, remedy } = thing;
+  if (!count && (kind === "report_activities" || kind === "end_lapses")) return t(`year_turn.${kind}`);
   if (kind === "catch_up") return t(`week.do.${remedy ?? "plan"}`);
   if (kind === "fill_role") return t("week.fill_role", { role: roleInSentence(role ?? "") });
   if (kind === "remind_of_fee" && !count) return t("fee_reminder.title");
@@ -75,26 +84,28 @@ function confirmationReason({ kind, day, count = 0, branches = [] }) {
 }
 
 /** @param {Thing} thing */
+function paceReason({ goal, count = 0 }) {
+  if (!goal) return "";
+  const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
+  const behind = t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
+  return goal.carried_from ? `${behind} ${t("week.why.carried_over", { year: String(goal.carried_from) })}` : behind;
+}
+
+/** @param {Thing} thing */
 function reasonOf(thing) {
-  const { kind, count = 0, day, goal } = thing;
-  if (["confirm_board", "confirm_boards_below", "confirm_departure"].includes(kind)) return confirmationReason(thing);
-  if (goal) {
-    const [value, target] = [formatNumber(goal.value), formatNumber(goal.target)];
-    const behind = t("week.why.behind", { goal: nameOf(goal.key), value, target, count });
-    return goal.carried_from ? `${behind} ${t("week.why.carried_over", { year: String(goal.carried_from) })}` : behind;
-  }
-  if (kind === "check_expelled") return t("week.why.expelled");
-  if (kind === "freeze_report" || kind === "set_targets") return t(`week.why.${kind}`);
-  if (kind === "fill_role") return t("week.why.willing", { count });
-  if (kind === "remind_of_fee") return t("week.why.remind_of_fee");
-  if (kind === "end_lapses") return t("week.why.lapsed");
-  if (kind === "answer_consultation" && day)
-    return t(day < today() ? "week.why.answer_late" : "week.why.answer_due", { day: dayText(day) });
-  if (kind === "handle_proposals") return t("week.why.proposals");
-  if (kind === "support_branches") return t("week.why.quiet");
-  if (kind === "plan_activity") return day ? t("week.why.last", { day: dayText(day) }) : t("week.why.unplanned");
-  if (kind !== "call_newcomers" && kind !== "call_prospects") return courseReason(thing);
-  return day && day < today() ? t("week.why.waiting", { count, day: dayText(day) }) : t("week.why.today");
+  const { kind, count = 0, day } = thing;
+  const words = { count, day: day ? dayText(day) : "" };
+  const isPast = day && day < today();
+  if (kind === "confirm_board" || kind === "confirm_boards_below" || kind === "confirm_departure")
+    return confirmationReason(thing);
+  if (kind === "offer_course" || kind === "plan_course" || kind === "invite_to_course") return courseReason(thing);
+  if (kind === "catch_up") return paceReason(thing);
+  if (kind === "answer_consultation") return t(isPast ? "week.why.answer_late" : "week.why.answer_due", words);
+  if (kind === "call_newcomers" || kind === "call_prospects")
+    return t(isPast ? "week.why.waiting" : "week.why.today", words);
+  if (kind === "plan_activity" && day) return t("week.why.last", words);
+  if (kind === "hold_meeting" && day) return t("week.why.meeting_planned", words);
+  return t(`week.why.${kind}`, words);
 }
 
 /** The address of the list that a thing has counted. @param {Thing} thing */
@@ -103,20 +114,27 @@ function listOf({ kind }) {
   if (kind === "call_newcomers") return addressOf("/calls", { list: "newcomers" });
   if (kind === "call_prospects") return addressOf("/calls", { list: "prospects" });
   if (kind === "end_lapses") return addressOf("/fees", { list: "lapsed" });
+  if (kind === "reinstate_members") return addressOf("/fees", { list: "to_reinstate" });
+  if (kind === "decide_applications") return addressOf("/applications");
+  if (kind === "read_nominations") return addressOf("/roles/nominations");
   if (kind === "handle_proposals") return addressOf("/consultations/proposals");
   if (kind === "support_branches") return addressOf("/", { list: "unplanned" });
   return kind === "offer_course" ? addressOf("/courses") : null;
 }
 
 /** The address or the form where the other things are done. @type {(thing: Thing, unit: Unit) => string | (() => unknown)} */
-function actionOf({ kind, remedy, role, branches, member_id, year }, unit) {
-  if (kind === "confirm_board") return addressOf("/roles/new-board");
+function actionOf({ kind, remedy, role, branches, member_id, activity_id, year }, unit) {
+  if (kind === "report_activities") return addressOf("/activities", { list: "unreported", own: 1 });
+  if (activity_id) return addressOf(`/activities/${activity_id}`);
+  if (kind === "confirm_board" || kind === "enter_board") return addressOf("/roles/new-board");
   if (kind === "answer_consultation") return addressOf("/consultations");
   if (kind === "confirm_boards_below") return addressOf("/roles", { unit: branches?.[0] });
   if (kind === "confirm_departure") return addressOf(`/members/${member_id}`);
   if (kind === "freeze_report") return addressOf("/annual-report", { year });
   if (kind === "set_targets") return addressOf("/goals/targets", { year });
-  if (remedy === "call") return addressOf("/calls", { list: "prospects" });
+  if (kind === "answer_hosts" || kind === "replace_hosts") return addressOf("/activities");
+  if (kind === "record_fees") return addressOf("/fees");
+  if (kind === "call_members") return addressOf("/calls");
   if (remedy === "knock") return addressOf("/doors");
   if (remedy === "talk") return addressOf("/doors/reports");
   if (remedy === "teach" || kind === "plan_course") return async () => (await actions()).planSession(unit);
@@ -127,7 +145,7 @@ function actionOf({ kind, remedy, role, branches, member_id, year }, unit) {
 }
 
 /** @type {(thing: Thing, unit: Unit, isMain: boolean) => Content} */
-function opener(thing, unit, isMain) {
+export function opener(thing, unit, isMain) {
   const list = listOf(thing);
   return button(t(`week.action.${thing.kind}`), list ?? actionOf(thing, unit), {
     variant: isMain ? "primary" : "secondary",
@@ -136,7 +154,7 @@ function opener(thing, unit, isMain) {
   });
 }
 
-/** @type {(thing: Thing) => Parameters<typeof rows>[0][number]} */
+/** @type {(thing: Thing) => {lead: Content, title: string, about: Content}} */
 export const thingRow = (thing) => ({ lead: icon(ICONS[thing.kind]), title: titleOf(thing), about: reasonOf(thing) });
 
 /** Says that a service did not answer, so that a short list does not look like a finished week. @param {string[]} missing */
@@ -145,36 +163,3 @@ export const missingNotice = (missing) =>
 
 /** @param {string} unit */
 export const loadWeek = (unit) => load(() => get("/mail/week", { query: { unit } }));
-
-/**
- * Returns the function that draws the card of a unit's things. With `hasMainButton`, the first thing gets the screen's.
- * @param {Unit} unit
- * @param {ReturnType<typeof loadWeek>} week
- * @returns {(look: {hasMainButton: boolean}) => Content}
- */
-export function weekCard(unit, week) {
-  let showsAll = false;
-  const toggle = () => {
-    showsAll = !showsAll;
-    redraw();
-  };
-  /** @type {(thing: Thing, isMain: boolean) => ReturnType<typeof thingRow>} */
-  const row = (thing, isMain) => ({
-    ...thingRow(thing),
-    ...(thing.may_act ? { end: opener(thing, unit, isMain) } : { about: `${reasonOf(thing)} ${t("week.for_others")}` }),
-  });
-  /** @type {(value: Mail["WeekResponse"], hasMainButton: boolean) => Content} */
-  function view({ things, missing, not_started }, hasMainButton) {
-    if (!things.length && !missing.length) return empty(t(not_started ? "week.not_started" : "week.nothing"));
-    const shown = showsAll ? things : things.slice(0, MAX_THINGS);
-    const entries = shown.map((thing, index) => row(thing, hasMainButton && index === 0));
-    return html`${missingNotice(missing)}${entries.length ? rows(entries) : nothing}`;
-  }
-  return ({ hasMainButton }) => {
-    const count = (week.value?.things.length ?? 0) - MAX_THINGS;
-    const label = showsAll ? t("week.fewer") : t("week.more", { count });
-    const more = count > 0 && button(label, toggle, { variant: "tertiary" });
-    const list = part(week, (value) => view(value, hasMainButton));
-    return card({ title: t("week.title") }, html`<div class="week">${list}${more || nothing}</div>`);
-  };
-}

@@ -179,6 +179,10 @@ export default {
   "goals.title": "Goals",
   "goals.year": "Year",
 
+  "help.advice": "Advice from {party.the}",
+  "help.all": "All guides",
+  "help.more": "More in this guide",
+  "help.names": "Your organisation may use other names and time limits than this guide.",
   "guides.title": "Guides",
 
   "harassment.title": "Reports",
@@ -318,6 +322,7 @@ export default {
   "refusal.email_address_shared": "Another member has that address. Enter one that is theirs alone.",
   "refusal.email_address_unreachable":
     "Mail cannot reach your address in the register. Ask the {role.register} to correct it.",
+  "refusal.host_offer_closed": "The offer has already been answered, or has expired.",
   "refusal.support_agreement_voided": "The support agreement was voided. Record a new one.",
   "refusal.forbidden": "You do not have access to this.",
   "refusal.higher_passkey_needed":
@@ -337,6 +342,8 @@ export default {
   "refusal.ending_running": "Memberships are already being ended or restored here. Wait until that is done.",
   "refusal.more_lapsed":
     "More memberships have lapsed since the preview, so nothing was ended. Read the new numbers, and try again.",
+  "refusal.chair_not_invitable":
+    "No {role.leadership} could be invited to sign in. Open the member under “Members”, enter a working e-mail address that no other member has, and then save the board.",
   "refusal.last_chair":
     "{Party.the} cannot be without its {role.leadership}. Appoint a successor first, and then end this role.",
   "refusal.later_merge_exists": "The remaining record has since been merged with another. Undo that merge first.",
@@ -397,6 +404,7 @@ export default {
   "refusal.meeting_not_held": "The meeting is cancelled or has not begun.",
   "refusal.proposal_handled": "Somebody has already handled one of the proposals, so nothing was changed.",
   "refusal.proposal_in_consultation": "The proposal is in a consultation, and can no longer be deleted.",
+  "refusal.too_many_host_offers": "You already have three waiting offers. Withdraw one, or wait for an answer.",
   "refusal.too_many_proposals": "The limit on proposals for this week has been reached. Send this one next week.",
   "refusal.prospect_joined_or_declined": "The person has already joined or declined.",
   "refusal.prospect_without_request":
@@ -477,19 +485,22 @@ export default {
     "The totals show which statements tend to get the same answer. If opinions follow one main dividing line, Samtal counts each side of that line as a group. That way, a large majority cannot hide that a minority disagrees.",
   "result.method.hidden":
     "To protect individual answers, a share is shown only if at least five people answered, and the groups’ shares are rounded to steps of five.",
+  "result.method.margin":
+    "A statement must pass its limit by a margin, which is wider when there are few answers. Without groups, a small minority cannot be seen, so the result says only that most agree.",
   "result.method.sums":
     "When a member sends their answers, Samtal adds them to the totals and then forgets them. Each share is counted among those who answered that statement, including those who passed.",
   "result.method.verdicts":
-    "With groups, a statement unites if a majority in each group agrees, and divides if the groups are at least 20 percentage points apart. Without groups, it unites if a majority agrees and fewer than a quarter disagree, and divides if each side has at least a quarter.",
+    "With groups, a statement unites if a majority in each group agrees, and divides if the groups are at least 20 percentage points apart. Without groups, it is listed under “Most agree” if a majority agrees and fewer than a quarter disagree, and divides if each side has at least a quarter.",
   "result.more": {
     one: "1 more is listed among all statements below.",
     other: "{count} more are listed among all statements below.",
   },
+  "result.most_agree": "Most agree",
   "result.no_groups": "No opinion groups are shown, because too few answered or no clear division was found.",
   "result.none_dividing.groups": "No statement clearly divides the two groups.",
   "result.none_dividing.plain": "No statement clearly divides those who answered.",
-  "result.none_uniting.groups": "Nothing unites us yet: no statement has a majority in both groups.",
-  "result.none_uniting.plain": "Nothing unites us yet: no statement has a majority for it and few against it.",
+  "result.none_uniting.groups": "Nothing unites us yet: no statement has a clear majority in both groups.",
+  "result.none_uniting.plain": "No statement has a clear majority for it and few against it.",
   "result.people": "{count} people",
   "result.self_selected": "Those who answered chose to do so. Other members may think differently.",
   "result.share.agree": "agree",

@@ -179,6 +179,10 @@ export default {
   "goals.title": "Mål",
   "goals.year": "År",
 
+  "help.advice": "Råd från {party.the}",
+  "help.all": "Alla guider",
+  "help.more": "Mer i den här guiden",
+  "help.names": "Er organisation kan ha andra namn och tidsgränser än guiden.",
   "guides.title": "Guider",
 
   "harassment.title": "Anmälningar",
@@ -322,6 +326,7 @@ export default {
   "refusal.email_address_shared": "En annan medlem har den adressen. Ange en som bara är hens.",
   "refusal.email_address_unreachable":
     "Det går inte att mejla till din adress i registret. Be {role.register} att rätta den.",
+  "refusal.host_offer_closed": "Erbjudandet är redan besvarat, eller har gått ut.",
   "refusal.support_agreement_voided": "Överenskommelsen är struken. Registrera en ny.",
   "refusal.forbidden": "Du har inte behörighet till det här.",
   "refusal.higher_passkey_needed":
@@ -340,6 +345,8 @@ export default {
   "refusal.ending_running": "Medlemskap håller redan på att avslutas eller återställas här. Vänta tills det är klart.",
   "refusal.more_lapsed":
     "Fler medlemskap har förfallit sedan granskningen, så inget avslutades. Läs de nya siffrorna och försök igen.",
+  "refusal.chair_not_invitable":
+    "Ingen {role.leadership} skulle kunna bjudas in att logga in. Öppna medlemmen under ”Medlemmar”, ange en fungerande e-postadress som ingen annan medlem har och spara sedan styrelsen.",
   "refusal.last_chair":
     "{Party.the} måste ha en {role.leadership}. Utse en efterträdare först, och avsluta sedan det här uppdraget.",
   "refusal.later_merge_exists":
@@ -401,6 +408,7 @@ export default {
   "refusal.meeting_not_held": "Mötet är inställt eller har inte börjat.",
   "refusal.proposal_handled": "Någon har redan behandlat ett av förslagen, så inget ändrades.",
   "refusal.proposal_in_consultation": "Förslaget är med i ett rådslag och kan inte längre raderas.",
+  "refusal.too_many_host_offers": "Du har redan tre erbjudanden som väntar. Ta tillbaka ett, eller vänta på svar.",
   "refusal.too_many_proposals": "Veckans gräns för antalet förslag är nådd. Skicka det här nästa vecka.",
   "refusal.prospect_joined_or_declined": "Personen har redan gått med eller tackat nej.",
   "refusal.prospect_without_request":
@@ -481,19 +489,22 @@ export default {
     "Summorna visar vilka påståenden som brukar få samma svar. Om åsikterna följer en tydlig skiljelinje räknar Samtal var sida om linjen som en grupp. Då kan en stor majoritet inte dölja att en minoritet tycker annorlunda.",
   "result.method.hidden":
     "För att skydda enskilda svar visas en andel bara om minst fem personer har svarat, och gruppernas andelar avrundas till steg om fem.",
+  "result.method.margin":
+    "Ett påstående måste klara gränsen med en marginal, som är större när svaren är få. Utan grupper syns inte en liten minoritet, och därför säger resultatet bara att de flesta håller med.",
   "result.method.sums":
     "När en medlem skickar sina svar lägger Samtal dem till summorna och glömmer dem sedan. Varje andel räknas bland dem som svarade på just det påståendet, även de som avstod.",
   "result.method.verdicts":
-    "Med grupper förenar ett påstående om en majoritet i varje grupp håller med, och det skiljer oss åt om grupperna ligger minst 20 procentenheter isär. Utan grupper förenar det om en majoritet håller med och färre än en fjärdedel är emot, och det skiljer oss åt om båda sidor har minst en fjärdedel.",
+    "Med grupper förenar ett påstående om en majoritet i varje grupp håller med, och det skiljer oss åt om grupperna ligger minst 20 procentenheter isär. Utan grupper står det under ”De flesta håller med” om en majoritet håller med och färre än en fjärdedel är emot, och det skiljer oss åt om båda sidor har minst en fjärdedel.",
   "result.more": {
     one: "1 till finns bland alla påståenden nedan.",
     other: "{count} till finns bland alla påståenden nedan.",
   },
+  "result.most_agree": "De flesta håller med",
   "result.no_groups": "Inga åsiktsgrupper visas, eftersom för få svarade eller ingen tydlig skiljelinje fanns.",
   "result.none_dividing.groups": "Inget påstående skiljer tydligt de två grupperna åt.",
   "result.none_dividing.plain": "Inget påstående delar tydligt dem som svarade.",
-  "result.none_uniting.groups": "Inget förenar oss än: inget påstående har majoritet i båda grupperna.",
-  "result.none_uniting.plain": "Inget förenar oss än: inget påstående har en majoritet för sig och få emot sig.",
+  "result.none_uniting.groups": "Inget förenar oss än: inget påstående har tydlig majoritet i båda grupperna.",
+  "result.none_uniting.plain": "Inget påstående har en tydlig majoritet för sig och få emot sig.",
   "result.people": "{count} personer",
   "result.self_selected": "De som svarade valde själva att vara med. Andra medlemmar kan tycka annorlunda.",
   "result.share.agree": "håller med",

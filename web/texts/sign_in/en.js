@@ -1,9 +1,9 @@
 export default {
   "start.headline": "More conversations, more\u00a0members",
-  "start.about": "Welcome new members, plan activities, knock on doors and follow the goals.",
+  "start.about": "Find something to take part in, have your say and help out.",
   "start.curious": "I am curious about {party.the}",
   "start.sign_in": "Sign in",
-  "start.with_role": "If you hold a role in {party.the}.",
+  "start.with_role": "Do you hold a role in {party.the}?",
   "start.back": "Back",
   "demo.start": "Start as {branch.a}’s {role.leadership}",
   "demo.others": "Or try another role",
@@ -24,7 +24,6 @@ export default {
     "This browser cannot use passkeys. Open the page in a current Safari, Chrome, Edge or Firefox.",
   "passkey.refused":
     "The passkey is no longer valid. Choose another one, or ask your {role.leadership} for a new invitation.",
-  "code.for_members": "A member without a role?",
   "code.about": "We mail you a code that opens your own page.",
   "code.email": "E-mail address",
   "code.send": "Send a code",

@@ -1,9 +1,9 @@
 export default {
   "start.headline": "Fler samtal, fler\u00a0medlemmar",
-  "start.about": "Ta hand om nya medlemmar, planera möten, knacka dörr och följ målen.",
+  "start.about": "Hitta något att vara med på, säg vad du tycker och hjälp till.",
   "start.curious": "Jag är nyfiken på {party.the}",
   "start.sign_in": "Logga in",
-  "start.with_role": "För dig som har ett uppdrag i {party.the}.",
+  "start.with_role": "Har du ett uppdrag i {party.the}?",
   "start.back": "Tillbaka",
   "demo.start": "Börja som lokal {role.leadership}",
   "demo.others": "Eller prova en annan roll",
@@ -23,7 +23,6 @@ export default {
   "passkey.unsupported":
     "Den här webbläsaren kan inte använda nycklar. Öppna sidan i en uppdaterad Safari, Chrome, Edge eller Firefox.",
   "passkey.refused": "Nyckeln gäller inte längre. Välj en annan, eller be din {role.leadership} om en ny inbjudan.",
-  "code.for_members": "Medlem utan uppdrag?",
   "code.about": "Vi mejlar en kod som öppnar din egen sida.",
   "code.email": "E-postadress",
   "code.send": "Skicka kod",

@@ -70,6 +70,14 @@ class LeaderEntrypoints(Service):
         activity = use_cases.report_sheet(session, member_id, activity_id, body)
         return use_cases.describe_led(session, tree, activity)
 
+    @route(
+        "POST", "/me/led-activities/<uuid:activity_id>/cancel", "me", checks_itself=("activity_id",)
+    )
+    def cancel_hosted(self, session: Session, tree: Tree, activity_id: UUID) -> LedActivity:
+        """Cancel an activity that the caller hosts. Those who have signed up are mailed."""
+        activity = use_cases.cancel_hosted(session, self._lock_member(session), activity_id)
+        return use_cases.describe_led(session, tree, activity)
+
     @internal(LIST_LEADERS, "person:export")
     def internal_list_leaders(self, body: LeadersRequest) -> Leaders:
         """List the activities' leaders, omitting those whom the person asking may not see."""

@@ -11,10 +11,10 @@ from sqlalchemy.orm import Session
 
 from infra import clock
 from infra.database.paging import Page, page
-from infra.domain.correspondence.occasions import Mode
+from infra.domain.correspondence.occasions import Mode, public_path_of
 from infra.domain.privacy.leaders import Sheet, SheetEntry, SheetRequest
 from infra.domain.tree import Tree
-from infra.errors import Conflict, NotFound, invalid
+from infra.errors import Conflict, Forbidden, NotFound, invalid
 from infra.validation.fields import Count, NoticeVersion, Text, Word
 from infra.validation.query_strings import Paging
 from infra.validation.schema import from_attributes, not_none
@@ -24,6 +24,7 @@ from services.campaign.activities.models import LEADER_ANSWERS, STATUSES, Activi
 from services.campaign.activities.queries import lock_later_dates
 from services.campaign.activities.schemas import MAX_MEMBERS, AttendanceRequest
 from services.campaign.activities.signups import count_signups
+from services.campaign.activities.use_cases import cancel_activity
 
 SHEET_PERIOD = timedelta(days=7)
 """How long before an activity's start, and after its end, the leader sees participants' names."""
@@ -76,6 +77,9 @@ class LedActivity:
     status: Annotated[str, Word(*STATUSES)]
     leader_answer: Annotated[str, Word(*LEADER_ANSWERS)]
     leader_is_public: bool
+    is_hosted: bool
+    template_id: UUID | None
+    public_path: str | None
     signed_up: int
     has_sheet: bool
     version: int
@@ -125,6 +129,7 @@ def describe_led(session: Session, tree: Tree, activity: Activity) -> LedActivit
         link=activity.link if activity.has_leader else None,
         signed_up=sum(count_signups(session, [activity.id])[activity.id]),
         has_sheet=_has_sheet(activity),
+        public_path=public_path_of(tree, activity.unit, activity.id) if activity.open else None,
         leader_answer=not_none(activity.leader_answer),
     )
 
@@ -144,6 +149,14 @@ def answer_request(
             request.notice_version if activity.leader_is_public else None
         )
     return first
+
+
+def cancel_hosted(session: Session, member_id: UUID, activity_id: UUID) -> Activity:
+    activity = _get_led(session, member_id, activity_id)
+    if not (activity.is_hosted and activity.has_leader):
+        raise Forbidden("You are not the activity's host. Ask its organiser to cancel it.")
+    cancel_activity(session, activity, "no_leader")
+    return activity
 
 
 def get_sheet(session: Session, request: SheetRequest) -> Sheet:

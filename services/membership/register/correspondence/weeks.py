@@ -1,6 +1,7 @@
 """Gathers the register's part of a unit's weekly tasks, such as calls due and vacant roles."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -22,6 +23,7 @@ from infra.domain.organisation.roles import LEADERS, OFFICER_ROLES
 from infra.domain.organisation.units import Unit
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.tree import Tree
+from services.membership.joining.applications.models import Application
 from services.membership.joining.prospects.models import Prospect
 from services.membership.member_details.fee_status import (
     fees_recorded_on,
@@ -31,8 +33,10 @@ from services.membership.member_details.fee_status import (
 from services.membership.member_details.member import Member
 from services.membership.member_details.started_units import has_members
 from services.membership.register.duplicates import PairsQuery, count_duplicates
+from services.membership.register.lists.fees import select_to_reinstate
 from services.membership.register.scheduled_departures import departures_to_confirm
 from services.membership.roles.models import REQUIRED_ROLES, HeldRole
+from services.membership.roles.nominees import select_nominations
 from services.membership.roles.vacancies import vacancies_of_units
 from services.membership.roles.willingness import TaskConsent
 from services.membership.welcome.call_lists import list_statement
@@ -84,11 +88,28 @@ def count_people(session: Session, tree: Tree, request: WeekRequest) -> PeopleOf
                 **sums,
             )
         )
-    return _with_year_turn(session, tree, items)
+    waiting = {} if request.children else _count_waiting(session, tree, request)
+    return replace(_with_year_turn(session, tree, items), waiting=waiting)
+
+
+def _count_waiting(session: Session, tree: Tree, request: WeekRequest) -> dict[str, int]:
+    def count(statement: Select[*tuple[Any, ...]]) -> int:
+        return session.scalar(select(func.count()).select_from(statement.subquery())) or 0
+
+    applications = select(Application.id).where(is_within(Application.unit, tree, request.unit))
+    waiting = {
+        "decide_applications": count(applications.where(Application.status == "waiting")),
+        "read_nominations": count(select_nominations(request.unit)),
+    }
+    if not request.skip_branch_work:
+        offers = count(list_statement(tree, request.unit, "offers"))
+        waiting["call_members"] = offers + count(list_statement(tree, request.unit, "fees"))
+        waiting["reinstate_members"] = count(select_to_reinstate(tree, request.unit))
+    return waiting
 
 
 def _with_year_turn(session: Session, tree: Tree, items: list[PeopleFacts]) -> PeopleOfUnits:
-    """Add what the first unit's yearly chores depend on, if it is the turn of the year."""
+    """Add what the first unit's yearly steps depend on, if it is the turn of the year."""
     unit, today = items[0].unit, clock.today()
     if today > year_turn_ends_on(today):
         return PeopleOfUnits(items=items)

@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 from uuid import UUID
 
 from marshmallow import ValidationError
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
 from infra.database.paging import Page
@@ -179,6 +179,10 @@ def count_fees(session: Session, tree: Tree, unit: str, scopes: Collection[str])
     query = select(*counts).select_from(Member).where(_is_listed(tree, unit))
     lacking = count_lacking(session, tree, unit, scopes)
     return from_attributes(FeeCounts, session.execute(query).one(), lacking=lacking)
+
+
+def select_to_reinstate(tree: Tree, unit: str) -> Select[UUID]:
+    return select(Member.id).where(_is_listed(tree, unit), _lists()["to_reinstate"])
 
 
 def list_fees(session: Session, tree: Tree, vault: Vault, query: FeesQuery) -> Page[ListedFee]:

@@ -16,7 +16,8 @@ pytestmark = pytest.mark.slow
     [
         ("templates.toml", 'kind = "theme_meeting"', 'kind = "theme"', "templates[1].kind"),
         ("templates.toml", "[[3, 6], [8, 10]]", "[[6, 3]]", "templates[2].months"),
-        ("templates.toml", ', en = "Maths help"', "", "templates[7].title"),
+        ("templates.toml", ', en = "Maths help"', "", "templates[8].title"),
+        ("templates.toml", '"maths_help"', '"decision_meeting"', "templates[8].members_may_host"),
         ("templates.toml", "annual_plan = ", "# ", "annual_plan"),
         ("privacy.toml", "{minimum_age} years", "{age} years", "privacy_notice.en"),
         ("guides.toml", "[guides.chair]", "[guides.chiar]", "guides.chiar"),

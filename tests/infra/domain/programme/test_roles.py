@@ -2,12 +2,12 @@ from dataclasses import replace
 
 import pytest
 
+from infra.domain.organisation.role_scopes import SCOPES_OF_RESPONSIBILITIES
 from infra.domain.programme.checks import find_faults
 from infra.domain.programme.current import PROGRAMME
 from infra.domain.programme.model import Role
 from infra.domain.programme.vocabulary import RESPONSIBILITIES
 from infra.security.scopes import SCOPES
-from services.access.roles.scopes import SCOPES_OF_RESPONSIBILITIES
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,8 @@ import { html, nothing } from "../../../parts/html.js";
 import { button } from "../../../parts/layout.js";
 import { loadOnce, part } from "../../../parts/loading.js";
 import { act } from "../../../parts/notice.js";
+import { inReadersLanguage, materialOf } from "../../../subjects/activities/material.js";
 import { t } from "../../../texts/app/index.js";
-import { inReadersLanguage, materialOf } from "../templates/material.js";
 import { entryFields, entryValues, periodOf } from "./entries.js";
 
 /** @typedef {Campaign["EntryWhole"]} Whole */

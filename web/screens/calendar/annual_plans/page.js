@@ -20,9 +20,12 @@ export default function plan(context) {
   const commitments = programme.has_commitments
     ? html`<p><a href=${addressInYear("/roles/commitments", year)}>${t("plan.see_commitments")}</a></p>`
     : null;
+  // A branch has no tab for the conference, where it can only record that it took part.
+  const hasConference = programme.features.conference && unit.kind === "branch";
+  const more = [hasConference && button(t("tab.conference"), addressInYear("/plan/conference", year))];
   return () =>
     page(
-      { title: t("place.calendar"), actions },
+      { title: t("place.calendar"), actions, more },
       html`${card({}, html`${yearSteps(year)}${activities()}`)}${adoption?.()}${commitments}`,
     );
 }

@@ -1,38 +1,18 @@
-/** A template's material, and the forms that write and review it. */
+/** The forms that write and review a template. */
 
 /** @import { Fields, Values } from "../../../parts/fields.js" */
 import { post } from "../../../api/client.js";
 import { newId } from "../../../api/requests.js";
 import { addressOf } from "../../../parts/address.js";
-import { article } from "../../../parts/article.js";
 import { openForm } from "../../../parts/form.js";
 import { html, nothing } from "../../../parts/html.js";
 import { leaveFor } from "../../../parts/notice.js";
 import { FIRST_KIND, kinds } from "../../../subjects/activities/details.js";
 import { t } from "../../../texts/app/index.js";
 import { compareTexts, today } from "../../../texts/formats.js";
-import { language } from "../../../texts/language.js";
 import { gradeChoices } from "../outcomes.js";
 
 /** @typedef {Campaign["TemplateWhole"]} Template */
-
-/** Material may end with translations, each after a line such as `[en]`. */
-const TRANSLATION = /^\[([a-z]{2,3})\]$/m;
-
-/** @param {string} material */
-export function inReadersLanguage(material) {
-  const [original = "", ...translations] = material.split(TRANSLATION);
-  return (translations.find((_, index) => translations[index - 1] === language) ?? original).trim();
-}
-
-/** @param {Pick<Template, "material" | "links">} template */
-export function materialOf({ material, links = [] }) {
-  if (!material && !links.length) return html`<p class="soft">${t("activities.template.no_material")}</p>`;
-  const parts = inReadersLanguage(material ?? "").split(/^#+ (.+)$/m);
-  return html`
-    ${parts.map((text, index) => (index % 2 ? html`<h3>${text}</h3>` : html`<div class="anywhere">${article(text)}</div>`))}
-    ${links.map(({ title, url }) => html`<p><a href=${url} rel="noreferrer">${title}</a></p>`)}`;
-}
 
 /**
  * @param {Fields} fields

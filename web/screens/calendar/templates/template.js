@@ -2,7 +2,7 @@
 
 /** @import { Screen, Unit } from "../../../types.js" */
 /** @import { Template } from "./material.js" */
-import { get, getAll, post } from "../../../api/client.js";
+import { get, getAll, post, put } from "../../../api/client.js";
 import { addressOf } from "../../../parts/address.js";
 import { html } from "../../../parts/html.js";
 import { button, card, empty, facts, page, rows, tag } from "../../../parts/layout.js";
@@ -11,11 +11,12 @@ import { act } from "../../../parts/notice.js";
 import { unitName } from "../../../parts/unit_name.js";
 import { planFromTemplate } from "../../../subjects/activities/activity_form.js";
 import { gradeOf } from "../../../subjects/activities/details.js";
+import { materialOf } from "../../../subjects/activities/material.js";
 import { USAGE_COLUMNS } from "../../../subjects/activities/template_usage.js";
 import { takedownButton } from "../../../subjects/takedown.js";
 import { t } from "../../../texts/app/index.js";
 import { formatDay } from "../../../texts/formats.js";
-import { changeTemplate, materialOf, reviewTemplate } from "./material.js";
+import { changeTemplate, reviewTemplate } from "./material.js";
 
 /** @param {Template} template */
 async function toggleSharing({ id, shared_at }) {
@@ -29,6 +30,18 @@ async function toggleSharing({ id, shared_at }) {
   };
 }
 
+/** @param {Template} template */
+function hostingButton({ id, members_may_host: wasAllowed }) {
+  const toggle = async () => {
+    const request = { path: { template_id: id }, body: { members_may_host: !wasAllowed } };
+    await put("/campaign/templates/{template_id}/hosting", request);
+    return { done: t(wasAllowed ? "hosting.template.stopped" : "hosting.template.allowed") };
+  };
+  return button(t(wasAllowed ? "hosting.template.stop" : "hosting.template.allow"), () =>
+    act(toggle, ({ code }) => (code === "invalid" ? t("hosting.template.invalid") : undefined)),
+  );
+}
+
 /**
  * @param {Template} template
  * @param {Unit} unit
@@ -40,6 +53,7 @@ function actionsOf(template, unit) {
   const own = [
     button(t("activities.change"), () => changeTemplate(template), { icon: "pencil" }),
     canShare && button(sharing, () => act(() => toggleSharing(template))),
+    hostingButton(template),
     takedownButton(t("takedown.template"), [["reviews", t("takedown.reviews")]], (body) =>
       post("/campaign/templates/{template_id}/take-down", { path: { template_id: template.id }, body }),
     ),

@@ -14,6 +14,7 @@ import { loadOnce, part } from "../../../parts/loading.js";
 import { act, askAndAct } from "../../../parts/notice.js";
 import { nameOfUnit } from "../../../subjects/consultations/views.js";
 import { MAX_LENGTH } from "../../../subjects/proposals/form.js";
+import { readTopics, topicOptions } from "../../../subjects/topics.js";
 import { t } from "../../../texts/app/index.js";
 
 /** @param {{id: string}[]} proposals */
@@ -140,4 +141,19 @@ export function deleteAll(proposals) {
     return { done: t("proposals.deleted", { count }) };
   };
   return askAndAct({ title, consequence: t("proposals.delete_about"), action: t("proposals.delete") }, change, explain);
+}
+
+/** @param {Proposal} proposal */
+export function chooseTopic(proposal) {
+  const topics = loadOnce(async () => [{ value: "", label: "–" }, ...topicOptions(await readTopics())]);
+  const form = new Form({
+    explain,
+    fields: (fields) =>
+      html`${quote([proposal])}${fields.select("topic", t("proposals.topic"), topics.value ?? [], { value: proposal.topic })}`,
+    save: async (values) => {
+      await post("/campaign/proposals/classify", { body: { ids: [proposal.id], topic: values.text("topic") } });
+      return { done: t("proposals.topic_saved"), rowId: proposal.id };
+    },
+  });
+  return openDialog(t("proposals.choose_topic"), (close) => part(topics, () => form.view(close)));
 }

@@ -15,10 +15,13 @@ import { t } from "../../../texts/app/index.js";
 import { capitalise } from "../../../texts/formats.js";
 import { topicName } from "../../../texts/names.js";
 import { count } from "./count.js";
-import { answer, deleteAll, include, join, passUp, separate } from "./outcomes.js";
+import { answer, chooseTopic, deleteAll, include, join, passUp, separate } from "./outcomes.js";
 
 const VIEWS = /** @type {const} */ (["waiting", "handled"]);
 const MAX_SELECTED = 100;
+
+/** The key changes when a proposal is put in a draft, which unticks its row. @param {Proposal} proposal */
+const keyOf = ({ id, status }) => `${id}-${status}`;
 
 /** Returns the buttons for the four outcomes. @type {(proposals: Proposal[], unit: Unit) => Content[]} */
 const outcomeButtons = (proposals, unit) => [
@@ -38,10 +41,19 @@ function rowMenu(proposal, unit) {
   const entries = [
     ...(status === "waiting" ? outcomeButtons([proposal], unit) : []),
     consultation_id && button(t("proposals.see_consultation"), addressOf(`/consultations/${consultation_id}`)),
-    duplicates.length > 0 && button(t("proposals.separate"), () => separate(proposal), { icon: "split" }),
+    status === "waiting" &&
+      duplicates.length > 0 &&
+      button(t("proposals.separate"), () => separate(proposal), { icon: "split" }),
+    proposal.topic && button(t("proposals.choose_topic"), () => chooseTopic(proposal), { icon: "pencil" }),
     deleteButton([proposal]),
   ];
   return moreMenu(entries, nameOf(proposal));
+}
+
+/** A proposal from the doors arrives without a topic. @type {(proposal: Proposal, unit: Unit) => Content} */
+function topicCell(proposal, unit) {
+  if (proposal.topic || proposal.to_unit !== unit.code) return capitalise(topicName(proposal.topic));
+  return button(t("proposals.choose_topic"), () => chooseTopic(proposal), { about: nameOf(proposal) });
 }
 
 /** @type {(selected: Proposal[], unit: Unit) => Content} */
@@ -49,6 +61,7 @@ function selectionBar(selected, unit) {
   if (!selected.length) return html`<p class="soft">${t("proposals.select")}</p>`;
   if (selected.length > MAX_SELECTED)
     return html`<p class="soft">${t("proposals.too_many", { count: MAX_SELECTED })}</p>`;
+  if (selected.some(({ status }) => status !== "waiting")) return html`<p class="soft">${t("proposals.in_draft")}</p>`;
   return html`${outcomeButtons(selected, unit)}
     ${selected.length > 1 ? button(t("proposals.join"), () => join(selected), { icon: "link" }) : nothing}
     ${moreMenu([deleteButton(selected)])}`;
@@ -58,7 +71,7 @@ function selectionBar(selected, unit) {
 const describe = (proposal, isInbox) => html`<div class="proposal">
   <p><b>${proposal.text}</b><small class="detail">${sourceOf(proposal)}</small></p>
   ${proposal.duplicates.map((each) => html`<p class="duplicate">${each.text}<small class="detail">${sourceOf(each)}</small></p>`)}
-  ${isInbox ? nothing : outcomeOf(proposal)}</div>`;
+  ${isInbox && proposal.status === "waiting" ? nothing : outcomeOf(proposal)}</div>`;
 
 /** @type {Screen} */
 export default function proposals({ unit, query }) {
@@ -69,14 +82,14 @@ export default function proposals({ unit, query }) {
   /** @type {Table<Proposal>} */
   const table = new Table({
     label: t(`proposals.list.${view}`),
-    key: ({ id }) => id,
+    key: keyOf,
     ...(isInbox && { selectAs: (/** @type {Proposal} */ proposal) => nameOf(proposal) }),
     empty: empty(t(`proposals.none.${view}`)),
     columns: [
       { label: t("proposals.text"), cell: (proposal) => describe(proposal, isInbox) },
       {
         label: t("proposals.topic"),
-        cell: ({ topic }) => capitalise(topicName(topic)),
+        cell: (proposal) => topicCell(proposal, unit),
         sortBy: ({ topic }) => topicName(topic),
       },
       { cell: (proposal) => rowMenu(proposal, unit) },
@@ -90,7 +103,7 @@ export default function proposals({ unit, query }) {
       count: name === "waiting" ? waiting.value : undefined,
     }));
     const shown = list.value?.items ?? [];
-    const selected = shown.filter(({ id }) => table.selected.has(id));
+    const selected = shown.filter((proposal) => table.selected.has(keyOf(proposal)));
     const rows = part(list, ({ items, more }) =>
       table.view(items, { more, total: isInbox ? waiting.value : undefined }),
     );

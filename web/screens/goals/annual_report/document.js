@@ -14,6 +14,8 @@ import { wholePeriod, yearsOf } from "./period.js";
 import {
   figureTable,
   goalTable,
+  hasResult,
+  isBrief,
   keyFigures,
   keyFigureTable,
   notReported,
@@ -66,6 +68,7 @@ function notes(report) {
   const imported = report.goals.find(({ counts }) => counts === "recruited")?.split.import;
   const texts = [
     t("annual_report.about_missing"),
+    isBrief(report) && t("annual_report.about_brief"),
     !isOver(report) && t("annual_report.unfinished", { day: formatDay(report.as_of) }),
     report.lagging && t("annual_report.lagging"),
     imported && t("annual_report.imported", { count: imported }),
@@ -108,9 +111,10 @@ function trends(report) {
  * @param {keyof typeof FIGURES} name
  */
 function chapter(report, name) {
-  const goals = report.goals.filter((goal) => goal.chapter === name);
+  const goals = report.goals.filter((goal) => goal.chapter === name && (hasResult(goal) || !isBrief(report)));
   const isGoal = (/** @type {string} */ key) => goals.some((goal) => goal.key === key);
-  const keys = FIGURES[name].split(/\s+/).filter((key) => key in report.figures && !isGoal(key));
+  const hasRow = (/** @type {string} */ key) => (isBrief(report) ? report.figures[key] : key in report.figures);
+  const keys = FIGURES[name].split(/\s+/).filter((key) => hasRow(key) && !isGoal(key));
   if (!goals.length && !keys.length) return nothing;
   return section(
     t(`annual_report.chapter.${name}`),
@@ -123,6 +127,7 @@ function panel(report) {
   if (!report.has_panel) return nothing;
   const goals = report.goals.filter(({ kind }) => kind === "panel");
   const wave = goals[0]?.wave;
+  if (!wave && isBrief(report)) return nothing;
   const about = wave ? t("annual_report.about_panel", { day: formatDay(wave.closed_on) }) : t("annual_report.no_wave");
   const content = html`<p class="soft">${goals.length ? about : t("annual_report.no_panel")}</p>${goalTable(wave ? goals : [])}`;
   return section(t("goals.group.panel"), content);
@@ -136,7 +141,10 @@ function fulfilment(level) {
 }
 
 /** @param {AnnualReport} report */
-function commitments({ commitments }) {
+function commitments(report) {
+  const commitments = report.commitments.filter(
+    ({ levels }) => !isBrief(report) || levels.some(({ fulfilled }) => fulfilled),
+  );
   if (!commitments.length) return nothing;
   const used = new Set(commitments.flatMap(({ levels }) => levels.map(({ level }) => level)));
   const levels = /** @type {const} */ (["party", "district", "branch"]).filter((level) => used.has(level));
@@ -158,6 +166,7 @@ function unitsBelow(report) {
     t("goals.unit"),
     sorted.map((row) => [row.name, row]),
   );
+  if (list === nothing) return nothing;
   return section(t("annual_report.units"), html`<p class="soft">${t("annual_report.about_units")}</p>${list}`);
 }
 
@@ -167,7 +176,7 @@ const body = (report) => html`
   <div class="headlines">${report.goals.filter(({ main }) => main).map(headline)}</div>
   ${notes(report)}${trends(report)}${chapter(report, "members")}${chapter(report, "activities")}
   ${chapter(report, "education")}${panel(report)}${chapter(report, "organisation")}${commitments(report)}
-  ${unitsBelow(report)}${report.lessons ? lessonSections(report.lessons) : nothing}`;
+  ${unitsBelow(report)}${report.lessons ? lessonSections(report.lessons, isBrief(report)) : nothing}`;
 
 /** @param {Metrics["FrozenReportResponse"]} frozen */
 function describeFreezing({ frozen_at, content: { frozen_by } }) {

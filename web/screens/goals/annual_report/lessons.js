@@ -94,18 +94,20 @@ function trialResult(trial) {
     ${table([describeOutcome(trial), t("goals.value")], rows, "figures")}`;
 }
 
-/** @param {Lessons} lessons */
-export function lessonSections(lessons) {
-  const { trials, templates } = lessons;
+/** @type {(lessons: Lessons, isBrief: boolean) => unknown} */
+export function lessonSections(lessons, isBrief) {
+  const { curves, trials, templates } = lessons;
   const usage = table(
     [t("activities.template"), ...USAGE_COLUMNS.map(({ label }) => label)],
     templates.map((template) => [template.title, ...USAGE_COLUMNS.map(({ cell }) => cell(template))]),
   );
   const aboutTrials = note(t(trials.length ? "annual_report.about_trials" : "annual_report.no_trials"));
   const aboutTemplates = note(t(templates.length ? "annual_report.about_templates" : "annual_report.no_templates"));
+  const sections = [
+    (!isBrief || curves.length) && section(t("retention.title"), retention(lessons)),
+    (!isBrief || trials.length) && section(t("annual_report.trials"), html`${aboutTrials}${trials.map(trialResult)}`),
+    (!isBrief || templates.length) && section(t("annual_report.templates"), html`${aboutTemplates}${usage}`),
+  ].filter(Boolean);
   // The warning comes first, so that it is read before anything that the sender wrote.
-  return html`<div class="sent">${note(t("annual_report.about_lessons"))}
-    ${section(t("retention.title"), retention(lessons))}
-    ${section(t("annual_report.trials"), html`${aboutTrials}${trials.map(trialResult)}`)}
-    ${section(t("annual_report.templates"), html`${aboutTemplates}${usage}`)}</div>`;
+  return sections.length ? html`<div class="sent">${note(t("annual_report.about_lessons"))}${sections}</div>` : nothing;
 }

@@ -5,7 +5,7 @@ import { addressWith } from "../../../parts/address.js";
 import { html, keyed, nothing } from "../../../parts/html.js";
 import { carriedNote, formatValue, lapseNote, targetText } from "../../../subjects/goals/goal_card.js";
 import { t } from "../../../texts/app/index.js";
-import { result, section, status, table, textOf } from "./tables.js";
+import { hasResult, isBrief, result, section, status, table, textOf } from "./tables.js";
 
 /** More do not fit on A4. */
 const YEARS_PER_TABLE = 5;
@@ -51,11 +51,14 @@ function sumOf(years) {
 }
 
 /** Each goal in each year, and the heading for the last year's details. @param {AnnualReport} report */
-export function wholePeriod({ first_year, year, earlier_goals, goals }) {
+export function wholePeriod(report) {
+  const { first_year, year, earlier_goals, goals } = report;
   if (first_year === year) return nothing;
   const all = [...goals, ...earlier_goals];
   const years = [...new Set(all.map((goal) => goal.year))].sort((a, b) => a - b);
-  const rows = [...new Set(all.map(({ key }) => key))].map((key) => all.filter((goal) => goal.key === key));
+  const rows = [...new Set(all.map(({ key }) => key))]
+    .map((key) => all.filter((goal) => goal.key === key))
+    .filter((row) => !isBrief(report) || row.some(hasResult));
   const tables = [];
   while (years.length) {
     const shown = years.splice(0, YEARS_PER_TABLE);

@@ -35,6 +35,12 @@ export const soft = (text) => html`<span class="soft">${text}</span>`;
 
 export const notReported = () => soft(t("annual_report.not_reported"));
 
+/** Whether the report leaves out its empty rows. Above a branch, they show who does not report. @param {AnnualReport} report */
+export const isBrief = ({ coverage }) => coverage.branches < 2;
+
+/** @param {Goal} goal */
+export const hasResult = ({ value, status }) => value !== null && status !== "not_reported";
+
 /** @param {number | null} value */
 export const count = (value) => (value === null ? notReported() : formatNumber(value));
 
@@ -139,13 +145,17 @@ export const keyFigures = ({ key_figures, goals }) =>
  * The key figures by year, month or unit.
  * @param {AnnualReport} report
  * @param {string} label
- * @param {[Content, Pick<Metrics["AnnualReportUnit"], "values">][]} rows
+ * @param {[Content, Pick<Metrics["AnnualReportUnit"], "values">][]} allRows
  */
-export function keyFigureTable(report, label, rows, { hasBars = false } = {}) {
-  const goals = keyFigures(report);
+export function keyFigureTable(report, label, allRows, { hasBars = false } = {}) {
+  const isFull = !isBrief(report);
+  const rows = allRows.filter(([, { values }]) => isFull || Object.values(values).some(Boolean));
+  const goals = keyFigures(report).filter(
+    ({ key }) => isFull || rows.some(([, { values }]) => typeof values[key] === "number"),
+  );
   /** @type {(goal: Goal, value: number | null) => Content} */
   const cell = (goal, value) => {
-    if (value === null) return notReported();
+    if (value === null) return isFull ? notReported() : soft("–");
     if (!hasBars) return formatValue(goal, value);
     const highest = Math.max(1, ...rows.map(([, { values }]) => values[goal.key] ?? 0));
     return html`<span class="with-bar">${formatValue(goal, value)}${bar(value / highest)}</span>`;

@@ -65,15 +65,15 @@ export function ownDeviceBox() {
 }
 
 /** A passkey works only at the site's own address. Returns the way there, or null if this is it. @param {string} address */
-export function wayToSite(address) {
+export function wayToSite(address, look = "primary") {
   if (location.origin === address) return null;
   const { host } = new URL(address);
   return html`<p>${t("site.elsewhere", { host })}</p>
-    <a class="primary" href="${address}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
+    <a class=${look} href="${address}/start${location.search}${location.hash}">${t("site.go", { host })}</a>`;
 }
 
-/** The primary button, or the reason why this browser has none. @type {(label: string, use: () => unknown) => unknown} */
-export const passkeyButton = (label, use) =>
+/** The button, or the reason why this browser has none. @type {(label: string, use: () => unknown, look?: string) => unknown} */
+export const passkeyButton = (label, use, look = "primary") =>
   supportsPasskeys()
-    ? html`<button class="primary" @click=${use}>${label}</button>`
+    ? html`<button class=${look} @click=${use}>${label}</button>`
     : html`<p class="notice">${t("passkey.unsupported")}</p>`;

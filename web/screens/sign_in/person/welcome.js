@@ -55,18 +55,19 @@ function signInCard({ address, has_single_sign_on: hasSingleSignOn }, back) {
       ({ code }) => (code === "not_found" ? t("passkey.refused") : undefined),
     );
   const useSingleSignOn = () => run(() => leaveForProvider(isOwnDevice()));
-  const forRoles = html`${passkeyButton(t("passkey.sign_in"), usePasskey)}
+  const forRoles = html`${passkeyButton(t("passkey.sign_in"), usePasskey, "")}
     ${hasSingleSignOn ? html`<button @click=${useSingleSignOn}>${t("single_sign_on.sign_in")}</button>` : nothing}
     ${ownDeviceBox()}`;
   return html`<section class="card sign-in">
-    <div><h2>${t("start.sign_in")}</h2><p class="soft">${t("start.with_role")}</p></div>
-    ${notice()}${wayToSite(address) ?? forRoles}
+    <div><h2>${t("start.sign_in")}</h2><p class="soft">${t("code.about")}</p></div>
+    ${notice()}
     <form class="inline" @submit=${onSubmit((email) => requestCode(email, back))}>
-      <div><h2>${t("code.for_members")}</h2><p class="soft">${t("code.about")}</p></div>
       ${addressField()}
-      <button>${t("code.send")}</button>
+      <button class="primary">${t("code.send")}</button>
     </form>
     <div class="others"><button class="quiet" @click=${() => showCodeStep(null, back)}>${t("code.have")}</button></div>
+    <h2 class="for-roles">${t("start.with_role")}</h2>
+    ${wayToSite(address, "") ?? forRoles}
   </section>`;
 }
 

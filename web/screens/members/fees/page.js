@@ -223,7 +223,7 @@ export default function fees({ session, unit, query }) {
   const actions = html`${button(t("fees.system.import"), addressOf("/members/import"), { variant: "primary" })}
     ${button(t("fees.find"), () => findMember(unit.code), { icon: "search" })}`;
   // A treasurer has only this tab, and the menu calls it by its own name.
-  const title = t(hasScope(session.scopes, "membership:welcome") ? "calls.title" : "fees.title");
+  const title = t("members.title");
   const remind = ["unpaid", "never_paid", "lapsed"].includes(name)
     ? button(t("fee_reminder.title"), () => openReminder(unit), { icon: "mail" })
     : nothing;

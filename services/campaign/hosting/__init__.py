@@ -1,0 +1,1 @@
+"""Members offer to host activities, and officers accept or decline."""

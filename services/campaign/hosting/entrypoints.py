@@ -1,0 +1,65 @@
+from dataclasses import dataclass
+from uuid import UUID
+
+from sqlalchemy.orm import Session
+
+from infra.domain.tree import Tree
+from infra.errors import NotFound
+from infra.http import Created, route
+from infra.service import Service
+from infra.service.job import job
+from infra.validation.query_strings import UnitQuery
+from services.campaign.hosting import offers, queries
+from services.campaign.hosting.offers import HostOffer, HostOfferResponse, describe_offer
+from services.campaign.known_members import lock_merges, signed_in_member
+
+
+@dataclass(frozen=True, kw_only=True)
+class HostAnswerRequest:
+    answer: offers.Answer
+
+
+class HostingEntrypoints(Service):
+    @route("GET", "/me/hosting", "me")
+    def get_own_hosting(self, session: Session, tree: Tree) -> queries.OwnHosting:
+        """Show the templates that the caller may host, and the caller's waiting offers."""
+        return queries.get_own_hosting(session, tree, signed_in_member(session, self.caller))
+
+    @route("POST", "/me/host-offers", "me")
+    def offer_to_host(
+        self, session: Session, tree: Tree, body: offers.HostOfferRequest
+    ) -> Created[HostOfferResponse]:
+        """Offer to host an activity. Nothing is public until an officer accepts."""
+        lock_merges(session)
+        member = signed_in_member(session, self.caller)
+        offer, is_new = offers.make_offer(session, tree, member, body)
+        return Created(describe_offer(session, offer), is_new)
+
+    @route("DELETE", "/me/host-offers/<uuid:offer_id>", "me", checks_itself=("offer_id",))
+    def withdraw_host_offer(self, session: Session, offer_id: UUID) -> HostOfferResponse:
+        """Withdraw one of the caller's waiting offers."""
+        member = signed_in_member(session, self.caller)
+        own = offers.select_waiting().filter_by(id=offer_id, member_id=member.id)
+        if not (offer := session.scalar(own.with_for_update())):
+            raise NotFound("You have no such waiting offer. Choose one from your list.")
+        session.delete(offer)
+        return describe_offer(session, offer)
+
+    @route("GET", "/hosting", "campaign:activities")
+    def get_hosting(self, session: Session, tree: Tree, query: UnitQuery) -> queries.Hosting:
+        """Show the offers to host, and the activities without a host, that wait for a unit."""
+        return queries.get_hosting(session, tree, query.unit)
+
+    @route("POST", "/host-offers/<uuid:offer_id>/answer", "campaign:activities", guard="routine")
+    def answer_host_offer(
+        self, session: Session, tree: Tree, offer: HostOffer, body: HostAnswerRequest
+    ) -> HostOfferResponse:
+        """Accept an offer, which publishes the activity, or decline it. The member is mailed."""
+        offers.answer_offer(session, tree, offer, body.answer)
+        return describe_offer(session, offer)
+
+    @job(3600)
+    def expire_host_offers(self) -> bool:
+        with self.database.transaction() as session:
+            offers.expire_offers(session)
+        return False

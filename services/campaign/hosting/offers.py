@@ -1,0 +1,171 @@
+"""A member's offer to host an activity. No activity exists until an officer accepts the offer."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Annotated, Literal
+from uuid import UUID
+
+from sqlalchemy import Select, String, select
+from sqlalchemy.orm import Mapped, Session, mapped_column
+
+from infra import clock
+from infra.database import AdvisoryLock, Base, Instant, advisory_lock
+from infra.database.idempotent_create import create_one, matches_request
+from infra.database.job_records import take_batch
+from infra.domain.retention import RETENTION
+from infra.domain.tree import Tree
+from infra.errors import Conflict, invalid
+from infra.events import outbox
+from infra.ids import new_id
+from infra.validation.fields import NewId, NoticeVersion
+from infra.validation.schema import from_attributes, not_none
+from services.campaign.activities.events import HostAccepted, HostDeclined
+from services.campaign.activities.leaders import check_leader
+from services.campaign.activities.queries import get_activity
+from services.campaign.activities.schemas import ActivityRequest, Link, Time
+from services.campaign.activities.use_cases import check_times, plan_activity
+from services.campaign.annual_plans.templates import Template, get_version
+from services.campaign.fields import ImpersonalText
+from services.campaign.known_members import CurrentMember, has_left, lock_merges
+
+MAX_WAITING = 3
+Answer = Literal["accepted", "declined"]
+
+
+class HostOffer(Base):
+    """An offer to the member's branch, `unit`. Answered or not, it is deleted when it expires."""
+
+    __tablename__ = "host_offer"
+
+    id: Mapped[UUID] = mapped_column(primary_key=True)
+    member_id: Mapped[UUID]
+    unit: Mapped[str] = mapped_column(String(64))
+    template_id: Mapped[UUID]
+    starts_at: Mapped[datetime] = mapped_column(Instant)
+    ends_at: Mapped[datetime] = mapped_column(Instant)
+    place: Mapped[str | None] = mapped_column(String(200))
+    link: Mapped[str | None] = mapped_column(String(500))
+    leader_is_public: Mapped[bool]
+    notice_version: Mapped[int | None]
+    expires_at: Mapped[datetime] = mapped_column(Instant)
+    answer: Mapped[Answer | None] = mapped_column(String(10))
+
+    @classmethod
+    def before_lock(cls, session: Session) -> None:
+        lock_merges(session)
+
+
+@dataclass(frozen=True, kw_only=True)
+class HostOfferRequest:
+    """An offer to host an activity, either at a public `place` or online at `link`."""
+
+    id: NewId = field(default_factory=new_id)
+    template_id: UUID
+    starts_at: Time
+    ends_at: Time
+    place: Annotated[str | None, ImpersonalText()] = None
+    link: Link | None = None
+    leader_is_public: bool = False
+    notice_version: NoticeVersion = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class HostOfferResponse(HostOfferRequest):
+    id: UUID
+    member_id: UUID
+    unit: str
+    title: str
+
+
+def describe_offer(session: Session, offer: HostOffer) -> HostOfferResponse:
+    template = session.get_one(Template, offer.template_id)
+    title = get_version(session, template.id, template.version).title
+    return from_attributes(HostOfferResponse, offer, title=title)
+
+
+def select_waiting() -> Select[HostOffer]:
+    query = select(HostOffer).where(HostOffer.answer.is_(None), HostOffer.expires_at > clock.now())
+    return query.order_by(HostOffer.starts_at, HostOffer.id)
+
+
+def select_templates(tree: Tree, member: CurrentMember) -> Select[Template]:
+    """Select the templates that the member's unit, or a unit above it, lets members host."""
+    query = select(Template).where(Template.unit.in_(member.confirmed_path(tree)))
+    return query.where(Template.members_may_host).order_by(Template.created_at, Template.id)
+
+
+def make_offer(
+    session: Session, tree: Tree, member: CurrentMember, request: HostOfferRequest
+) -> tuple[HostOffer, bool]:
+    """Store an offer, and return it with whether it is new. Call `lock_merges` first."""
+    path = tree.path(member.require_confirmed_unit())
+    unit = next((code for code in path if tree.check_known(code).kind == "branch"), path[0])
+    expires_at = min(request.starts_at, clock.now() + RETENTION.host_offers)
+    advisory_lock(session, AdvisoryLock.HOST_OFFERS)
+    return create_one(
+        session,
+        HostOffer(**vars(request), member_id=member.id, unit=unit, expires_at=expires_at),
+        check=lambda: _check_offer(session, tree, member, request),
+        is_replay=lambda stored: stored.member_id == member.id and matches_request(stored, request),
+    )
+
+
+def _check_offer(
+    session: Session, tree: Tree, member: CurrentMember, request: HostOfferRequest
+) -> None:
+    if not session.scalar(select_templates(tree, member).filter_by(id=request.template_id)):
+        raise invalid("template_id", "You cannot host this template. Choose one from your list.")
+    if request.starts_at <= clock.now():
+        raise invalid("starts_at", "The start has passed. Choose a later time.")
+    check_times(request.starts_at, request.ends_at)
+    if (request.place is None) == (request.link is None):
+        raise invalid("place", "Give either a public `place` or the `link` of an online meeting.")
+    if len(session.scalars(select_waiting().filter_by(member_id=member.id)).all()) >= MAX_WAITING:
+        text = f"You have {MAX_WAITING} waiting offers. Withdraw one, or wait for an answer."
+        raise Conflict("too_many_host_offers", text)
+
+
+def answer_offer(session: Session, tree: Tree, offer: HostOffer, answer: Answer) -> None:
+    """Answer a locked offer. Accepting plans an open activity that the member leads."""
+    if offer.answer == answer:
+        return
+    if offer.answer or offer.expires_at <= clock.now():
+        raise Conflict("host_offer_closed", "The offer is answered or has expired. Choose another.")
+    offer.answer = answer
+    if answer == "declined":
+        _announce_declined(session, offer)
+        return
+    request = ActivityRequest(
+        unit=offer.unit,
+        kind=not_none(session.get_one(Template, offer.template_id).kind),
+        title=describe_offer(session, offer).title,
+        mode="remote" if offer.link else "physical",
+        place=offer.place,
+        link=offer.link,
+        starts_at=offer.starts_at,
+        ends_at=offer.ends_at,
+        open=True,
+        template_id=offer.template_id,
+    )
+    activity = get_activity(session, plan_activity(session, tree, request)[0].id)
+    activity.is_hosted = True
+    activity.leader_id, activity.leader_answer = offer.member_id, "accepted"
+    if offer.leader_is_public:
+        activity.leader_is_public, activity.leader_notice_version = True, offer.notice_version
+    check_leader(session, tree, activity)
+    outbox.append(session, HostAccepted(activity_id=activity.id, member_id=offer.member_id))
+
+
+def expire_offers(session: Session) -> None:
+    """Delete the expired offers. An offer that nobody has answered counts as declined."""
+    lock_merges(session)
+    expired = select(HostOffer).where(HostOffer.expires_at <= clock.now())
+    for offer in take_batch(session, expired.with_for_update(skip_locked=True), HostOffer.id):
+        if offer.answer is None and not has_left(session, offer.member_id):
+            _announce_declined(session, offer)
+        session.delete(offer)
+
+
+def _announce_declined(session: Session, offer: HostOffer) -> None:
+    day = clock.day_of(offer.starts_at)
+    outbox.append(session, HostDeclined(member_id=offer.member_id, unit=offer.unit, day=day))

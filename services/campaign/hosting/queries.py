@@ -1,0 +1,67 @@
+"""What a member can host, and what waits for a unit's officers."""
+
+from dataclasses import dataclass
+from uuid import UUID
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra import clock
+from infra.domain.organisation.role_scopes import SCOPES_OF_ROLES
+from infra.domain.tree import Tree
+from services.campaign.activities.boards import BoardSeat
+from services.campaign.activities.models import Activity
+from services.campaign.activities.queries import stage_conditions
+from services.campaign.annual_plans.templates import VersionRequest, describe_template
+from services.campaign.hosting import offers
+from services.campaign.hosting.offers import HostOffer, HostOfferResponse
+from services.campaign.known_members import CurrentMember
+
+PLANNING_ROLES = {role for role, has in SCOPES_OF_ROLES.items() if "campaign:activities" in has}
+
+
+@dataclass(frozen=True, kw_only=True)
+class OwnHosting:
+    templates: list[VersionRequest]
+    offers: list[HostOfferResponse]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Hosting:
+    offers: list[HostOfferResponse]
+    without_host: list[UUID]
+    """The upcoming activities whose host has left the party or stepped down."""
+
+
+def get_own_hosting(session: Session, tree: Tree, member: CurrentMember) -> OwnHosting:
+    templates = session.scalars(offers.select_templates(tree, member))
+    waiting = session.scalars(offers.select_waiting().filter_by(member_id=member.id))
+    return OwnHosting(
+        templates=[describe_template(session, each) for each in templates],
+        offers=[offers.describe_offer(session, each) for each in waiting],
+    )
+
+
+def get_hosting(session: Session, tree: Tree, unit: str) -> Hosting:
+    """Return what waits for a unit, and for those below it where nobody may plan activities."""
+    seats = select(BoardSeat.unit).where(BoardSeat.role.in_(PLANNING_ROLES))
+    seats = seats.where(BoardSeat.started_on <= clock.today(), BoardSeat.ended_on.is_(None))
+    units = _with_unstaffed(tree, unit, set(session.scalars(seats.distinct())))
+    waiting = session.scalars(offers.select_waiting().where(HostOffer.unit.in_(units)))
+    without_host = select(Activity.id).where(
+        Activity.unit.in_(units),
+        Activity.is_hosted,
+        Activity.leader_answer.is_distinct_from("accepted"),
+        stage_conditions()["upcoming"],
+    )
+    return Hosting(
+        offers=[offers.describe_offer(session, each) for each in waiting],
+        without_host=list(session.scalars(without_host.order_by(Activity.starts_at))),
+    )
+
+
+def _with_unstaffed(tree: Tree, unit: str, staffed: set[str]) -> list[str]:
+    units = [unit]
+    for child in set(tree.children(unit)) - staffed:
+        units += _with_unstaffed(tree, child, staffed)
+    return units

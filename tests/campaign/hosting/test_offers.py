@@ -1,0 +1,160 @@
+"""A member offers to host an activity, and an officer answers."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from infra.domain.organisation.departures import LeftData
+from infra.domain.organisation.units import UnitMergeData, load_tree
+from infra.errors import Conflict, Forbidden, Invalid, NotFound
+from infra.events.event import Event
+from infra.validation.schema import not_none
+from services.campaign.activities.led_activities import use_cases as leading
+from services.campaign.activities.models import Activity
+from services.campaign.annual_plans.templates import TemplateRequest, add_template
+from services.campaign.hosting import offers
+from services.campaign.hosting.offers import HostOffer, HostOfferRequest
+from services.campaign.hosting.queries import Hosting, get_hosting
+from services.campaign.known_members import MemberConfirmation, find_current_member
+from services.campaign.members.changes import follow_memberships, merge_members
+from services.campaign.members.unit_merges import hand_over
+from tests.campaign.activities.boards import appoint, deliver
+from tests.campaign.factories.activities import NOW, apply_change
+from tests.campaign.factories.organisation import ANNA, BO, CONFIRMED_AT, add_members
+from tests.campaign.factories.outbox import published_names
+
+pytestmark = pytest.mark.frozen(now=NOW)
+
+
+def template(session: Session, **changes: Any) -> UUID:
+    request = TemplateRequest(unit="SE", kind="social", title="Fika", members_may_host=True)
+    return add_template(session, load_tree(session), replace(request, **changes))[0].id
+
+
+def offer(session: Session, member_id: UUID = ANNA, days: int = 3, **changes: Any) -> HostOffer:
+    start = NOW + timedelta(days=days)
+    request = HostOfferRequest(
+        template_id=template(session),
+        starts_at=start,
+        ends_at=start + timedelta(hours=1),
+        place="Torget",
+    )
+    member = not_none(find_current_member(session, member_id))
+    offers.make_offer(session, load_tree(session), member, replace(request, **changes))
+    return session.get_one(HostOffer, request.id)
+
+
+def accept(session: Session, waiting: HostOffer) -> Activity:
+    offers.answer_offer(session, load_tree(session), waiting, "accepted")
+    return session.scalars(select(Activity)).one()
+
+
+def waiting_for(session: Session, unit: str = "1280") -> Hosting:
+    return get_hosting(session, load_tree(session), unit)
+
+
+@pytest.mark.parametrize("is_public", [True, False])
+def test_branch_gets_an_activity_only_by_accepting(session: Session, *, is_public: bool) -> None:
+    add_members(session, host := uuid4(), unit="1280-rosengard")
+    waiting = offer(session, host, leader_is_public=is_public)
+    assert (session.scalar(select(Activity)), published_names(session)) == (None, [])
+    accept(session, waiting)
+    activity = accept(session, waiting)
+    assert (activity.unit, activity.leader_id, activity.has_leader) == ("1280", host, True)
+    assert activity.leader_is_public == is_public
+    assert published_names(session) == ["activity_planned", "host_accepted"]
+
+
+def test_offer_needs_a_marked_template_a_coming_time_and_one_venue(session: Session) -> None:
+    faults: list[dict[str, Any]] = [
+        {"template_id": template(session, members_may_host=False)},
+        {"template_id": template(session, unit="1281")},
+        {"days": -1},
+        {"ends_at": NOW},
+        {"place": None},
+        {"link": "https://meet.example/fika"},
+    ]
+    for fault in faults:
+        with pytest.raises(Invalid):
+            offer(session, **fault)
+
+
+@pytest.mark.parametrize("kind", [None, "decision_meeting", "conference"])
+def test_only_open_local_kinds_can_be_marked(session: Session, kind: str | None) -> None:
+    with pytest.raises(Invalid):
+        template(session, kind=kind)
+
+
+def test_unconfirmed_member_cannot_offer(session: Session) -> None:
+    session.delete(session.get_one(MemberConfirmation, (ANNA, CONFIRMED_AT)))
+    with pytest.raises(Forbidden):
+        offer(session)
+
+
+def test_fourth_offer_must_wait_for_an_answer(session: Session) -> None:
+    first, *_ = (offer(session) for _ in range(3))
+    with pytest.raises(Conflict):
+        offer(session)
+    offers.answer_offer(session, load_tree(session), first, "declined")
+    offer(session)
+
+
+@pytest.mark.parametrize(("days", "expiry"), [(3, 3), (60, 30)])
+def test_offer_expires_at_its_start_or_after_30_days(
+    session: Session, days: int, expiry: int
+) -> None:
+    waiting = offer(session, days=days)
+    accept(session, offer(session, days=days))
+    assert waiting.expires_at == NOW + timedelta(days=expiry)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("infra.clock.now", lambda: NOW + timedelta(days=expiry))
+        with pytest.raises(Conflict):
+            accept(session, waiting)
+        offers.expire_offers(session)
+    assert session.scalar(select(HostOffer)) is None
+    assert published_names(session).count("host_declined") == 1
+
+
+def test_district_answers_only_if_nobody_in_the_branch_can(session: Session) -> None:
+    offer(session)
+    appoint(session, BO, "treasurer")
+    end = appoint(session, BO, "chair")
+    assert not waiting_for(session, "skane").offers
+    deliver(session, "ended", end)
+    assert waiting_for(session, "skane").offers
+    assert not waiting_for(session, "1281").offers
+
+
+def test_departure_deletes_offers_and_returns_the_activity(session: Session) -> None:
+    activity = accept(session, offer(session))
+    offer(session)
+    assert waiting_for(session).without_host == []
+    left = LeftData(member_id=ANNA, left_on=NOW.date())
+    follow_memberships(
+        session, [Event(uuid4(), "membership", "membership.member_left.v1", "", left, 1, "one")]
+    )
+    assert waiting_for(session) == Hosting(offers=[], without_host=[activity.id])
+    apply_change(session, activity, leader_id=BO)
+    assert waiting_for(session).without_host == []
+
+
+def test_offer_follows_merges_without_the_consent_to_be_named(session: Session) -> None:
+    offer(session, leader_is_public=True)
+    merge_members(session, ANNA, BO)
+    hand_over(session, UnitMergeData(code="1280", into="1281", merged_on=NOW.date()))
+    [moved] = waiting_for(session, "1281").offers
+    assert (moved.member_id, moved.leader_is_public) == (BO, False)
+
+
+def test_neither_a_replaced_host_nor_the_new_leader_can_cancel(session: Session) -> None:
+    activity = accept(session, offer(session))
+    apply_change(session, activity, leader_id=BO)
+    leading.answer_request(session, BO, activity.id, leading.LeaderAnswerRequest(accepts=True))
+    for member_id, refusal in ((ANNA, NotFound), (BO, Forbidden)):
+        with pytest.raises(refusal):
+            leading.cancel_hosted(session, member_id, activity.id)

@@ -1,0 +1,89 @@
+/** "Help": a section of the guides, in a dialog so that the screen keeps what was typed. `scripts/published/guides.py` makes its files. */
+
+import { Unreachable } from "../api/requests.js";
+import { addressOf } from "../parts/address.js";
+import { openDialog } from "../parts/dialog.js";
+import { redraw } from "../parts/drawing.js";
+import { html, nothing } from "../parts/html.js";
+import { loadOnce, part } from "../parts/loading.js";
+import { GUIDE_INDEX } from "../routes.js";
+import { t } from "../texts/common/index.js";
+import { language } from "../texts/language.js";
+import { programme } from "../texts/programme.js";
+
+/** @typedef {[tag: string, children: (string | Markup)[], linkedSection?: string]} Markup */
+/** @typedef {{name: string, language: string, blocks: [heading: Markup, ...rest: Markup[]]}} Section */
+
+/** The dialog's own title is the `h2`. @type {Record<string, string>} */
+const HEADINGS = { h1: "h3", h2: "h3", h3: "h3" };
+
+/** Returns no sections for a language without guides. @type {(code: string) => Promise<Section[]>} */
+async function readSections(code) {
+  const response = await fetch(new URL(`../help/${code}.json`, import.meta.url)).catch(() => null);
+  if (response?.status === 404) return [];
+  if (!response?.ok) throw new Unreachable();
+  return Object.entries(await response.json()).map(([name, blocks]) => ({ name, language: code, blocks }));
+}
+
+/** @param {string} name */
+const guideOf = (name) => name.split("#")[0];
+
+/** Returns all sections of the guide that has the named one, in English unless it is translated. @param {string} name */
+async function readGuide(name) {
+  const isInGuide = (/** @type {Section} */ each) => guideOf(each.name) === guideOf(name);
+  const translated = (await readSections(language)).filter(isInGuide);
+  return translated.length ? translated : (await readSections("en")).filter(isInGuide);
+}
+
+/** @type {(markup: string | Markup, open: (name: string) => unknown) => string | HTMLElement} */
+function build(markup, open) {
+  if (typeof markup === "string") return markup;
+  const [tag, children, linked] = markup;
+  const element = document.createElement(HEADINGS[tag] ?? tag);
+  element.append(...children.map((child) => build(child, open)));
+  if (linked) {
+    element.setAttribute("href", "#");
+    element.addEventListener("click", (event) => {
+      event.preventDefault();
+      open(linked);
+    });
+  }
+  return element;
+}
+
+/** Draws a section with its subsections, and links to the rest of its guide. @type {(name: string, open: (name: string) => unknown) => Promise<unknown>} */
+async function drawSection(name, open) {
+  const guide = await readGuide(name);
+  const isSubsection = (/** @type {Section} */ { blocks: [[tag]] }) => tag === "h3";
+  const [first, ...later] = guide.slice(guide.findIndex((each) => each.name === name));
+  if (!first) return nothing;
+  const end = isSubsection(first) ? 0 : later.findIndex((each) => !isSubsection(each));
+  const shown = [first, ...(end < 0 ? later : later.slice(0, end))];
+  const links = guide
+    .filter((each) => each !== first && !isSubsection(each))
+    .map(({ name: other, blocks: [[, title]] }) => build(["li", [["a", title, other]]], open));
+  return html`
+    <div class="article" lang=${first.language}>${shown.flatMap(({ blocks }) => blocks.map((block) => build(block, open)))}</div>
+    <nav class="article" aria-label=${t("help.more")}><h3>${t("help.more")}</h3><ul lang=${first.language}>${links}</ul></nav>`;
+}
+
+/**
+ * @param {string} section Such as `officers/fees#record-a-payment`.
+ * @param {string | undefined} advice The key of the party's own guide to the work, as in `Place.guide`.
+ */
+export function openHelp(section, advice) {
+  /** @param {string} name */
+  function open(name) {
+    content = loadOnce(() => drawSection(name, open));
+    redraw();
+    /** @type {HTMLElement | null} */ (document.querySelector(".help-text"))?.focus();
+  }
+  let content = loadOnce(() => drawSection(section, open));
+  const index = section.startsWith("members") ? null : GUIDE_INDEX.help;
+  const links = html`<div class="buttons">
+    ${index ? build(["a", [t("help.all")], index], open) : nothing}
+    ${advice && programme.guides.length ? html`<a href=${addressOf("/guides", { guide: advice })}>${t("help.advice")}</a>` : nothing}</div>`;
+  const view = () => html`<div class="help-text stack" tabindex="-1">
+    ${part(content, (text) => html`${text}${links}<p class="soft">${t("help.names")}</p>`)}</div>`;
+  return openDialog(t("frame.help"), view);
+}

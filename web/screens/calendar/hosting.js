@@ -1,0 +1,91 @@
+/** Members' offers to host an activity, and the activities that have lost their host. */
+
+/** @import { Unit } from "../../types.js" */
+/** @import { Explain } from "../../parts/errors.js" */
+import { get, post } from "../../api/client.js";
+import { addressOf } from "../../parts/address.js";
+import { openDialog } from "../../parts/dialog.js";
+import { html, nothing } from "../../parts/html.js";
+import { button, card, dateBadge, facts, rows } from "../../parts/layout.js";
+import { load, loadOnce, part } from "../../parts/loading.js";
+import { act } from "../../parts/notice.js";
+import { unitName } from "../../parts/unit_name.js";
+import { hoursOf } from "../../subjects/activities/times.js";
+import { t } from "../../texts/app/index.js";
+import { capitalise, formatLongDay } from "../../texts/formats.js";
+import { storedText } from "../../texts/stored/index.js";
+import { count } from "./count.js";
+
+/** @typedef {Campaign["HostOfferResponse"]} Offer */
+
+/** @type {Explain} */
+const explain = ({ code, errors }) =>
+  code === "not_found" ? t("leading.offer_withdrawn") : errors.leader_id ? t("hosting.moved") : undefined;
+
+/** @type {(offer: Offer, answer: "accepted" | "declined") => Promise<unknown>} */
+const send = ({ id }, answer) =>
+  act(async () => {
+    await post("/campaign/host-offers/{offer_id}/answer", { path: { offer_id: id }, body: { answer } });
+    return { done: t(`hosting.answered.${answer}`) };
+  }, explain);
+
+/** The name is read only here, because each reading is logged. @param {Offer} offer */
+function openOffer(offer) {
+  const request = { body: { members: [offer.member_id] }, purpose: storedText("purpose.leader") };
+  const names = loadOnce(() => post("/membership/names/search", request));
+  const when = `${capitalise(formatLongDay(offer.starts_at))} ${hoursOf({ ...offer, all_day: false })}`;
+  return openDialog(offer.title, (close) =>
+    part(
+      names,
+      ({ items: [host] }) => html`
+        ${facts([
+          [t("hosting.host"), host?.name],
+          [t("own_activities.when"), when],
+          [t("own_activities.where"), offer.place ?? t("activities.mode.remote")],
+          [t("own_activities.link"), offer.link && html`<span class="anywhere">${offer.link}</span>`],
+          [t("own_activities.organiser"), unitName(offer.unit)],
+        ])}
+        <p>${t(host ? "hosting.check" : "hosting.moved")}</p>
+        <div class="buttons">
+          ${host ? button(t("hosting.accept"), () => close().then(() => send(offer, "accepted")), { variant: "primary" }) : nothing}
+          ${button(t("hosting.decline"), () => close().then(() => send(offer, "declined")))}
+        </div>`,
+    ),
+  );
+}
+
+/** @param {Offer} offer */
+const offerRow = (offer) => ({
+  lead: dateBadge(offer.starts_at),
+  title: offer.title,
+  about: offer.place ?? t("activities.mode.remote"),
+  end: button(t("leading.answer"), () => openOffer(offer), { about: offer.title }),
+});
+
+/** @param {Campaign["ActivityResponse"]} activity */
+const withoutHostRow = ({ id, title, starts_at }) => ({
+  lead: dateBadge(starts_at),
+  title: html`<a href=${addressOf(`/activities/${id}`)}>${title}</a>`,
+  about: t("week.why.replace_hosts"),
+});
+
+/** @param {Unit} unit */
+export function hostingCards(unit) {
+  const waiting = load(async () => {
+    const { offers, without_host } = await get("/campaign/hosting", { query: { unit: unit.code } });
+    if (!offers.length && !without_host.length) return null;
+    const reads = without_host.map((activity_id) =>
+      get("/campaign/activities/{activity_id}", { path: { activity_id } }),
+    );
+    return { offers, activities: await Promise.all(reads), total: await count(unit) };
+  });
+  /** @type {(title: string, entries: Parameters<typeof rows>[0]) => unknown} */
+  const list = (title, entries) => (entries.length ? card({ title }, rows(entries)) : nothing);
+  return () => {
+    if (!waiting.value) return nothing;
+    const { offers, activities, total } = waiting.value;
+    return html`<div class="stack" data-total=${total}>
+      ${list(t("week.answer_hosts", { count: offers.length }), offers.map(offerRow))}
+      ${list(t("week.replace_hosts", { count: activities.length }), activities.map(withoutHostRow))}</div>`;
+  };
+}
